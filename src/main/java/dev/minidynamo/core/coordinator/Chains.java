@@ -35,17 +35,26 @@ record Chains(int firstNumber, int begun, List<Chain> all) {
     /**
      * @param last the last write of the chain
      * @param replaced whether W owners are known to have replaced the last write
+     * @param replacing whether the last write may be the only one that replaces the write before it
      */
-    record Chain(Version last, boolean replaced) {
+    record Chain(Version last, boolean replaced, boolean replacing) {
 
         private boolean mayContinue(Siblings context) {
             return replaced || context.hasSeen(last);
         }
 
         private Chain learn(List<Siblings> copies, int w) {
-            long without =
-                    copies.stream().filter(copy -> copy.hasSeen(last) && !copy.holds(last)).count();
-            return new Chain(last, replaced || without >= w);
+            long without = copies.stream().filter(this::isReplacedIn).count();
+            return new Chain(last, replaced || without >= w, replacing);
+        }
+
+        /**
+         * Whether a copy has replaced all writes of the chain. After pruning, a copy has also
+         * "seen" a write that no owner has stored, and still holds the write before it.
+         */
+        private boolean isReplacedIn(Siblings copy) {
+            return copy.hasSeen(last)
+                    && copy.values().stream().noneMatch(one -> one.version().isOfSameWriter(last));
         }
     }
 
@@ -56,29 +65,28 @@ record Chains(int firstNumber, int begun, List<Chain> all) {
      * @param stamp a version of this node that is above all versions in the context
      */
     Chains next(Siblings context, Version stamp) {
+        Chain continued =
+                all.stream().filter(one -> one.mayContinue(context)).findFirst().orElse(null);
         List<Chain> others = new ArrayList<>(all);
-        int number = firstNumber + begun;
-        int more = 1;
-        for (Chain chain : all) {
-            if (chain.mayContinue(context)) {
-                others.remove(chain);
-                number = chain.last.incarnation();
-                more = 0;
-                break;
-            }
-        }
+        others.remove(continued);
         if (others.size() == MOST) {
             others.removeFirst();
         }
-        others.add(new Chain(new Version(stamp.timestamp(), stamp.writer(), number), false));
-        return new Chains(firstNumber, begun + more, List.copyOf(others));
+        int number = continued == null ? firstNumber + begun : continued.last.incarnation();
+        Version write = new Version(stamp.timestamp(), stamp.writer(), number);
+        others.add(new Chain(write, false, continued != null && !continued.replaced));
+        return new Chains(firstNumber, begun + (continued == null ? 1 : 0), List.copyOf(others));
     }
 
-    /** Notes that no replica has stored a write, so that its chain can be continued. */
+    /**
+     * Notes that no replica has stored a write, so that its chain is free again. If the write was
+     * to replace the one before it, the chain is forgotten instead: that one is still there.
+     */
     Chains withdraw(Version write) {
         List<Chain> now =
                 all.stream()
-                        .map(one -> one.last.equals(write) ? new Chain(write, true) : one)
+                        .filter(one -> !(one.last.equals(write) && one.replacing))
+                        .map(one -> one.last.equals(write) ? new Chain(write, true, false) : one)
                         .toList();
         return new Chains(firstNumber, begun, now);
     }
