@@ -65,6 +65,10 @@ final class Campaign {
     private final AtomicLong values = new AtomicLong();
     private final AtomicLong virtualMillis = new AtomicLong();
     private final AtomicInteger done = new AtomicInteger();
+
+    /** The number of simulations that have ended, including those that shrink a failure. */
+    private final AtomicInteger runs = new AtomicInteger();
+
     private final Set<Long> running = ConcurrentHashMap.newKeySet();
 
     Campaign(LongFunction<Scenario> scenarios, Blueprint blueprint, int mostFailures) {
@@ -116,8 +120,8 @@ final class Campaign {
                 return;
             } catch (TimeoutException e) {
                 long spent = processorSeconds();
-                if (done.get() != before) {
-                    before = done.get();
+                if (runs.get() != before) {
+                    before = runs.get();
                     spentBefore = spent;
                 } else if (spent - spentBefore >= LONGEST_SEED_SECONDS) {
                     throw new IllegalStateException("These seeds do not end: " + running, e);
@@ -142,9 +146,15 @@ final class Campaign {
         }
     }
 
+    private Simulation.Verdict run(Scenario scenario) {
+        Simulation.Verdict verdict = Simulation.run(scenario, blueprint, false);
+        runs.incrementAndGet();
+        return verdict;
+    }
+
     private void one(long seed) {
         running.add(seed);
-        Simulation.Verdict verdict = Simulation.run(scenarios.apply(seed), blueprint, false);
+        Simulation.Verdict verdict = run(scenarios.apply(seed));
         running.remove(seed);
         done.incrementAndGet();
         events.addAndGet(verdict.events());
@@ -164,7 +174,7 @@ final class Campaign {
                 Shrinker.shrink(
                         verdict.scenario(),
                         verdict.violation(),
-                        candidate -> Simulation.run(candidate, blueprint, false).violation(),
+                        candidate -> run(candidate).violation(),
                         SHRINK_RUNS);
         return verdict.violation().getMessage()
                 + "\n  replay: ./mvnw test -Dtest=SimulationTest -Ddynamo.seed="
