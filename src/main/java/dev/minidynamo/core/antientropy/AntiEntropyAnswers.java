@@ -1,6 +1,5 @@
 package dev.minidynamo.core.antientropy;
 
-import dev.minidynamo.core.replica.MayAnswer;
 import dev.minidynamo.model.NodeId;
 import dev.minidynamo.model.protocol.Reply;
 import dev.minidynamo.model.protocol.Reply.KeyCell;
@@ -64,7 +63,7 @@ public record AntiEntropyAnswers(
                 return unsupported("there is no leaf " + leaf);
             }
             int partition = leaf / MerkleTree.LEAVES_PER_PARTITION;
-            boolean whole = catchUp.partitions.hasLostNothing(partition);
+            boolean whole = catchUp.partitions.earlier.hasLostNothing(partition);
             boolean answers = catchUp.mayAnswerWithin(MerkleTree.LEAF_LEVEL, leaf);
             if (!answers || (whole && !tree.owned().get(partition))) {
                 entries.add(MerkleWalk.mark(leaf, whole));
@@ -77,9 +76,7 @@ public record AntiEntropyAnswers(
     }
 
     public void fetch(NodeId from, Request.Fetch request, Consumer<Reply> onReply) {
-        if (!start.isPassed()
-                && start.mayAnswer() != MayAnswer.BLANK
-                && node.failureDetector().mayAnswer(from)) {
+        if (!start.isPassed() && node.failureDetector().mayAnswer(from)) {
             onReply.accept(
                     new Reply.Refused(
                             Reason.NOT_SYNCHRONISED,

@@ -101,21 +101,20 @@ public final class AntiEntropyScheduler {
      * Adapts to a change of the ring. From then on, this node fetches the keys that it has become
      * an owner of, and hands over the copies that it no longer owns.
      *
-     * @param joined whether this node has just joined, without data
+     * @param agreed whether this node has agreed to the change since its start
      */
-    public void ringChanged(Ring before, boolean joined) {
-        BitSet ownedBefore = tree.owned();
+    public void ringChanged(Ring before, boolean agreed) {
         tree.arrange(node.ring());
         List<NodeId> left = peers.keySet().stream().filter(id -> !node.isMember(id)).toList();
         left.forEach(id -> with(id).cancel());
         left.forEach(peers::remove);
         turn = 0;
-        catchUp.ringChanged(before, ownedBefore, joined);
+        catchUp.ringChanged(before, agreed);
     }
 
     /** Returns a job that writes down what this node has, before it adopts the next ring. */
     public Worker.Job<Boolean> noteBefore(Membership next) {
-        return catchUp.partitions.noteBefore(next);
+        return catchUp.partitions.earlier.noteBefore(next);
     }
 
     public void start() {
@@ -212,9 +211,9 @@ public final class AntiEntropyScheduler {
 
     private void begin(NodeId peer) {
         MerkleWalk walk = new MerkleWalk(tree, peer, node.store()::leaf, tree.shared(peer));
-        Round round = new Round(node, walk, this::isRipe, this::ended);
+        Round round = new Round(node, peer, walk, this::isRipe);
         with(peer).underWay = round;
-        round.start();
+        round.start(() -> ended(round));
     }
 
     /**

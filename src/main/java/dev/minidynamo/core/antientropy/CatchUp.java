@@ -2,15 +2,17 @@ package dev.minidynamo.core.antientropy;
 
 import dev.minidynamo.core.membership.FailureDetector;
 import dev.minidynamo.core.replica.MayAnswer;
-import dev.minidynamo.core.ring.PreferenceList;
+import dev.minidynamo.core.ring.Partitions;
 import dev.minidynamo.core.ring.Ring;
 import dev.minidynamo.model.NodeId;
 import dev.minidynamo.model.ports.Scheduler;
 
+import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Compares this replica with the other owners of its partitions, until it may answer for them.
@@ -59,6 +61,12 @@ final class CatchUp {
     /** The current or last comparison. */
     private Comparison comparison;
 
+    /**
+     * Whether this node may have forgotten rings on which it was an owner, because it started
+     * without data or from a backup.
+     */
+    private boolean forgetful;
+
     CatchUp(OwnNode node, MerkleTree tree, StartCheck start, DeletedElsewhere deleted) {
         this.node = node;
         this.tree = tree;
@@ -68,11 +76,17 @@ final class CatchUp {
         this.partitions = new OwnPartitions(node, tree);
         this.otherOwners = new OtherOwners(node, start);
         this.otherMembers = new OtherMembers(node);
-        this.comparison = new Comparison(node, tree);
+        this.comparison = new Comparison(node, tree, Map.of());
         this.copyOnRead = new CopyOnRead(node, tree, partitions);
-        if (start.mayAnswer() != MayAnswer.UNCHECKED) {
-            partitions.compareAll();
+        this.forgetful = !node.isMember(node.self());
+        if (start.mayHoldDeleted()) {
+            loseAll();
         }
+    }
+
+    private void loseAll() {
+        forgetful = true;
+        partitions.lose(Partitions.range(0, Ring.PARTITIONS));
     }
 
     void start() {
@@ -91,7 +105,7 @@ final class CatchUp {
 
     private void stopComparing() {
         if (phase == Phase.COMPARING) {
-            comparison.cancel();
+            comparison.rounds.forEach(Round::cancel);
             phase = Phase.WAITING;
         }
     }
@@ -99,9 +113,22 @@ final class CatchUp {
     /**
      * Adapts to a change of the ring. This node has to copy the partitions that are new to it from
      * their earlier owners.
+     *
+     * <p>That is not enough if it has lost its data, and may have been an owner on the new ring
+     * before. Example: n4 loses its disk, and first learns an outdated ring from n3. When it learns
+     * the current ring, it also lacks the writes that it had stored on that one.
+     *
+     * @param agreed whether this node has agreed to the change since its start, so that it cannot
+     *     have used the new ring before
      */
-    void ringChanged(Ring before, BitSet ownedBefore, boolean joined) {
-        partitions.ringChanged(before, ownedBefore, joined || start.isPassed());
+    void ringChanged(Ring before, boolean agreed) {
+        boolean behind = start.mayHoldDeleted() && before.members().contains(node.self());
+        partitions.ringChanged(before);
+        if (behind || (forgetful && !agreed)) {
+            loseAll();
+        } else if (start.mayAnswer() == MayAnswer.CUT_OFF) {
+            partitions.toCompare.or(tree.owned());
+        }
         otherMembers.ringChanged();
         stopComparing();
         proceed();
@@ -113,7 +140,7 @@ final class CatchUp {
         return switch (start.mayAnswer()) {
             case YES -> partitions.mayAnswer(partition);
             case CUT_OFF ->
-                    partitions.isGained(partition) ? MayAnswer.NOT_COMPARED : MayAnswer.CUT_OFF;
+                    partitions.gained.get(partition) ? MayAnswer.NOT_COMPARED : MayAnswer.CUT_OFF;
             case MayAnswer no -> no;
         };
     }
@@ -124,9 +151,9 @@ final class CatchUp {
      * not answer at all.
      */
     boolean mayAnswerWithin(int level, int index) {
-        int first = MerkleTree.firstPartition(level, index);
         return !start.isPassed()
-                || !partitions.isAnyPending(first, MerkleTree.endPartition(level, index));
+                || !(MerkleTree.isAnyBelow(level, index, partitions.toCompare)
+                        || MerkleTree.isAnyBelow(level, index, partitions.toCopy));
     }
 
     /**
@@ -157,7 +184,9 @@ final class CatchUp {
         otherOwners.noteWhoIsBehind();
         partitions.noteLosses(this::proceed);
         hearPeers();
-        if (phase == Phase.WAITING && mayCompare()) {
+        if (phase == Phase.WAITING
+                && start.mayAnswer() != MayAnswer.UNCHECKED
+                && partitions.isNoted()) {
             hearOtherMembers();
             if (!start.isPassed() || partitions.isAnyToDo()) {
                 compareNext();
@@ -168,13 +197,11 @@ final class CatchUp {
     private void hearPeers() {
         MayAnswer before = start.mayAnswer();
         start.hearPeers();
-        if (start.mayAnswer() != before && !start.isPassed()) {
-            partitions.compareAll();
+        if (start.mayAnswer() != before && start.mayHoldDeleted()) {
+            loseAll();
+        } else if (start.mayAnswer() != before && !start.isPassed()) {
+            partitions.toCompare.or(tree.owned());
         }
-    }
-
-    private boolean mayCompare() {
-        return start.mayAnswer() != MayAnswer.UNCHECKED && partitions.isNoted();
     }
 
     private void hearOtherMembers() {
@@ -198,119 +225,114 @@ final class CatchUp {
      * be asked.
      */
     private void compareNext() {
-        comparison = new Comparison(node, tree);
+        Map<NodeId, BitSet> toAsk = partitions.earlier.sources(partitions.toCopy);
         BitSet all = new BitSet();
-        byOwners(partitions.toCompare)
-                .forEach((owners, these) -> {
-                    List<NodeId> others = without(owners, node.self());
-                    List<NodeId> asked = otherOwners.toAsk(others, these.intersects(askAll));
-                    int answering = (int) asked.stream().filter(peers::mayAnswer).count();
-                    if (otherOwners.suffice(others, answering)
-                            || asked.containsAll(others)
-                            || otherOwners.mayDoWithout(others, asked::contains)) {
-                        all.or(these);
-                        asked.forEach(o -> comparison.add(o, these));
-                    }
-                });
-        comparison.copy(partitions.earlier.sources(partitions.toCopy));
-        partitions.begin(all);
+        for (BitSet these : byOwners(partitions.toCompare, List.of())) {
+            List<NodeId> others = otherOwners.of(these.nextSetBit(0));
+            List<NodeId> asked = otherOwners.toAsk(others, these.intersects(askAll));
+            if (asked.stream().filter(peers::mayAnswer).count() >= otherOwners.needed()
+                    || asked.containsAll(others)
+                    || otherOwners.mayDoWithout(others, asked::contains)) {
+                all.or(these);
+                asked.forEach(o -> toAsk.computeIfAbsent(o, _ -> new BitSet()).or(these));
+            }
+        }
+        long changes = partitions.changes;
         phase = Phase.COMPARING;
-        comparison.start(this::conclude);
-    }
-
-    private Map<List<NodeId>, BitSet> byOwners(BitSet some) {
-        Map<List<NodeId>, BitSet> groups = new LinkedHashMap<>();
-        PreferenceList last = null;
-        BitSet group = new BitSet();
-        for (int p = some.nextSetBit(0); p >= 0; p = some.nextSetBit(p + 1)) {
-            PreferenceList nodes = node.ring().preferenceList(p);
-            if (!nodes.equals(last)) { // most partitions have the same owners as the one before
-                group = groups.computeIfAbsent(nodes.primaries(), _ -> new BitSet());
-                last = nodes;
+        comparison = new Comparison(node, tree, toAsk);
+        comparison.start(() -> {
+            phase = Phase.CONCLUDING;
+            partitions.noticeDamage();
+            if (changes == partitions.changes) {
+                conclude(all);
+            } else {
+                rest();
             }
-            group.set(p);
-        }
-        return groups;
+        });
     }
 
-    private static List<NodeId> without(List<NodeId> nodes, NodeId one) {
-        return nodes.stream().filter(node -> !node.equals(one)).toList();
+    /** Splits partitions into groups that have the same owners, and are alike in other sets. */
+    private List<BitSet> byOwners(BitSet some, List<BitSet> others) {
+        List<BitSet> sets = new ArrayList<>(others);
+        node.ring().nodes().forEach(member -> sets.add(node.ring().ownedBy(member)));
+        return Partitions.alike(some, sets);
     }
 
-    private void conclude() {
-        phase = Phase.CONCLUDING;
-        byOwners(partitions.underWay)
-                .forEach((owners, these) -> {
-                    List<NodeId> others = without(owners, node.self());
-                    these.stream().forEach(partition -> judge(partition, others));
-                });
-        finish();
-    }
-
-    /** Decides whether a partition has been compared with enough owners. */
-    private void judge(int partition, List<NodeId> others) {
-        List<Round> answers = comparison.thatAnsweredFor(partition).toList();
-        if (otherOwners.suffice(others, answers.size())) {
-            lookForDeleted(partition, others, answers);
-            partitions.hasEverything(partition);
-        } else if (others.stream().allMatch(o -> comparison.isCompared(partition, o))
-                || mayDoWithout(partition, others)) {
-            if (partitions.isGained(partition) && partitions.earlier.isEmpty()) {
-                partitions.awaitCopies(partition);
-            }
-        } else {
-            partitions.compareAgain(partition);
-            askAll.set(
-                    partition,
-                    others.stream()
-                            .filter(comparison::includes)
-                            .allMatch(o -> comparison.isCompared(partition, o)));
-        }
-    }
-
-    private boolean mayDoWithout(int partition, List<NodeId> others) {
-        boolean lackedNothing =
-                start.mayAnswer() == MayAnswer.BLANK || !partitions.isGained(partition);
-        return lackedNothing
-                && otherOwners.mayDoWithout(others, peer -> comparison.isCompared(partition, peer));
-    }
-
-    private void lookForDeleted(int partition, List<NodeId> others, List<Round> answers) {
-        List<Round> witnesses =
-                answers.stream().filter(round -> !peers.seenBlank(round.peer)).toList();
-        if (start.mayHoldDeleted() && witnesses.size() >= otherOwners.needed(others)) {
-            deleted.suspect(partition, witnesses);
-        }
-    }
-
-    private void finish() {
-        boolean compared = partitions.end();
-        boolean copied = partitions.noteCopied(comparison.withEarlier, partitions.pending());
+    private void conclude(BitSet compared) {
+        List<Round> rounds = comparison.rounds;
+        List<BitSet> sets = new ArrayList<>(List.of(partitions.gained));
+        rounds.forEach(r -> sets.addAll(List.of(r.compared, r.answeredFor, r.whole)));
+        byOwners(compared, sets).forEach(this::judge);
+        boolean progress = !Partitions.without(compared, partitions.toCompare).isEmpty();
+        progress |= partitions.noteCopied(rounds, partitions.toCopy);
         if (partitions.earlier.isEmpty() && otherMembers.haveHandedOver()) {
             partitions.changeEnded();
         }
         if (!start.isPassed() && partitions.toCompare.isEmpty()) {
-            lookForDeletedCells();
-        } else if (compared || copied || comparison.hasMore()) {
-            node.scheduler().after(comparison.pauseMillis(), this::compareMore);
+            dropDeleted();
+        } else if (progress || rounds.stream().anyMatch(round -> round.more)) {
+            long pause = rounds.stream().mapToLong(Round::pauseMillis).sum();
+            node.scheduler().after(pause, this::compareMore);
+        } else if (compared.isEmpty() && !rounds.isEmpty()) { // the earlier owners lack too much
+            node.scheduler().after(RETRY_MILLIS, this::compareMore);
         } else {
             rest();
         }
     }
 
-    private void lookForDeletedCells() {
-        if (!start.mayHoldDeleted()) {
-            partitions.write(() -> start.caughtUp(this::rest));
-            return;
+    /** Decides whether partitions that are alike have been compared with enough owners. */
+    private void judge(BitSet these) {
+        int one = these.nextSetBit(0);
+        List<NodeId> others = otherOwners.of(one);
+        List<Round> rounds = comparison.with(others);
+        Predicate<NodeId> compared = owner -> comparison.isCompared(one, owner);
+        boolean everything =
+                rounds.stream().filter(r -> r.answeredFor.get(one)).count() >= otherOwners.needed();
+        boolean lackedNothing = start.mayAnswer() == MayAnswer.BLANK || !partitions.gained.get(one);
+        if (everything
+                || others.stream().allMatch(compared)
+                || (lackedNothing && otherOwners.mayDoWithout(others, compared))) {
+            lookForDeleted(these, rounds);
+            partitions.compared(these, everything);
+        } else if (rounds.stream().allMatch(round -> round.compared.get(one))) {
+            askAll.or(these);
+        } else {
+            askAll.andNot(these);
         }
-        long ring = node.ring().fingerprint();
-        deleted.drop(decided -> {
-            if (decided && ring == node.ring().fingerprint()) {
-                partitions.write(() -> start.caughtUp(this::rest));
-            } else {
-                node.scheduler().after(RETRY_MILLIS, this::compareMore);
-            }
-        });
+    }
+
+    /**
+     * Records the copies that N-W+1 other owners lack. An owner that is still copying counts too,
+     * as long as the earlier owners are members, because {@link DeletedElsewhere} asks these.
+     */
+    private void lookForDeleted(BitSet these, List<Round> rounds) {
+        boolean copying = partitions.earlier.haveAllMembers();
+        List<Round> witnesses =
+                rounds.stream()
+                        .filter(round ->
+                                these.intersects(copying ? round.whole : round.answeredFor))
+                        .filter(round -> !peers.seenBlank(round.peer))
+                        .toList();
+        if (start.mayHoldDeleted() && witnesses.size() >= otherOwners.needed()) {
+            deleted.suspect(these, witnesses);
+        }
+    }
+
+    private void dropDeleted() {
+        long changes = partitions.changes;
+        Consumer<Boolean> done =
+                decided -> {
+                    if (decided && changes == partitions.changes) {
+                        partitions.write(() -> start.caughtUp(this::rest));
+                    } else {
+                        node.scheduler().after(RETRY_MILLIS, this::compareMore);
+                    }
+                };
+        if (start.mayHoldDeleted()) {
+            deleted.drop(done);
+        } else {
+            done.accept(true);
+        }
     }
 
     private void rest() {

@@ -1,5 +1,7 @@
 package dev.minidynamo.core.antientropy;
 
+import dev.minidynamo.core.ring.Partitions;
+
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -44,14 +46,12 @@ final class CopyOnRead {
             others.add(done);
         } else if (waiting.size() < AT_ONCE) {
             waiting.put(partition, new ArrayList<>(List.of(done)));
-            BitSet one = new BitSet();
-            one.set(partition);
-            long ring = node.ring().fingerprint();
-            Comparison copy = new Comparison(node, tree);
-            copy.copy(partitions.earlier.sources(one));
+            BitSet one = Partitions.range(partition, partition + 1);
+            long changes = partitions.changes;
+            Comparison copy = new Comparison(node, tree, partitions.earlier.sources(one));
             copy.start(() -> {
-                if (ring == node.ring().fingerprint()) {
-                    partitions.noteCopied(copy.withEarlier, one);
+                if (changes == partitions.changes) {
+                    partitions.noteCopied(copy.rounds, one);
                 }
                 List<Runnable> actions = waiting.getOrDefault(partition, List.of());
                 waiting.remove(partition);

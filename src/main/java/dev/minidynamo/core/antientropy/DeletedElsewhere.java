@@ -11,12 +11,12 @@ import dev.minidynamo.model.protocol.Reply;
 import dev.minidynamo.model.protocol.Reply.Inspected;
 import dev.minidynamo.model.protocol.Request;
 import dev.minidynamo.storage.store.EntryPage;
-import dev.minidynamo.storage.store.EntryRef;
 import dev.minidynamo.storage.store.StoredMeta;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -72,18 +72,15 @@ final class DeletedElsewhere {
     }
 
     /**
-     * Records the old entries of an own partition that all these owners lack.
+     * Records the entries of own partitions that all these owners lack.
      *
-     * @param witnesses comparisons with N-W+1 owners that may answer for the partition
+     * @param witnesses comparisons with N-W+1 owners that have lost nothing of the partitions
      */
-    void suspect(int partition, List<Round> witnesses) {
-        int first = partition * MerkleTree.LEAVES_PER_PARTITION;
-        for (int leaf = first; leaf < first + MerkleTree.LEAVES_PER_PARTITION; leaf++) {
-            node.store().leaf(leaf).stream()
-                    .map(EntryRef::token)
-                    .filter(token -> witnesses.stream().allMatch(w -> w.missing.contains(token)))
-                    .forEach(lacked::add);
-        }
+    void suspect(BitSet partitions, List<Round> witnesses) {
+        witnesses.getFirst().missing.stream()
+                .filter(token -> partitions.get(Ring.partitionOf(token)))
+                .filter(token -> witnesses.stream().allMatch(w -> w.missing.contains(token)))
+                .forEach(lacked::add);
     }
 
     /**
@@ -200,7 +197,7 @@ final class DeletedElsewhere {
      * copy and which hints they hold for it.
      */
     private void askAll(StoredMeta cell, Consumer<Map<NodeId, Reply>> done) {
-        List<NodeId> owners = owners(cell);
+        List<NodeId> owners = node.owners(cell.key());
         Request read = new Request.Read(cell.key(), cell.version(), false);
         Request inspect = new Request.Inspect(cell.key());
         List<NodeId> up = new ArrayList<>(node.peers());
@@ -208,15 +205,11 @@ final class DeletedElsewhere {
         node.askAll(up, peer -> owners.contains(peer) ? read : inspect, done);
     }
 
-    private List<NodeId> owners(StoredMeta cell) {
-        return node.ring().preferenceList(Ring.partitionOf(cell.key().token())).primaries();
-    }
-
     private Verdict verdict(StoredMeta cell, @Nullable NodeId target, Map<NodeId, Reply> replies) {
         if (replies.values().stream().anyMatch(reply -> isHeld(cell, reply))) {
             return Verdict.KEPT;
         }
-        List<NodeId> owners = owners(cell);
+        List<NodeId> owners = node.owners(cell.key());
         long lacking =
                 owners.stream()
                         .filter(owner -> lacks(replies.get(owner)))

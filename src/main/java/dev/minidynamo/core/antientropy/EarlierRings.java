@@ -1,5 +1,7 @@
 package dev.minidynamo.core.antientropy;
 
+import dev.minidynamo.core.membership.FailureDetector;
+import dev.minidynamo.core.ring.Partitions;
 import dev.minidynamo.core.ring.Ring;
 import dev.minidynamo.model.ClusterConfig;
 import dev.minidynamo.model.Membership;
@@ -23,59 +25,23 @@ import java.util.TreeMap;
  */
 final class EarlierRings {
 
+    private static final BitSet NONE = new BitSet();
+
     private final OwnNode node;
-    private final List<Earlier> rings = new ArrayList<>();
-
-    /**
-     * The partitions of which this node may have lost something that it stored as an owner on one
-     * of these rings.
-     */
-    private final BitSet lost = new BitSet();
-
-    /**
-     * An earlier ring. Its sets have a bit for each owner of each partition: that of the first
-     * owner of partition 0, of its second owner, and so on.
-     *
-     * @param whole the copies that this node has got while the owner had lost nothing of them
-     * @param seen the copies that this node has got in any state
-     */
-    private record Earlier(Ring ring, BitSet whole, BitSet seen) {
-
-        Earlier(Ring ring) {
-            this(ring, new BitSet(), new BitSet());
-        }
-
-        List<NodeId> owners(int partition) {
-            return ring.preferenceList(partition).primaries();
-        }
-
-        int n() {
-            return ring.members().config().n();
-        }
-
-        void note(Round round) {
-            round.compared.stream()
-                    .filter(p -> owners(p).contains(round.peer))
-                    .forEach(p -> {
-                        int copy = p * n() + owners(p).indexOf(round.peer);
-                        seen.set(copy);
-                        whole.set(copy, whole.get(copy) || round.answeredFor.get(p));
-                    });
-        }
-
-        /** Whether a node owned the partition, and may have more than this node has got from it. */
-        boolean mayGive(NodeId peer, int partition) {
-            int owner = owners(partition).indexOf(peer);
-            return owner >= 0 && !whole.get(partition * n() + owner);
-        }
-
-        void forget(int partition) {
-            whole.clear(partition * n(), (partition + 1) * n());
-            seen.clear(partition * n(), (partition + 1) * n());
-        }
-    }
-
     private final EarlierRingsFile file;
+    private List<Ring> rings;
+
+    /**
+     * The partitions of which this node may have lost something that it stored as an owner, and has
+     * not got everything back. Its own copy of these does not count, here or on other nodes.
+     */
+    final BitSet lost = new BitSet();
+
+    /** The partitions that this node has copied from each peer since the ring last changed. */
+    private final Map<NodeId, BitSet> seen = new TreeMap<>();
+
+    /** Those of them of which the peer had lost nothing. */
+    private final Map<NodeId, BitSet> whole = new TreeMap<>();
 
     /** Whether the file lists a ring, or will do so when the last job has run. */
     private boolean onDisk;
@@ -84,14 +50,10 @@ final class EarlierRings {
         this.node = node;
         this.file = new EarlierRingsFile(node.ports().disk());
         EarlierRingsFile.Contents last = file.read();
-        last.rings().stream()
-                .filter(ring -> ring.epoch() < node.ring().members().epoch())
-                .forEach(ring -> rings.add(new Earlier(new Ring(ring))));
+        long epoch = node.ring().members().epoch();
+        rings = last.rings().stream().filter(ring -> ring.epoch() < epoch).map(Ring::new).toList();
         onDisk = !last.rings().isEmpty();
-        if (!rings.isEmpty()) {
-            lost.set(0, Ring.PARTITIONS);
-            lost.andNot(last.whole());
-        }
+        lost.or(rings.isEmpty() ? NONE : last.lost());
     }
 
     boolean isEmpty() {
@@ -103,147 +65,132 @@ final class EarlierRings {
         return onDisk || !rings.isEmpty();
     }
 
-    /** Whether the file still lists rings although their changes have ended. */
-    boolean isFileOutdated() {
-        return onDisk && rings.isEmpty();
+    /** Whether there is such a ring, and all their members are still in the cluster. */
+    boolean haveAllMembers() {
+        return !isEmpty()
+                && rings.stream().allMatch(r -> node.ring().nodes().containsAll(r.nodes()));
+    }
+
+    /** Adds the ring before a change. */
+    void add(Ring before) {
+        rings = unfinished(before, node.ring().members());
+        lost.and(rings.size() > 1 ? lost : before.ownedBy(node.self()));
+        seen.clear();
+        whole.clear();
     }
 
     /**
-     * Adds the ring before a change.
-     *
-     * @param incomplete the partitions of which this node did not have everything that it should
+     * Returns the unfinished rings after a change. The members agree to a change only if all
+     * changes before it have ended, except when they remove dead members.
      */
-    void add(Ring before, BitSet incomplete) {
-        if (endsChangesBefore(before, node.ring().members())) {
-            clear();
-        }
-        lost.or(incomplete);
+    private List<Ring> unfinished(Ring before, Membership next) {
+        boolean ended = next.config().ids().containsAll(before.nodes());
+        List<Ring> all = new ArrayList<>(ended ? List.of() : rings);
         if (before.members().epoch() >= 0) {
-            rings.add(new Earlier(before));
+            all.add(before);
         }
-    }
-
-    /**
-     * Whether all changes before {@code ring} had ended when it was replaced by {@code next}. The
-     * members agree to a change only if this is so, except when they remove dead members.
-     */
-    private static boolean endsChangesBefore(Ring ring, Membership next) {
-        return next.config().ids().containsAll(ring.nodes());
-    }
-
-    /**
-     * Returns a job that writes down the current ring as an earlier one, before this node adopts
-     * the next ring.
-     */
-    Worker.Job<Boolean> noteBefore(Membership next, BitSet incomplete) {
-        List<Membership> all = new ArrayList<>();
-        if (!endsChangesBefore(node.ring(), next)) {
-            rings.forEach(earlier -> all.add(earlier.ring.members()));
-        }
-        if (node.ring().members().epoch() >= 0) {
-            all.add(node.ring().members());
-        }
-        return writing(all, incomplete);
-    }
-
-    /** Returns a job that writes down these rings, and what this node has lost. */
-    Worker.Job<Boolean> note(BitSet incomplete) {
-        return writing(rings.stream().map(one -> one.ring.members()).toList(), incomplete);
-    }
-
-    private Worker.Job<Boolean> writing(List<Membership> all, BitSet incomplete) {
-        onDisk = !all.isEmpty();
-        BitSet whole = new BitSet();
-        whole.set(0, Ring.PARTITIONS);
-        whole.andNot(lost);
-        whole.andNot(incomplete);
-        return () -> {
-            file.write(new EarlierRingsFile.Contents(whole, all));
-            return true;
-        };
+        return all;
     }
 
     /** Forgets these rings, because every member has everything that it needs of them. */
     void clear() {
-        rings.clear();
-        lost.clear();
+        rings = List.of();
     }
 
-    /** Records partitions of which this node has lost something. */
-    void damaged(BitSet partitions) {
-        if (!rings.isEmpty()) {
-            lost.or(partitions);
-            rings.forEach(ring -> partitions.stream().forEach(ring::forget));
-        }
+    /** Returns a job that writes the file for the next ring, before this node adopts that ring. */
+    Worker.Job<Boolean> noteBefore(Membership next) {
+        return writing(unfinished(node.ring(), next));
     }
 
-    /** Returns those of the given partitions of which this node may have lost something. */
-    BitSet lost(BitSet partitions) {
-        BitSet both = (BitSet) lost.clone();
-        both.and(partitions);
-        return both;
+    /** Returns a job that writes down these rings, and what this node has lost. */
+    Worker.Job<Boolean> note() {
+        return writing(rings);
     }
 
-    /** Records partitions of which this node has everything now. */
-    void complete(BitSet partitions) {
-        lost.andNot(partitions);
+    private Worker.Job<Boolean> writing(List<Ring> all) {
+        onDisk = !all.isEmpty();
+        List<Membership> members = all.stream().map(Ring::members).toList();
+        EarlierRingsFile.Contents now =
+                new EarlierRingsFile.Contents((BitSet) lost.clone(), members);
+        return () -> {
+            file.write(now);
+            return true;
+        };
     }
 
-    /** Records what this node has copied from an owner. */
+    /** Records that this node has lost something of these partitions, as far as it owned them. */
+    void lose(BitSet partitions) {
+        lost.or(Partitions.and(partitions, node.ring().ownedBy(node.self())));
+        rings.forEach(ring -> lost.or(Partitions.and(partitions, ring.ownedBy(node.self()))));
+        seen.values().forEach(these -> these.andNot(partitions));
+        whole.values().forEach(these -> these.andNot(partitions));
+    }
+
+    /** Records what this node has copied from a peer. */
     void note(Round round) {
-        rings.forEach(ring -> ring.note(round));
+        seen.computeIfAbsent(round.peer, _ -> new BitSet()).or(round.compared);
+        whole.computeIfAbsent(round.peer, _ -> new BitSet()).or(round.whole);
     }
 
     /**
-     * Whether this node owned a partition on one of these rings, and has lost nothing of it since.
+     * Whether this node owns a partition or owned it on one of these rings, and has lost nothing of
+     * it. It may still lack what it has to copy.
      */
-    boolean had(int partition) {
-        return !lost.get(partition)
-                && rings.stream().anyMatch(ring -> ring.owners(partition).contains(node.self()));
+    boolean hasLostNothing(int partition) {
+        boolean owner = node.ring().ownedBy(node.self()).get(partition);
+        for (Ring ring : rings) {
+            owner |= ring.ownedBy(node.self()).get(partition);
+        }
+        return owner && !lost.get(partition);
     }
 
     /** Returns those of the given partitions that this node still has to copy before it answers. */
     BitSet toCopy(BitSet partitions) {
         ClusterConfig now = node.ring().members().config();
         BitSet all = new BitSet();
-        partitions.stream()
-                .filter(p ->
-                        rings.stream()
-                                .anyMatch(ring -> !copies(ring, p).suffice(now.n() - now.w())))
-                .forEach(all::set);
+        for (Ring ring : rings) {
+            List<BitSet> sets = new ArrayList<>(List.of(lost));
+            ring.nodes().forEach(owner -> sets.add(ring.ownedBy(owner)));
+            sets.addAll(seen.values());
+            sets.addAll(whole.values());
+            Partitions.alike(partitions, sets).stream()
+                    .filter(these -> !copies(ring, these.nextSetBit(0)).suffice(now.n() - now.w()))
+                    .forEach(all::or);
+        }
         return all;
     }
 
-    private Copies copies(Earlier ring, int partition) {
-        List<NodeId> owners = ring.owners(partition);
+    private Copies copies(Ring ring, int partition) {
+        List<NodeId> owners = ring.preferenceList(partition).primaries();
         boolean kept = owners.contains(node.self()) && !lost.get(partition);
-        int whole = 0;
+        int complete = 0;
         int others = 0;
-        for (int i = 0; i < owners.size(); i++) {
-            int copy = partition * ring.n() + i;
-            boolean own = owners.get(i).equals(node.self());
-            if (own ? kept : ring.whole.get(copy)) {
-                whole++;
-            } else if (own || ring.seen.get(copy) || !node.isMember(owners.get(i))) {
+        for (NodeId owner : owners) {
+            boolean own = owner.equals(node.self());
+            if (own ? kept : whole.getOrDefault(owner, NONE).get(partition)) {
+                complete++;
+            } else if (own
+                    || seen.getOrDefault(owner, NONE).get(partition)
+                    || !node.isMember(owner)) {
                 others++;
             }
         }
-        return new Copies(ring.n(), ring.ring.members().config().w(), kept, whole, others);
+        return new Copies(owners.size(), ring.members().config().w(), kept, complete, others);
     }
 
-    /** Returns the nodes from which some of the partitions can be copied now. */
+    /** Returns the peers from which some of the partitions can be copied now, with these. */
     Map<NodeId, BitSet> sources(BitSet toCopy) {
         Map<NodeId, BitSet> sources = new TreeMap<>();
         for (NodeId peer : node.peers()) {
-            if (node.failureDetector().isUp(peer) && node.failureDetector().mayAnswer(peer)) {
-                BitSet these = new BitSet();
-                toCopy.stream()
-                        .filter(p -> rings.stream().anyMatch(ring -> ring.mayGive(peer, p)))
-                        .forEach(these::set);
+            BitSet these = new BitSet();
+            rings.forEach(ring -> these.or(ring.ownedBy(peer)));
+            these.and(toCopy);
+            these.andNot(whole.getOrDefault(peer, NONE));
+            FailureDetector peers = node.failureDetector();
+            if (!these.isEmpty() && peers.isUp(peer) && peers.mayAnswer(peer)) {
                 sources.put(peer, these);
             }
         }
-        sources.values().removeIf(BitSet::isEmpty);
         return sources;
     }
 }

@@ -28,10 +28,10 @@ public final class EarlierRingsFile {
     private final CheckedFile file;
 
     /**
-     * @param whole the partitions of which the node has lost nothing that it stored as an owner
+     * @param lost the partitions of which the node may have lost something
      * @param rings the unfinished earlier rings, oldest first
      */
-    record Contents(BitSet whole, List<Membership> rings) {}
+    record Contents(BitSet lost, List<Membership> rings) {}
 
     private final Disk disk;
 
@@ -53,7 +53,7 @@ public final class EarlierRingsFile {
         List<byte[]> rings = contents.rings.stream().map(MembershipCodec::encode).toList();
         int bytes = rings.stream().mapToInt(ring -> Integer.BYTES + ring.length).sum();
         ByteBuffer body = ByteBuffer.allocate(PARTITION_BYTES + bytes);
-        body.put(contents.whole.toByteArray()).position(PARTITION_BYTES);
+        body.put(contents.lost.toByteArray()).position(PARTITION_BYTES);
         rings.forEach(ring -> body.putInt(ring.length).put(ring));
         file.write(body.array());
     }

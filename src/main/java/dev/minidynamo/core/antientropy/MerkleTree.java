@@ -1,6 +1,6 @@
 package dev.minidynamo.core.antientropy;
 
-import dev.minidynamo.core.ring.PreferenceList;
+import dev.minidynamo.core.ring.Partitions;
 import dev.minidynamo.core.ring.Ring;
 import dev.minidynamo.model.NodeId;
 import dev.minidynamo.storage.store.LeafListener;
@@ -29,7 +29,7 @@ public final class MerkleTree implements LeafListener {
     public static final int LEAVES_PER_PARTITION = LEAVES / Ring.PARTITIONS;
 
     static final int ROOT_LEVEL = 0;
-    static final int GROUP_LEVEL = 1;
+
     static final int PARTITION_LEVEL = 2;
     static final int LEAF_LEVEL = 3;
     private static final BitSet NONE = new BitSet();
@@ -38,7 +38,7 @@ public final class MerkleTree implements LeafListener {
     private final NodeId self;
     private final long[] leaves = new long[LEAVES];
     private final long[] partitions = new long[Ring.PARTITIONS];
-    private final int[] entries = new int[LEAVES];
+    private final int[] entries = new int[Ring.PARTITIONS];
 
     /**
      * The partitions that have entries. A group without any of them has the hash 0, which need not
@@ -46,10 +46,7 @@ public final class MerkleTree implements LeafListener {
      */
     private final BitSet filled = new BitSet(Ring.PARTITIONS);
 
-    /**
-     * For each node, the partitions that both it and this node own. For this node, all partitions
-     * that it owns.
-     */
+    /** For each node, the partitions that both it and this node own. */
     private final Map<NodeId, BitSet> shared = new HashMap<>();
 
     private BitSet owned = NONE;
@@ -61,26 +58,10 @@ public final class MerkleTree implements LeafListener {
     }
 
     void arrange(Ring ring) {
+        owned = ring.ownedBy(self);
         shared.clear();
-        ring.nodes().forEach(node -> shared.put(node, new BitSet(Ring.PARTITIONS)));
-        for (int p = 0; p < Ring.PARTITIONS; ) {
-            PreferenceList list = ring.preferenceList(p);
-            int end = p + 1;
-            while (end < Ring.PARTITIONS && ring.preferenceList(end).equals(list)) {
-                end++;
-            }
-            if (list.isPrimary(self)) {
-                for (NodeId owner : list.primaries()) {
-                    shared.computeIfAbsent(owner, _ -> new BitSet()).set(p, end);
-                }
-            }
-            p = end;
-        }
-        owned = shared(self);
-        notOwned = 0;
-        for (int leaf = 0; leaf < LEAVES; leaf++) {
-            notOwned += owned.get(leaf / LEAVES_PER_PARTITION) ? 0 : entries[leaf];
-        }
+        ring.nodes().forEach(node -> shared.put(node, Partitions.and(owned, ring.ownedBy(node))));
+        notOwned = strays().stream().mapToLong(p -> entries[p]).sum();
     }
 
     @Override
@@ -90,9 +71,9 @@ public final class MerkleTree implements LeafListener {
         leaves[leaf] ^= hashBefore ^ hashAfter;
         partitions[partition] ^= mix(leaves[leaf], leaf);
         int more = (hashAfter == 0 ? 0 : 1) - (hashBefore == 0 ? 0 : 1);
-        entries[leaf] += more;
+        entries[partition] += more;
         notOwned += owned.get(partition) ? 0 : more;
-        filled.set(partition, partitions[partition] != 0);
+        filled.set(partition, entries[partition] > 0);
     }
 
     /**
@@ -117,8 +98,7 @@ public final class MerkleTree implements LeafListener {
         if (level == PARTITION_LEVEL) {
             return within.get(index) ? partitions[index] : 0;
         }
-        int first = filled.nextSetBit(firstPartition(level, index));
-        if (first < 0 || first >= endPartition(level, index)) {
+        if (!isAnyBelow(level, index, filled)) {
             return 0;
         }
         long hash = 0;
@@ -149,6 +129,12 @@ public final class MerkleTree implements LeafListener {
         return Math.max(firstPartition(level, index) + 1, firstPartition(level, index + 1));
     }
 
+    /** Whether one of these partitions is below a tree node, or contains it if it is a leaf. */
+    static boolean isAnyBelow(int level, int index, BitSet partitions) {
+        int first = partitions.nextSetBit(firstPartition(level, index));
+        return first >= 0 && first < endPartition(level, index);
+    }
+
     /** Mixes a hash with its position, using the finaliser of MurmurHash3; 0 stays 0. */
     private static long mix(long hash, int place) {
         if (hash == 0) {
@@ -176,8 +162,9 @@ public final class MerkleTree implements LeafListener {
         return owned;
     }
 
-    int entries(int leaf) {
-        return entries[leaf];
+    /** Returns the partitions in which this node has entries although it does not own them. */
+    BitSet strays() {
+        return Partitions.without(filled, owned);
     }
 
     /** Returns the number of entries in partitions that this node does not own. */

@@ -67,7 +67,7 @@ final class OtherOwners {
      */
     List<NodeId> toAsk(List<NodeId> others, boolean everybody) {
         List<NodeId> answering = others.stream().filter(this::canAnswer).toList();
-        if (start.isPassed() || (!everybody && answering.size() >= needed(others))) {
+        if (start.isPassed() || (!everybody && answering.size() >= needed())) {
             return answering;
         }
         return others.stream()
@@ -89,15 +89,12 @@ final class OtherOwners {
     }
 
     /** Returns N-W+1. Of any N-W+1 owners, at least one holds a given acknowledged write. */
-    int needed(List<NodeId> others) {
-        return others.size() + 2 - writeQuorum();
+    int needed() {
+        return node.ring().members().config().n() - writeQuorum() + 1;
     }
 
-    /**
-     * Whether enough owners have answered for a partition, so that no acknowledged write is missed.
-     */
-    boolean suffice(List<NodeId> others, int answeredFor) {
-        return answeredFor >= needed(others);
+    List<NodeId> of(int partition) {
+        return node.owners(partition).stream().filter(owner -> !owner.equals(node.self())).toList();
     }
 
     /**

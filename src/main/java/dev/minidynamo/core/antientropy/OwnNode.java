@@ -8,14 +8,17 @@ import dev.minidynamo.model.Key;
 import dev.minidynamo.model.NodeId;
 import dev.minidynamo.model.Version;
 import dev.minidynamo.model.ports.NodePorts;
+import dev.minidynamo.model.ports.Worker;
 import dev.minidynamo.model.protocol.DataMark;
 import dev.minidynamo.model.protocol.Reply;
+import dev.minidynamo.model.protocol.Reply.KeyCell;
 import dev.minidynamo.model.protocol.Request;
 import dev.minidynamo.model.protocol.Transport;
 import dev.minidynamo.model.protocol.Transport.Priority;
 import dev.minidynamo.storage.store.CellLog;
 import dev.minidynamo.storage.store.WalStore;
 
+import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +43,7 @@ public record OwnNode(
 
     @Override
     public boolean isMember(NodeId node) {
-        return ring.members().contains(node);
+        return ring.nodes().contains(node);
     }
 
     @Override
@@ -88,6 +91,14 @@ public record OwnNode(
         return clock().monotonicNanos() / 1_000_000;
     }
 
+    List<NodeId> owners(int partition) {
+        return ring.preferenceList(partition).primaries();
+    }
+
+    List<NodeId> owners(Key key) {
+        return ring.preferenceList(key).primaries();
+    }
+
     /** Returns all nodes of the ring except this one. */
     List<NodeId> peers() {
         return ring.nodes().stream().filter(node -> !node.equals(self)).toList();
@@ -106,8 +117,15 @@ public record OwnNode(
                 nodes, request, Priority.ANTI_ENTROPY, options.requestTimeoutMillis(), done);
     }
 
+    /** Writes one of the node's small files, for which a full disk gives up its reserve (P9). */
+    public <T> void writeFile(
+            Worker.Job<T> job, Consumer<T> written, Consumer<IOException> failed) {
+        // The other workers may be busy with a snapshot.
+        logPorts().space().writeUrgently(ports.logWorker(), job, written, failed);
+    }
+
     /** Returns a request that writes a copy to an owner. */
-    static Request write(Key key, Cell cell) {
-        return new Request.Write(key, cell, Request.Cause.ANTI_ENTROPY, null);
+    static Request write(KeyCell copy) {
+        return new Request.Write(copy.key(), copy.cell(), Request.Cause.ANTI_ENTROPY, null);
     }
 }

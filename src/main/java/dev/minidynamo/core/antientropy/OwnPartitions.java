@@ -1,9 +1,8 @@
 package dev.minidynamo.core.antientropy;
 
 import dev.minidynamo.core.replica.MayAnswer;
+import dev.minidynamo.core.ring.Partitions;
 import dev.minidynamo.core.ring.Ring;
-import dev.minidynamo.model.Membership;
-import dev.minidynamo.model.ports.Worker;
 import dev.minidynamo.storage.store.CompletePartitions;
 
 import java.util.BitSet;
@@ -18,16 +17,6 @@ import java.util.Collection;
  */
 final class OwnPartitions {
 
-    /**
-     * The state of the file with the complete partitions. The file is outdated if it may still list
-     * partitions that are no longer complete.
-     */
-    private enum Note {
-        OUTDATED,
-        BEING_WRITTEN,
-        CURRENT
-    }
-
     private final OwnNode node;
     private final MerkleTree tree;
     private final CompletePartitions complete;
@@ -35,30 +24,30 @@ final class OwnPartitions {
     /** The partitions that this node still has to compare with their other owners. */
     final BitSet toCompare = new BitSet();
 
-    /**
-     * The partitions that are being compared now, except those in which damage has been found since
-     * the comparison began.
-     */
-    final BitSet underWay = new BitSet();
-
     /** The partitions that are new to this node. It may lack any of their keys. */
-    private final BitSet gained;
+    final BitSet gained;
 
     /** The partitions that this node still has to copy from their earlier owners. */
     final BitSet toCopy = new BitSet();
 
     final EarlierRings earlier;
-    private Note note = Note.OUTDATED;
+
+    /** Counts losses and changes of the ring. A comparison that began before one proves nothing. */
+    long changes;
+
+    /** Whether the files may list partitions as complete that are not, or rings that have ended. */
+    private boolean outdated = true;
+
+    private boolean writing;
 
     OwnPartitions(OwnNode node, MerkleTree tree) {
         this.node = node;
         this.tree = tree;
         this.complete = node.store().completePartitions();
-        this.gained = (BitSet) tree.owned().clone();
-        gained.andNot(complete.known());
+        this.gained = Partitions.without(tree.owned(), complete.known());
         earlier = new EarlierRings(node);
         toCopy.or(earlier.toCopy(tree.owned()));
-        toCompare.or(earlier.isEmpty() ? gained : earlier.lost(gained));
+        lose(earlier.isEmpty() ? gained : Partitions.and(gained, earlier.lost));
     }
 
     // ---- the state of the partitions
@@ -68,14 +57,6 @@ final class OwnPartitions {
             return MayAnswer.NOT_COMPARED;
         }
         return toCopy.get(partition) ? MayAnswer.FEWER_READS : MayAnswer.YES;
-    }
-
-    boolean isAnyPending(int first, int end) {
-        return !toCompare.get(first, end).isEmpty() || !toCopy.get(first, end).isEmpty();
-    }
-
-    boolean isGained(int partition) {
-        return gained.get(partition);
     }
 
     /** Returns the partitions for which this node may not answer yet. */
@@ -100,102 +81,73 @@ final class OwnPartitions {
         return toCopy.get(partition) && !toCompare.get(partition);
     }
 
-    /**
-     * Whether this node has lost nothing that it stored as an owner of the partition, on the
-     * current ring or on an unfinished earlier one. It may still lack what it has to copy.
-     */
-    boolean hasLostNothing(int partition) {
-        return tree.owned().get(partition) ? !toCompare.get(partition) : earlier.had(partition);
-    }
-
     // ---- changes of their state
 
-    void compareAll() {
-        toCompare.or(tree.owned());
+    /**
+     * Records that this node may have lost something of these partitions. It has to compare them
+     * with their other owners, and its own copies do not count for an earlier ring.
+     */
+    void lose(BitSet these) {
+        if (!these.isEmpty()) {
+            BitSet owned = Partitions.and(these, tree.owned());
+            earlier.lose(these);
+            toCompare.or(owned);
+            toCopy.or(earlier.toCopy(owned));
+            changes++;
+            outdated = true;
+        }
     }
 
-    /**
-     * Adds the partitions that are new to this node, and removes those that it no longer owns.
-     *
-     * @param caughtUp whether this node had caught up since its start; otherwise it has to compare
-     *     the new partitions like all others
-     */
-    void ringChanged(Ring before, BitSet ownedBefore, boolean caughtUp) {
-        earlier.add(before, incomplete());
-        BitSet more = (BitSet) tree.owned().clone();
-        more.andNot(ownedBefore);
+    /** Treats the partitions with damaged records as lost. */
+    void noticeDamage() {
+        lose(partitionsOf(node.store().damagedLeaves()));
+    }
+
+    /** Adds the partitions that are new to this node, and removes those that it no longer owns. */
+    void ringChanged(Ring before) {
+        earlier.add(before);
+        BitSet more = Partitions.without(tree.owned(), before.ownedBy(node.self()));
         gained.or(more);
-        if (!caughtUp || earlier.isEmpty()) {
-            toCompare.or(more);
-        }
+        gained.and(tree.owned());
+        toCompare.and(tree.owned());
         toCopy.clear();
         toCopy.or(earlier.toCopy(tree.owned()));
-        toCompare.and(tree.owned());
-        gained.and(tree.owned());
-        underWay.clear();
-        note = note == Note.BEING_WRITTEN ? note : Note.OUTDATED;
+        if (earlier.isEmpty()) {
+            lose(more);
+        }
+        changes++;
+        outdated = true;
     }
 
     /**
-     * Returns the partitions of which this node does not have everything that it stored as an
-     * owner, as far as it knows.
+     * Records that partitions have been compared with their other owners.
+     *
+     * @param everything whether N-W+1 of these owners may answer for them, so that this node has
+     *     everything now. Otherwise it still needs the copies of the earlier owners. If it does not
+     *     know these, it waits until all members have handed over their copies.
      */
-    private BitSet incomplete() {
-        return earlier.isEmpty() ? pending() : (BitSet) toCompare.clone();
-    }
-
-    /** Returns a job that writes down what this node has, before it adopts the next ring. */
-    Worker.Job<Boolean> noteBefore(Membership next) {
-        return earlier.noteBefore(next, incomplete());
-    }
-
-    void begin(BitSet these) {
-        underWay.clear();
-        underWay.or(these);
-    }
-
-    /** Removes a partition from the current comparison, so that it will be compared again. */
-    void compareAgain(int partition) {
-        underWay.clear(partition);
-    }
-
-    /**
-     * Marks a partition whose earlier owners are unknown. This node must not answer for it until
-     * all members have handed over their copies.
-     */
-    void awaitCopies(int partition) {
-        toCopy.set(partition);
-    }
-
-    /** Marks a partition of which this node now has everything, wherever it was stored. */
-    void hasEverything(int partition) {
-        toCopy.clear(partition);
-    }
-
-    /** Ends a comparison; returns whether at least one partition need not be compared again. */
-    boolean end() {
-        toCompare.andNot(underWay);
-        BitSet whole = (BitSet) underWay.clone();
-        whole.andNot(toCopy);
-        add(whole);
-        return !underWay.isEmpty();
+    void compared(BitSet these, boolean everything) {
+        toCompare.andNot(these);
+        if (everything) {
+            toCopy.andNot(these);
+        } else if (earlier.isEmpty()) {
+            toCopy.or(Partitions.and(these, gained));
+        }
+        add(Partitions.without(these, toCopy));
     }
 
     /**
      * Records what this node has copied from earlier owners; returns whether at least one partition
      * is complete now.
      *
-     * @param within the only partitions that can have become complete. After a copy of one
-     *     partition for a read, a look at all would take too long.
+     * @param within the only partitions that can have become complete
      */
     boolean noteCopied(Collection<Round> rounds, BitSet within) {
         if (earlier.isEmpty()) {
             return false;
         }
         rounds.forEach(earlier::note);
-        BitSet copied = (BitSet) within.clone();
-        copied.and(toCopy);
-        copied.andNot(toCompare);
+        BitSet copied = Partitions.without(Partitions.and(within, toCopy), toCompare);
         copied.andNot(earlier.toCopy(copied));
         toCopy.andNot(copied);
         add(copied);
@@ -208,45 +160,26 @@ final class OwnPartitions {
      * compared.
      */
     void changeEnded() {
-        if (!earlier.isEmpty()) {
-            earlier.clear();
-            note = note == Note.BEING_WRITTEN ? note : Note.OUTDATED;
-        }
-        toCopy.andNot(toCompare);
-        add(toCopy);
+        outdated |= !earlier.isEmpty();
+        earlier.clear();
+        add(Partitions.without(toCopy, toCompare));
         toCopy.clear();
     }
 
     private void add(BitSet whole) {
         gained.andNot(whole);
-        earlier.complete(whole);
+        earlier.lost.andNot(whole);
         complete.add(whole);
     }
 
     // ---- the file of complete partitions
 
     boolean isNoted() {
-        return note == Note.CURRENT;
+        return !outdated && !writing;
     }
 
     void write(Runnable durable) {
         complete.write(durable);
-    }
-
-    /**
-     * Marks partitions with damaged records to be compared again. Until then, this node does not
-     * answer for them.
-     */
-    void noticeDamage() {
-        BitSet damaged = partitionsOf(node.store().damagedLeaves());
-        underWay.andNot(damaged);
-        BitSet owned = (BitSet) damaged.clone();
-        owned.and(tree.owned());
-        toCompare.or(owned);
-        if (!damaged.isEmpty()) {
-            earlier.damaged(damaged);
-            toCopy.or(earlier.toCopy(owned));
-        }
     }
 
     private static BitSet partitionsOf(BitSet leaves) {
@@ -264,34 +197,31 @@ final class OwnPartitions {
      * @param written runs once the file is up to date, but not if it already was
      */
     void noteLosses(Runnable written) {
-        BitSet leaves = node.store().damagedLeaves();
-        if (note == Note.BEING_WRITTEN || (note == Note.CURRENT && leaves.isEmpty())) {
+        if (writing || !outdated) {
             return;
         }
-        noticeDamage();
-        BitSet whole = complete.known();
-        whole.and(tree.owned());
+        BitSet leaves = node.store().damagedLeaves();
+        BitSet whole = Partitions.and(complete.known(), tree.owned());
         whole.andNot(partitionsOf(leaves));
         whole.andNot(toCopy);
-        note = Note.BEING_WRITTEN;
-        long ring = node.ring().fingerprint();
+        writing = true;
+        outdated = false;
         Runnable durable =
                 () -> {
-                    boolean current =
-                            ring == node.ring().fingerprint() && !earlier.isFileOutdated();
-                    note = current ? Note.CURRENT : Note.OUTDATED;
+                    writing = false;
                     leaves.stream().forEach(node.store()::damageRepaired);
                     written.run();
                 };
         if (!earlier.isAnyNoted()) {
             complete.replace(whole, durable);
         } else {
-            node.ports()
-                    .logWorker()
-                    .submit(
-                            earlier.note(incomplete()),
-                            _ -> complete.replace(whole, durable),
-                            _ -> note = Note.OUTDATED);
+            node.writeFile(
+                    earlier.note(),
+                    _ -> complete.replace(whole, durable),
+                    _ -> {
+                        writing = false;
+                        outdated = true;
+                    });
         }
     }
 }

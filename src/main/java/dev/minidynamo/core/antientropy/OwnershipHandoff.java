@@ -1,15 +1,12 @@
 package dev.minidynamo.core.antientropy;
 
-import dev.minidynamo.core.ring.Ring;
-import dev.minidynamo.model.NodeId;
 import dev.minidynamo.model.protocol.Reply;
 import dev.minidynamo.model.protocol.Reply.KeyCell;
-import dev.minidynamo.model.protocol.Request;
 import dev.minidynamo.storage.store.EntryRef;
 
 import java.util.ArrayDeque;
+import java.util.BitSet;
 import java.util.Deque;
-import java.util.List;
 
 /**
  * Hands over the copies that this node no longer owns after a change of the ring. Each copy is sent
@@ -48,23 +45,19 @@ final class OwnershipHandoff {
         if (underWay > 0 || tree.notOwned() == 0) {
             return;
         }
+        BitSet strays = tree.strays();
         for (int i = 0; i < MerkleTree.LEAVES && tokens.size() < AT_ONCE; i++) {
             int leaf = cursor;
             cursor = (cursor + 1) % MerkleTree.LEAVES;
             int partition = leaf / MerkleTree.LEAVES_PER_PARTITION;
-            if (tree.entries(leaf) > 0
-                    && !tree.owned().get(partition)
-                    && owners(partition).stream().allMatch(node.failureDetector()::isUp)) {
+            if (strays.get(partition)
+                    && node.owners(partition).stream().allMatch(node.failureDetector()::isUp)) {
                 node.store().leaf(leaf).stream().map(EntryRef::token).forEach(tokens::add);
             }
         }
         progressed = false;
         underWay = 1;
         next();
-    }
-
-    private List<NodeId> owners(int partition) {
-        return node.ring().preferenceList(partition).primaries();
     }
 
     /** Reads one copy in each task, so that a slow disk does not delay heartbeats (P12). */
@@ -76,17 +69,18 @@ final class OwnershipHandoff {
         }
         for (KeyCell stored : node.store().byToken(token)) {
             underWay++;
-            Request write = OwnNode.write(stored.key(), stored.cell());
+
             node.askAll(
-                    owners(Ring.partitionOf(token)),
-                    _ -> write,
+                    node.owners(stored.key()),
+                    _ -> OwnNode.write(stored),
                     replies -> dropIf(replies.values().stream().allMatch(Reply::isStored), stored));
         }
         node.scheduler().execute(this::next);
     }
 
     private void dropIf(boolean everyOwnerHasIt, KeyCell stored) {
-        if (everyOwnerHasIt && !stopped) {
+        // After another change of the ring, this node may own the copy again.
+        if (everyOwnerHasIt && !stopped && !node.isOwner(stored.key())) {
             node.store().giveUp(stored, this::ended);
         } else {
             ended(false);

@@ -1,7 +1,7 @@
 package dev.minidynamo.core.antientropy;
 
 import dev.minidynamo.core.antientropy.MerkleWalk.Differences;
-import dev.minidynamo.core.antientropy.MerkleWalk.Step;
+import dev.minidynamo.core.ring.Partitions;
 import dev.minidynamo.core.ring.Ring;
 import dev.minidynamo.model.Cell;
 import dev.minidynamo.model.NodeId;
@@ -14,7 +14,6 @@ import dev.minidynamo.model.protocol.Request;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -33,16 +32,14 @@ final class Round {
 
     private final OwnNode node;
     private final Predicate<LeafEntry> wanted;
-    private final Consumer<Round> ended;
+
     private final MerkleWalk walk;
+    private Runnable ended = () -> {};
     private long startedMillis;
     private boolean cancelled;
 
     /** The tokens of the cells that are newer on the peer and still have to be fetched. */
     private final Deque<Long> tokens = new ArrayDeque<>();
-
-    /** The partitions for which the current fetch brings every cell that is newer on the peer. */
-    private final BitSet whole = new BitSet();
 
     final NodeId peer;
 
@@ -51,6 +48,9 @@ final class Round {
 
     /** The compared partitions for which the peer may answer. */
     final BitSet answeredFor = new BitSet();
+
+    /** The compared partitions of which the peer has lost nothing that it stored as an owner. */
+    final BitSet whole = new BitSet();
 
     /**
      * The tokens (positions of keys on the ring) of the entries that this node has and the peer
@@ -73,22 +73,23 @@ final class Round {
     String error = "";
 
     /**
-     * @param ended called once at the end, unless the round is cancelled
+     * @param wanted decides which of the peer's newer entries are fetched
      */
-    Round(OwnNode node, MerkleWalk walk, Predicate<LeafEntry> wanted, Consumer<Round> ended) {
+    Round(OwnNode node, NodeId peer, MerkleWalk walk, Predicate<LeafEntry> wanted) {
         this.node = node;
+        this.peer = peer;
         this.walk = walk;
-        this.peer = walk.peer;
         this.wanted = wanted;
-        this.ended = ended;
     }
 
-    void start() {
+    /** Starts the round; {@code done} runs once at its end, unless the round is cancelled. */
+    void start(Runnable done) {
+        ended = done;
         startedMillis = node.monotonicMillis();
-        perform(walk.first());
+        walkOn();
     }
 
-    /** Ends the round without calling {@code ended}; later answers are ignored. */
+    /** Ends the round silently; later answers are ignored. */
     void cancel() {
         cancelled = true;
     }
@@ -103,20 +104,32 @@ final class Round {
         return node.monotonicMillis() - startedMillis;
     }
 
-    private void perform(Step step) {
-        switch (step) {
-            case Step.Ask(Request request) -> ask(request, r -> perform(walk.answered(r)));
-            case Step.Equal(BitSet partitions) -> {
-                note(partitions, partitions);
-                perform(walk.next());
-            }
-            case Step.Differ(Collection<Differences> partitions) -> repair(partitions);
-            case Step.Finished() -> ended.accept(this);
-            case Step.Failed(String why) -> {
-                error = why;
-                ended.accept(this);
-            }
+    private void walkOn() {
+        Request request = more ? null : walk.next();
+        if (request == null) {
+            ended.run();
+            return;
         }
+        ask(
+                request,
+                reply -> {
+                    Differences found = walk.answered(reply);
+                    if (found == null) {
+                        fail(reply);
+                    } else {
+                        repair(found);
+                    }
+                });
+    }
+
+    private void fail(Reply reply) {
+        error =
+                switch (reply) {
+                    case Reply.Refused refused -> refused.reason() + ": " + refused.detail();
+                    case Reply.Failed failed -> failed.failure() + ": " + failed.detail();
+                    default -> "an answer that does not fit the question";
+                };
+        ended.run();
     }
 
     private void ask(Request request, Consumer<Reply> onReply) {
@@ -133,48 +146,31 @@ final class Round {
                 });
     }
 
-    /**
-     * Records partitions of which this node now has everything that the peer has.
-     *
-     * @param answered those of them for which the peer may answer reads; ignored if the peer may
-     *     not answer any reads
-     */
-    private void note(BitSet partitions, BitSet answered) {
-        compared.or(partitions);
-        if (node.failureDetector().mayAnswer(peer)) {
-            answeredFor.or(answered);
+    private void repair(Differences found) {
+        differing += found.count + found.missing.size();
+        missing.addAll(found.missing);
+        for (LeafEntry entry : found.newer) {
+            if (wanted.test(entry) && node.store().hasRoomFor(entry.token())) {
+                tokens.add(entry.token());
+            } else {
+                lacks(found, entry.token());
+            }
         }
+        fetch(found);
     }
 
-    private void repair(Collection<Differences> partitions) {
-        whole.clear();
-        BitSet answered = new BitSet();
-        for (Differences found : partitions) {
-            differing += found.count + found.missing.size();
-            found.missing.forEach(entry -> missing.add(entry.token()));
-            List<LeafEntry> fetched =
-                    found.newer.stream()
-                            .filter(wanted)
-                            .filter(entry -> node.store().hasRoomFor(entry.token()))
-                            .toList();
-            fetched.forEach(entry -> tokens.add(entry.token()));
-            whole.set(found.partition, fetched.size() == found.newer.size());
-            answered.set(found.partition, found.answeredFor);
-        }
-        fetch(() -> {
-            answered.and(whole);
-            note(whole, answered);
-            more = pulled >= node.options().maxKeysPerRound();
-            perform(more ? new Step.Finished() : walk.next());
-        });
+    /** Records that this node has not got a cell, so that its partition has not been compared. */
+    private static void lacks(Differences found, long token) {
+        found.partitions.clear(Ring.partitionOf(token));
     }
 
-    private void fetch(Runnable done) {
+    private void fetch(Differences found) {
         if (cancelled) {
             return;
         }
         if (tokens.isEmpty()) {
-            done.run();
+            note(found);
+            walkOn();
             return;
         }
         List<Long> some = new ArrayList<>();
@@ -188,39 +184,40 @@ final class Round {
                         cells.forEach(cell -> some.remove(cell.key().token()));
                         // The peer limits the size of its answers. So the remaining cells are
                         // requested again, until an answer is empty.
-                        some.forEach(cells.isEmpty() ? this::lacks : tokens::add);
-                        store(cells, () -> fetch(done));
+                        some.forEach(cells.isEmpty() ? token -> lacks(found, token) : tokens::add);
+                        store(cells, found);
                     } else {
-                        perform(MerkleWalk.unusable(reply));
+                        fail(reply);
                     }
                 });
     }
 
-    private void lacks(long token) {
-        whole.clear(Ring.partitionOf(token));
-    }
-
-    /**
-     * Sends fetched cells to this node itself as writes, so that they are checked like those of
-     * other nodes.
-     */
-    private void store(List<KeyCell> cells, Runnable done) {
-        Runnable one = Scheduler.countdown(cells.size() + 1, done);
+    /** Writes fetched cells by requests to this node, which checks them like all other writes. */
+    private void store(List<KeyCell> cells, Differences found) {
+        Runnable one = Scheduler.countdown(cells.size() + 1, () -> fetch(found));
         for (KeyCell cell : cells) {
-            Request write = OwnNode.write(cell.key(), cell.cell());
             node.send(
                     node.self(),
-                    write,
+                    OwnNode.write(cell),
                     reply -> {
                         if (reply.isStored()) {
                             pulled++;
                         } else {
-                            lacks(cell.key().token());
+                            lacks(found, cell.key().token());
                         }
                         one.run();
                     });
         }
         one.run();
+    }
+
+    private void note(Differences found) {
+        more = pulled >= node.options().maxKeysPerRound();
+        compared.or(found.partitions);
+        if (node.failureDetector().mayAnswer(peer)) {
+            answeredFor.or(Partitions.and(found.answeredFor, found.partitions));
+            whole.or(Partitions.and(found.whole, found.partitions));
+        }
     }
 
     private static long bytesOf(Reply reply) {

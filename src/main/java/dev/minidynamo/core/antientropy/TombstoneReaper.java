@@ -221,7 +221,7 @@ public final class TombstoneReaper {
     private void reapOwn(List<StoredMeta> dead, Runnable next) {
         List<KeyVersion> own =
                 dead.stream()
-                        .filter(t -> owners(t.key()).getFirst().equals(node.self()))
+                        .filter(t -> node.owners(t.key()).getFirst().equals(node.self()))
                         .map(t -> new KeyVersion(t.key(), t.version()))
                         .toList();
         if (own.isEmpty()) {
@@ -283,13 +283,13 @@ public final class TombstoneReaper {
 
     private void reapElsewhereThenHere(List<KeyVersion> agreed, Runnable next) {
         Set<NodeId> others = new TreeSet<>();
-        agreed.forEach(tombstone -> others.addAll(owners(tombstone.key())));
+        agreed.forEach(tombstone -> others.addAll(node.owners(tombstone.key())));
         others.remove(node.self());
         Function<NodeId, Request> theirs =
                 owner ->
                         new Request.ReapTombstones(
                                 agreed.stream()
-                                        .filter(t -> owners(t.key()).contains(owner))
+                                        .filter(t -> node.owners(t.key()).contains(owner))
                                         .toList());
         Consumer<Reply> here =
                 reply -> {
@@ -317,10 +317,6 @@ public final class TombstoneReaper {
         replies.forEach((owner, reply) ->
                 answers.put(owner, reply instanceof Reply.Done ? Answer.AGREES : Answer.SILENT));
         return answers;
-    }
-
-    private List<NodeId> owners(Key key) {
-        return node.ring().preferenceList(key).primaries();
     }
 
     /**
@@ -355,7 +351,7 @@ public final class TombstoneReaper {
     private TombstoneStatus.Partition status(int partition, List<StoredMeta> tombstones) {
         long oldest =
                 tombstones.stream().mapToLong(StoredMeta::deadSinceMillis).min().orElseThrow();
-        NodeId leader = node.ring().preferenceList(partition).primaries().getFirst();
+        NodeId leader = node.owners(partition).getFirst();
         String why = because.get(partition);
         if (oldest > deadBeforeMillis()) {
             why = "too young until " + Instant.ofEpochMilli(oldest + node.options().graceMillis());

@@ -38,7 +38,7 @@ record VectorPruning(OwnNode node) {
     }
 
     private void prune(Key key, Runnable next) {
-        List<NodeId> owners = node.ring().preferenceList(key).primaries();
+        List<NodeId> owners = node.owners(key);
         if (owners.getFirst().equals(node.self())
                 && node.store().read(key) instanceof Reply.Found(Siblings held)
                 && !held.seen().isEmpty()) {

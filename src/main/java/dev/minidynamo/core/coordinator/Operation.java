@@ -237,18 +237,24 @@ abstract class Operation<O> {
      * node answers earlier.
      */
     final void watchForSilence(Round watched) {
+        after(coordinator.options.fallbackAfterMillis(), watched::onSilence);
+    }
+
+    /** Continues a round later, unless the ring changes or the node stops meanwhile. */
+    final void after(long millis, Runnable step) {
         long sentOn = ring;
-        coordinator
-                .ports
-                .scheduler()
-                .after(
-                        coordinator.options.fallbackAfterMillis(),
-                        () -> {
-                            if (!coordinator.stopped && isCurrent(sentOn)) {
-                                watched.onSilence();
-                                proceed();
-                            }
-                        });
+        Runnable task =
+                () -> {
+                    if (!coordinator.stopped && isCurrent(sentOn)) {
+                        step.run();
+                        proceed();
+                    }
+                };
+        if (millis == 0) {
+            coordinator.ports.scheduler().execute(task);
+        } else {
+            coordinator.ports.scheduler().after(millis, task);
+        }
     }
 
     /** Whether a healthy node would have answered the last request by now. */

@@ -56,6 +56,8 @@ final class ReadRound extends Round {
             askOthers();
         } else if (quorum() != Quorum.State.IMPOSSIBLE) {
             read(self);
+            // The own replica answers in the next task, unless it has to copy the key first.
+            operation.after(0, this::askOthers);
         }
     }
 

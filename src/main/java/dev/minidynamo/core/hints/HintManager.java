@@ -13,6 +13,7 @@ import dev.minidynamo.model.protocol.Reply;
 import dev.minidynamo.model.protocol.Reply.Reason;
 import dev.minidynamo.model.version.CellMerge;
 import dev.minidynamo.storage.store.CellLog;
+import dev.minidynamo.storage.store.StoredMeta;
 
 import org.jspecify.annotations.Nullable;
 
@@ -290,7 +291,15 @@ public final class HintManager {
 
     /** Returns the durable hints for a key, in the order of their targets. */
     public List<Reply.HeldHint> heldFor(Key key) {
-        return targets.values().stream().flatMap(hints -> hints.held(key).stream()).toList();
+        List<Reply.HeldHint> held = new ArrayList<>();
+        for (TargetHints hints : targets.values()) {
+            StoredMeta hint = hints.cells.meta(key);
+            if (hint != null) {
+                long age = hints.ageOf(hint.version().wallMillis());
+                held.add(new Reply.HeldHint(hints.target, hint.version(), hint.tombstone(), age));
+            }
+        }
+        return held;
     }
 
     /** Whether a hint may still deliver a value that is older than a delete (P7). */

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -244,17 +243,7 @@ final class TargetHints implements CellsForOthers {
         cells.giveUp(hint.key(), hint.version(), gone -> {});
     }
 
-    Optional<Reply.HeldHint> held(Key key) {
-        return Optional.ofNullable(cells.meta(key))
-                .map(hint ->
-                        new Reply.HeldHint(
-                                target,
-                                hint.version(),
-                                hint.tombstone(),
-                                ageOf(hint.version().wallMillis())));
-    }
-
-    private long ageOf(long writtenMillis) {
+    long ageOf(long writtenMillis) {
         return Math.max(0, node.clock().wallMillis() - writtenMillis);
     }
 

@@ -1,6 +1,5 @@
 package dev.minidynamo.core.node;
 
-import dev.minidynamo.core.ring.Ring;
 import dev.minidynamo.model.Membership;
 import dev.minidynamo.model.NodeId;
 import dev.minidynamo.model.protocol.Reply;
@@ -29,11 +28,8 @@ public final class RingAgreement {
      */
     private long possible = -1;
 
-    /** The ring that this node was last asked to join. */
-    private @Nullable Membership joining;
-
     /** The agreement of this node to a change that a leader has proposed. */
-    private record Promise(NodeId leader, long epoch, long nanos) {}
+    private record Promise(NodeId leader, Membership next, long nanos) {}
 
     RingAgreement(NodeId self, RingKeeper keeper) {
         this.self = self;
@@ -53,7 +49,7 @@ public final class RingAgreement {
         return new Reply.Prepared(Membership.of(keeper.nodesFile.file()), possible);
     }
 
-    String objectionToJoin(Membership next) {
+    String objectionToJoin(NodeId leader, Membership next) {
         if (!keeper.own.store().isEmpty()) {
             return self
                     + " holds data of an earlier life, which would bring deleted values back;"
@@ -62,18 +58,15 @@ public final class RingAgreement {
         if (keeper.ring.members().epoch() != next.epoch() - 1 && next.epoch() > 1) {
             return self + " does not know the ring of the cluster yet; ask again";
         }
-        joining = next;
+        promise = new Promise(leader, next, monotonicNanos());
         return "";
     }
 
-    /**
-     * Whether {@code next} is the ring that this node was asked to join. The node's store was empty
-     * at that time.
-     */
-    boolean hasJoined(Membership next) {
-        return joining != null
-                && joining.epoch() == next.epoch()
-                && Ring.fingerprintOf(joining) == Ring.fingerprintOf(next);
+    /** Whether this node has agreed to a ring. Its leader may have raised the epoch afterwards. */
+    boolean hasAgreedTo(Membership ring) {
+        return promise != null
+                && promise.next.epoch() <= ring.epoch()
+                && promise.next.staying().equals(ring.staying());
     }
 
     /**
@@ -90,14 +83,14 @@ public final class RingAgreement {
             return self + " has another ring; it will have the cluster's in a moment";
         }
         if (promise != null
-                && promise.epoch == next.epoch()
+                && promise.next.epoch() == next.epoch()
                 && !leader.equals(promise.leader)
                 && nanos - promise.nanos < PROMISE_NANOS) {
             return "another change of the ring is under way";
         }
         String why = removal ? "" : whatIsUnfinished(now);
         if (why.isEmpty()) {
-            promise = new Promise(leader, next.epoch(), nanos);
+            promise = new Promise(leader, next, nanos);
             if (!leader.equals(self)) {
                 possible = Math.max(possible, next.outranking(now, -1).epoch());
             }

@@ -95,7 +95,11 @@ public final class RingChanges {
                     // The newcomer has to know from whose ring it takes over its partitions.
                     keeper.exchange(
                             from,
-                            () -> onReply.accept(answer(agreement.objectionToJoin(change.next()))));
+                            () ->
+                                    onReply.accept(
+                                            answer(
+                                                    agreement.objectionToJoin(
+                                                            from, change.next()))));
         }
     }
 

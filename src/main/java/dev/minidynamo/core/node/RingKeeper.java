@@ -245,8 +245,7 @@ public final class RingKeeper {
                     file.write(next);
                     return next;
                 };
-        Worker worker = own.ports().logWorker(); // the other workers may be busy with a snapshot
-        worker.submit(
+        own.writeFile(
                 job,
                 written -> {
                     become(written);
@@ -268,7 +267,7 @@ public final class RingKeeper {
         reach(next);
         if (ring.fingerprint() != before.fingerprint()) {
             own.failureDetector().watch(next.config().ids());
-            antiEntropy.ringChanged(before, changes.agreement().hasJoined(next));
+            antiEntropy.ringChanged(before, changes.agreement().hasAgreedTo(next));
         }
         if (leaves) {
             left.run();

@@ -1,11 +1,11 @@
 package dev.minidynamo.core.ring;
 
+import dev.minidynamo.model.ClusterConfig;
 import dev.minidynamo.model.NodeId;
 
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -26,14 +26,16 @@ public record PreferenceList(List<NodeId> primaries, List<NodeId> fallbacks) {
      * Creates the list from the nodes in clockwise order. The first node of each zone precedes all
      * others, so that the primaries are in different zones if possible.
      */
-    static PreferenceList of(List<NodeId> walk, int n, Map<NodeId, String> zones) {
+    static PreferenceList of(List<NodeId> walk, ClusterConfig config) {
         List<NodeId> spread = new ArrayList<>();
         List<NodeId> rest = new ArrayList<>();
         Set<String> used = new HashSet<>();
         for (NodeId node : walk) {
-            (used.add(zones.get(node)) ? spread : rest).add(node);
+            String zone = config.member(node).zone(); // a node without a zone is its own zone
+            (zone.isEmpty() || used.add(zone) ? spread : rest).add(node);
         }
         spread.addAll(rest);
+        int n = config.n();
         return new PreferenceList(spread.subList(0, n), spread.subList(n, spread.size()));
     }
 

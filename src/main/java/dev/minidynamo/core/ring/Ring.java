@@ -8,6 +8,8 @@ import dev.minidynamo.model.NodeId;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,6 +31,8 @@ public final class Ring {
     public static final int PARTITION_BITS = 14;
 
     public static final int PARTITIONS = 1 << PARTITION_BITS;
+
+    private static final BitSet NONE = new BitSet();
 
     private volatile Layout now;
 
@@ -92,11 +96,14 @@ public final class Ring {
         return false;
     }
 
+    /** Returns the partitions that a node owns. The caller must not modify the set. */
+    public BitSet ownedBy(NodeId node) {
+        return now.owned.getOrDefault(node, NONE);
+    }
+
     /** Returns the share of all replicas that {@code node} owns. All shares together are 1. */
     public double ownership(NodeId node) {
-        Layout layout = now;
-        double replicas = (double) PARTITIONS * layout.members.config().n();
-        return layout.primaryCounts.getOrDefault(node, 0) / replicas;
+        return ownedBy(node).cardinality() / ((double) PARTITIONS * members().config().n());
     }
 
     /** Returns a hash that two rings share only if they assign every key to the same nodes. */
@@ -153,7 +160,7 @@ public final class Ring {
         final List<Vnode> vnodes;
         final PreferenceList[] preferenceLists = new PreferenceList[PARTITIONS];
         final List<PreferenceList> distinctLists;
-        final Map<NodeId, Integer> primaryCounts = new HashMap<>();
+        final Map<NodeId, BitSet> owned = new HashMap<>();
         final long fingerprint;
         final byte[][] siblings;
 
@@ -162,26 +169,21 @@ public final class Ring {
             ClusterConfig config = members.config();
             nodes = config.ids();
             vnodes = tokens();
-            Map<NodeId, String> zones = new HashMap<>();
-            for (ClusterConfig.Member node :
-                    config.nodes()) { // a node without a zone is its own zone
-                zones.put(node.id(), node.zone().isEmpty() ? "#" + node.id() : node.zone());
-            }
-            Map<PreferenceList, PreferenceList> shared = new HashMap<>();
-            int passed = 0; // the number of vnodes before the end of the partition
-            for (int p = 0; p < PARTITIONS; p++) {
-                int before = passed;
-                while (passed < vnodes.size() && partitionOf(vnodes.get(passed).token()) <= p) {
-                    passed++;
+            Set<PreferenceList> distinct = new LinkedHashSet<>();
+            int first = 0;
+            for (int i = 0; i <= vnodes.size(); i++) { // the partitions that end before vnode i
+                int end = i < vnodes.size() ? partitionOf(vnodes.get(i).token()) : PARTITIONS;
+                if (first < end) {
+                    PreferenceList list = PreferenceList.of(walkFrom(i), config);
+                    distinct.add(list);
+                    Arrays.fill(preferenceLists, first, end, list);
+                    for (NodeId owner : list.primaries()) {
+                        owned.computeIfAbsent(owner, _ -> new BitSet()).set(first, end);
+                    }
                 }
-                PreferenceList list =
-                        p > 0 && passed == before
-                                ? preferenceLists[p - 1]
-                                : PreferenceList.of(walkFrom(passed), config.n(), zones);
-                preferenceLists[p] = shared.computeIfAbsent(list, same -> same);
-                list.primaries().forEach(node -> primaryCounts.merge(node, 1, Integer::sum));
+                first = end;
             }
-            distinctLists = List.copyOf(shared.keySet());
+            distinctLists = List.copyOf(distinct);
             fingerprint = fingerprintOf(members);
             siblings =
                     config.siblings().stream()

@@ -18,6 +18,11 @@ public final class LatencyWindow {
     private int[] last = new int[BUCKETS];
     private long count;
 
+    /** The values of {@link #count} when the current period and the one before it began. */
+    private long countBeforeRunning;
+
+    private long countBeforeLast;
+
     public void record(long nanos) {
         long micros = Math.clamp(nanos / 1_000, 0, (1L << MOST_BITS) - 1);
         int shift = Math.max(0, Long.SIZE - EXACT_BITS - Long.numberOfLeadingZeros(micros));
@@ -30,6 +35,8 @@ public final class LatencyWindow {
         Arrays.fill(empty, 0);
         last = running;
         running = empty;
+        countBeforeLast = countBeforeRunning;
+        countBeforeRunning = count;
     }
 
     public long count() {
@@ -41,10 +48,7 @@ public final class LatencyWindow {
      * latencies do not exceed. Returns 0 if there are no latencies.
      */
     public long micros(double percent) {
-        long all = 0;
-        for (int i = 0; i < BUCKETS; i++) {
-            all += running[i] + last[i];
-        }
+        long all = count - countBeforeLast;
         double wanted = Math.max(1, all * percent / 100);
         long seen = 0;
         for (int i = 0; i < BUCKETS && all > 0; i++) {

@@ -35,10 +35,6 @@ public final class CompletePartitions {
         return (BitSet) partitions.clone();
     }
 
-    public boolean contains(int partition) {
-        return partitions.get(partition);
-    }
-
     /** Replaces the set of complete partitions, and writes it unless nothing changed. */
     public void replace(BitSet others, Runnable durable) {
         if (others.equals(partitions)) {

@@ -1,8 +1,6 @@
 package dev.minidynamo.storage.store;
 
-import dev.minidynamo.model.ports.DiskFullException;
 import dev.minidynamo.model.ports.NodePorts;
-import dev.minidynamo.model.ports.Worker;
 import dev.minidynamo.storage.wal.SpaceReserve;
 
 import java.io.IOException;
@@ -70,8 +68,8 @@ final class FileKeeper {
         List<Runnable> told = waiting;
         waiting = new ArrayList<>();
         byte[] now = contents.get();
-        Worker worker = ports.backgroundWorker();
-        worker.submit(
+        space.writeUrgently(
+                ports.backgroundWorker(),
                 () -> {
                     file.write(now);
                     return true;
@@ -85,11 +83,7 @@ final class FileKeeper {
                 },
                 failure -> {
                     waiting.addAll(0, told);
-                    if (failure instanceof DiskFullException && space.foundFull(true, worker)) {
-                        write();
-                    } else {
-                        ports.scheduler().after(SOON_MILLIS, this::write);
-                    }
+                    ports.scheduler().after(SOON_MILLIS, this::write);
                 });
     }
 }

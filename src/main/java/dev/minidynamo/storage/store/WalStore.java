@@ -277,11 +277,14 @@ public final class WalStore {
 
     /** Returns the undamaged entries of a leaf of the Merkle tree, in unsigned token order. */
     public List<EntryRef> leaf(int leaf) {
-        return index.slots(leaf).stream()
-                .filter(slot -> !slot.damaged())
-                .map(slot ->
-                        new EntryRef(slot.token(), slot.timestamp(), slot.hash(), slot.siblings()))
-                .toList();
+        List<EntryRef> entries = new ArrayList<>();
+        for (Slot slot : index.slots(leaf)) {
+            if (!slot.damaged()) {
+                entries.add(
+                        new EntryRef(slot.token(), slot.timestamp(), slot.hash(), slot.siblings()));
+            }
+        }
+        return entries;
     }
 
     /** Reads the cells with this token, except damaged ones. */

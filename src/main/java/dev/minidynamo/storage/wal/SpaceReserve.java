@@ -8,6 +8,7 @@ import dev.minidynamo.model.ports.Worker;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 
 /**
  * A file that reserves disk space for urgent writes (promise P9). It is deleted when the disk is
@@ -77,7 +78,7 @@ public final class SpaceReserve {
      * @param worker the worker that tried the write
      * @return whether the reserve is deleted now, so that the write can be tried again
      */
-    public boolean foundFull(boolean urgent, Worker worker) {
+    boolean foundFull(boolean urgent, Worker worker) {
         spaceShort = true;
         probeLater();
         if (!urgent || released || options.reserveBytes() == 0) {
@@ -86,6 +87,21 @@ public final class SpaceReserve {
         released = true;
         worker.submit(this::release, done -> {}, failure -> {});
         return true;
+    }
+
+    /** Runs a job that writes. If the disk is full, deletes the reserve and runs the job again. */
+    public <T> void writeUrgently(
+            Worker worker, Worker.Job<T> job, Consumer<T> written, Consumer<IOException> failed) {
+        worker.submit(
+                job,
+                written,
+                failure -> {
+                    if (failure instanceof DiskFullException && foundFull(true, worker)) {
+                        worker.submit(job, written, failed);
+                    } else {
+                        failed.accept(failure);
+                    }
+                });
     }
 
     private void probeLater() {

@@ -3,7 +3,6 @@ package dev.minidynamo.core.antientropy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.core.antientropy.MerkleWalk.Differences;
-import dev.minidynamo.core.antientropy.MerkleWalk.Step;
 import dev.minidynamo.core.ring.Ring;
 import dev.minidynamo.model.NodeId;
 import dev.minidynamo.model.protocol.Reply;
@@ -18,7 +17,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -71,24 +69,14 @@ class MerkleWalkTest {
     private Found descend(BitSet wanted) {
         MerkleWalk walk = new MerkleWalk(own.tree, N2, own::leaf, wanted);
         Found found = new Found();
-        Step step = walk.first();
-        while (!(step instanceof Step.Finished)) {
-            step =
-                    switch (step) {
-                        case Step.Ask(Request request) -> walk.answered(answer(request));
-                        case Step.Equal(BitSet partitions) -> {
-                            partitions.stream().forEach(equal::add);
-                            yield walk.next();
-                        }
-                        case Step.Differ(Collection<Differences> partitions) -> {
-                            for (Differences p : partitions) {
-                                p.newer.forEach(e -> found.newer.add(e.token()));
-                                p.missing.forEach(e -> found.missing.add(e.token()));
-                            }
-                            yield walk.next();
-                        }
-                        default -> throw new AssertionError(step);
-                    };
+        for (Request request = walk.next(); request != null; request = walk.next()) {
+            Reply reply = answer(request);
+            Differences differences = walk.answered(reply);
+            if (reply instanceof Reply.Hashes) {
+                differences.partitions.stream().forEach(equal::add);
+            }
+            differences.newer.forEach(entry -> found.newer.add(entry.token()));
+            found.missing.addAll(differences.missing);
         }
         return found;
     }
@@ -110,10 +98,8 @@ class MerkleWalkTest {
         return new Reply.LeafEntries(entries);
     }
 
-    private static BitSet all() {
-        BitSet all = new BitSet();
-        all.set(0, Ring.PARTITIONS);
-        return all;
+    private BitSet all() {
+        return own.tree.shared(N2);
     }
 
     private Found bruteForce(TreeSet<Integer> differing) {
@@ -196,12 +182,10 @@ class MerkleWalkTest {
     void anAnswerThatDoesNotFitEndsTheWalk() {
         own.put(new EntryRef(42, 1, 7, false));
         MerkleWalk descent = new MerkleWalk(own.tree, N2, own::leaf, all());
-        descent.first();
-        assertThat(descent.answered(new Reply.Hashes(List.of(1L, 2L))))
-                .isInstanceOf(Step.Failed.class);
-        assertThat(descent.answered(new Reply.Refused(Reply.Reason.OVERLOADED, "busy")))
-                .isEqualTo(new Step.Failed("OVERLOADED: busy"));
-        assertThat(descent.answered(new Reply.Done())).isInstanceOf(Step.Failed.class);
+        descent.next();
+        assertThat(descent.answered(new Reply.Hashes(List.of(1L, 2L)))).isNull();
+        assertThat(descent.answered(new Reply.Refused(Reply.Reason.OVERLOADED, "busy"))).isNull();
+        assertThat(descent.answered(new Reply.Done())).isNull();
     }
 
     @Test
@@ -216,14 +200,15 @@ class MerkleWalkTest {
     void aPeerThatDoesNotAnswerForAPartitionSaysSo() {
         MerkleWalk walk = new MerkleWalk(own.tree, N2, own::leaf, all());
         own.put(new EntryRef(sharedToken(), 1, 7, false));
-        Step step = walk.first();
-        while (!(step instanceof Step.Differ || step instanceof Step.Finished)) {
-            step =
-                    step instanceof Step.Ask(Request request)
-                            ? walk.answered(marked(answer(request)))
-                            : walk.next();
+        Request request = walk.next();
+        while (request instanceof Request.TreeHashes) {
+            walk.answered(answer(request));
+            request = walk.next();
         }
-        assertThat(((Step.Differ) step).partitions()).noneMatch(p -> p.answeredFor);
+        Differences found = walk.answered(marked(answer(request)));
+        assertThat(found.partitions.cardinality()).isOne();
+        assertThat(found.answeredFor.isEmpty()).isTrue();
+        assertThat(found.whole.isEmpty()).isTrue();
     }
 
     private long sharedToken() {

@@ -165,7 +165,7 @@ final class CoordinatorBench implements Transport {
         return new Scheduler() {
             @Override
             public void execute(Runnable task) {
-                throw new UnsupportedOperationException();
+                timers.add(task);
             }
 
             @Override

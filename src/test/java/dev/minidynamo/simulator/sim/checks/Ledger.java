@@ -187,7 +187,7 @@ final class Ledger {
         }
         onlyHinted.add(key);
         Violation.check(
-                isHinted(key, version) || isForgotten(key, version),
+                isForgotten(key, version) || isHinted(key, version),
                 "I1",
                 () -> "nobody holds the acknowledged " + version + " of " + key);
     }
