@@ -311,7 +311,7 @@ final class CatchUp {
                 rounds.stream()
                         .filter(round ->
                                 these.intersects(copying ? round.whole : round.answeredFor))
-                        .filter(round -> !peers.seenBlank(round.peer))
+                        .filter(round -> !peers.peer(round.peer).wasBlank())
                         .toList();
         if (start.mayHoldDeleted() && witnesses.size() >= otherOwners.needed()) {
             deleted.suspect(these, witnesses);

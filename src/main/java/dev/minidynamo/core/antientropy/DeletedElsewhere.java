@@ -58,6 +58,9 @@ final class DeletedElsewhere {
     private final Supplier<List<? extends CellsForOthers>> hints;
     private long firstMillis = -1;
 
+    /** Whether all cells of the current pass could be checked so far. */
+    private boolean decided;
+
     /** The tokens of old copies in own partitions that the other owners lack. */
     private final Set<Long> lacked = new HashSet<>();
 
@@ -93,7 +96,8 @@ final class DeletedElsewhere {
         firstMillis = firstMillis < 0 ? node.monotonicMillis() : firstMillis;
         List<CellsForOthers> all = new ArrayList<>(hints.get());
         all.add(new StoredCopies());
-        new Pass(node.reapedBeforeMillis(), done).next(all, 0);
+        decided = true;
+        check(all, node.reapedBeforeMillis(), () -> done.accept(decided));
     }
 
     /** The copies that this node no longer owns, and those that the other owners lack. */
@@ -107,7 +111,7 @@ final class DeletedElsewhere {
         @Override
         public EntryPage writtenBefore(long millis, int fromLeaf, int limit) {
             if (tree.notOwned() == 0 && lacked.isEmpty()) {
-                return new EntryPage(List.of(), EntryPage.END);
+                return EntryPage.NONE;
             }
             EntryPage page = node.store().writtenBefore(millis, fromLeaf, limit);
             return new EntryPage(
@@ -142,54 +146,39 @@ final class DeletedElsewhere {
         }
     }
 
-    /** One pass through all cells, a page at a time. */
-    private final class Pass {
-        private final long beforeMillis;
-        private final Consumer<Boolean> done;
-        private boolean decided = true;
-
-        Pass(long beforeMillis, Consumer<Boolean> done) {
-            this.beforeMillis = beforeMillis;
-            this.done = done;
+    private void check(List<CellsForOthers> left, long beforeMillis, Runnable done) {
+        if (left.isEmpty()) {
+            done.run();
+            return;
         }
+        CellsForOthers cells = left.getFirst();
+        node.eachPage(
+                0,
+                leaf -> cells.writtenBefore(beforeMillis, leaf, AT_ONCE),
+                (page, next) ->
+                        Scheduler.forEach(page, (cell, end) -> judge(cell, cells, end), next),
+                () -> check(left.subList(1, left.size()), beforeMillis, done));
+    }
 
-        void next(List<CellsForOthers> left, int leaf) {
-            if (left.isEmpty()) {
-                done.accept(decided);
-            } else if (leaf == EntryPage.END) {
-                next(left.subList(1, left.size()), 0);
-            } else {
-                CellsForOthers cells = left.getFirst();
-                EntryPage page = cells.writtenBefore(beforeMillis, leaf, AT_ONCE);
-                List<StoredMeta> values = // a tombstone cannot bring back a value
-                        page.entries().stream().filter(cell -> !cell.tombstone()).toList();
-                Runnable one =
-                        Scheduler.countdown(values.size() + 1, () -> next(left, page.nextLeaf()));
-                values.forEach(cell -> judge(cell, cells, one));
-                node.scheduler().execute(one);
-            }
+    private void judge(StoredMeta cell, CellsForOthers cells, Runnable end) {
+        Consumer<Boolean> judged =
+                is -> {
+                    decided &= is;
+                    end.run();
+                };
+        if (cell.tombstone()) { // it cannot bring back a value
+            end.run();
+            return;
         }
-
-        private void judge(StoredMeta cell, CellsForOthers cells, Runnable judged) {
-            askAll(
-                    cell,
-                    replies -> {
-                        switch (verdict(cell, cells.target(), replies)) {
-                            case KEPT -> judged.run();
-                            case UNKNOWN -> {
-                                decided = false;
-                                judged.run();
-                            }
-                            case DELETED ->
-                                    cells.drop(
-                                            cell,
-                                            gone -> {
-                                                decided &= gone;
-                                                judged.run();
-                                            });
-                        }
-                    });
-        }
+        askAll(
+                cell,
+                replies -> {
+                    switch (verdict(cell, cells.target(), replies)) {
+                        case KEPT -> judged.accept(true);
+                        case UNKNOWN -> judged.accept(false);
+                        case DELETED -> cells.drop(cell, judged);
+                    }
+                });
     }
 
     /**
@@ -213,7 +202,7 @@ final class DeletedElsewhere {
         long lacking =
                 owners.stream()
                         .filter(owner -> lacks(replies.get(owner)))
-                        .filter(owner -> !node.failureDetector().seenBlank(owner))
+                        .filter(owner -> !node.failureDetector().peer(owner).wasBlank())
                         .count();
         boolean own = target == null && owners.contains(node.self());
         boolean all =

@@ -62,7 +62,9 @@ final class OtherMembers {
      */
     private boolean isAwaited(NodeId member) {
         return node.ring().members().changes() > 0
-                || (peers.isUp(member) && !peers.neverAnswered(member) && !peers.seenBlank(member));
+                || (peers.isUp(member)
+                        && !peers.peer(member).neverAnswered()
+                        && !peers.peer(member).wasBlank());
     }
 
     /**

@@ -72,7 +72,7 @@ final class OtherOwners {
         }
         return others.stream()
                 .filter(this::isUp)
-                .filter(o -> canAnswer(o) || peers.seenBlank(o) || wereBehind.contains(o))
+                .filter(o -> canAnswer(o) || peers.peer(o).wasBlank() || wereBehind.contains(o))
                 .toList();
     }
 
@@ -117,12 +117,13 @@ final class OtherOwners {
         List<NodeId> up = others.stream().filter(this::isUp).toList();
         return switch (start.mayAnswer()) {
             case BLANK ->
-                    1 + others.stream().filter(peers::seenBlank).count() >= writeQuorum()
+                    1 + others.stream().filter(o -> peers.peer(o).wasBlank()).count()
+                                    >= writeQuorum()
                             && others.stream()
                                     .allMatch(o ->
                                             compared.test(o)
-                                                    || peers.blank(o)
-                                                    || peers.neverAnswered(o));
+                                                    || peers.peer(o).isBlank()
+                                                    || peers.peer(o).neverAnswered());
             case AWAY -> areEnough(up, compared, ALONE_MILLIS) && wereBehind.containsAll(up);
             case CUT_OFF ->
                     areEnough(up, compared, StartCheck.ASKING_MILLIS)
@@ -138,6 +139,6 @@ final class OtherOwners {
     }
 
     private boolean remembersThisNode(NodeId peer) {
-        return !DataMark.NONE.equals(peers.markSeenBy(peer));
+        return !DataMark.NONE.equals(peers.peer(peer).markSeen());
     }
 }

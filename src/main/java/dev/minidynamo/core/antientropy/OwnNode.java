@@ -16,14 +16,18 @@ import dev.minidynamo.model.protocol.Request;
 import dev.minidynamo.model.protocol.Transport;
 import dev.minidynamo.model.protocol.Transport.Priority;
 import dev.minidynamo.storage.store.CellLog;
+import dev.minidynamo.storage.store.EntryPage;
+import dev.minidynamo.storage.store.StoredMeta;
 import dev.minidynamo.storage.store.WalStore;
 
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 
 /** Gives background work access to the store of this node and to the other nodes. */
 public record OwnNode(
@@ -57,13 +61,13 @@ public record OwnNode(
     }
 
     @Override
-    public boolean mayTake() {
+    public boolean mayAnswer() {
         return failureDetector.mayAnswer(self);
     }
 
     @Override
     public boolean mayBeReaped(Version version) {
-        return !mayTake() && version.wallMillis() < reapedBeforeMillis();
+        return !mayAnswer() && version.wallMillis() < reapedBeforeMillis();
     }
 
     /**
@@ -87,7 +91,7 @@ public record OwnNode(
         return new DataMark(store.incarnation(), store.durableRecords());
     }
 
-    long monotonicMillis() {
+    public long monotonicMillis() {
         return clock().monotonicNanos() / 1_000_000;
     }
 
@@ -100,7 +104,7 @@ public record OwnNode(
     }
 
     /** Returns all nodes of the ring except this one. */
-    List<NodeId> peers() {
+    public List<NodeId> peers() {
         return ring.nodes().stream().filter(node -> !node.equals(self)).toList();
     }
 
@@ -115,6 +119,21 @@ public record OwnNode(
             Consumer<Map<NodeId, Reply>> done) {
         transport.sendAll(
                 nodes, request, Priority.ANTI_ENTROPY, options.requestTimeoutMillis(), done);
+    }
+
+    /** Goes through the pages of an index one after the other, each in a task of its own. */
+    void eachPage(
+            int leaf,
+            IntFunction<EntryPage> pages,
+            BiConsumer<List<StoredMeta>, Runnable> each,
+            Runnable done) {
+        if (leaf == EntryPage.END) {
+            done.run();
+        } else {
+            EntryPage page = pages.apply(leaf);
+            Runnable next = () -> eachPage(page.nextLeaf(), pages, each, done);
+            each.accept(page.entries(), () -> scheduler().execute(next));
+        }
     }
 
     /** Writes one of the node's small files, for which a full disk gives up its reserve (P9). */

@@ -185,30 +185,26 @@ final class Round {
                         // The peer limits the size of its answers. So the remaining cells are
                         // requested again, until an answer is empty.
                         some.forEach(cells.isEmpty() ? token -> lacks(found, token) : tokens::add);
-                        store(cells, found);
+                        Scheduler.forEach(
+                                cells, (cell, end) -> store(cell, found, end), () -> fetch(found));
                     } else {
                         fail(reply);
                     }
                 });
     }
 
-    /** Writes fetched cells by requests to this node, which checks them like all other writes. */
-    private void store(List<KeyCell> cells, Differences found) {
-        Runnable one = Scheduler.countdown(cells.size() + 1, () -> fetch(found));
-        for (KeyCell cell : cells) {
-            node.send(
-                    node.self(),
-                    OwnNode.write(cell),
-                    reply -> {
-                        if (reply.isStored()) {
-                            pulled++;
-                        } else {
-                            lacks(found, cell.key().token());
-                        }
-                        one.run();
-                    });
-        }
-        one.run();
+    /** Writes a fetched cell by a request to this node, which checks it like all other writes. */
+    private void store(KeyCell cell, Differences found, Runnable end) {
+        Consumer<Reply> heard =
+                reply -> {
+                    if (reply.isStored()) {
+                        pulled++;
+                    } else {
+                        lacks(found, cell.key().token());
+                    }
+                    end.run();
+                };
+        node.send(node.self(), OwnNode.write(cell), heard);
     }
 
     private void note(Differences found) {

@@ -110,7 +110,7 @@ final class StartCheck {
             return;
         }
         List<NodeId> others = node.peers();
-        List<NodeId> told = others.stream().filter(o -> peers.markSeenBy(o) != null).toList();
+        List<NodeId> told = others.stream().filter(o -> peers.peer(o).markSeen() != null).toList();
         if (told.stream().anyMatch(this::sawMore)) {
             mayAnswer = MayAnswer.AWAY;
             writeDown(() -> {});
@@ -126,7 +126,7 @@ final class StartCheck {
     }
 
     private boolean sawMore(NodeId peer) {
-        DataMark seen = peers.markSeenBy(peer);
+        DataMark seen = peers.peer(peer).markSeen();
         return seen != null && !reachedAtStart.covers(seen);
     }
 

@@ -23,11 +23,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 
 /**
  * Removes tombstones and expired cells once nothing that they hide can come back (P7).
@@ -50,7 +48,6 @@ public final class TombstoneReaper {
     private final OwnNode node;
     private final WalStore store;
     private final BiPredicate<Key, Version> holdsOlderHint;
-    private final VectorPruning pruning;
 
     /** The reason why a tombstone was kept in the last pass, by partition. */
     private final Map<Integer, String> because = new TreeMap<>();
@@ -70,7 +67,6 @@ public final class TombstoneReaper {
         this.node = node;
         this.store = node.store();
         this.holdsOlderHint = holdsOlderHint;
-        this.pruning = new VectorPruning(node);
     }
 
     public void start() {
@@ -88,12 +84,12 @@ public final class TombstoneReaper {
      * be synced first, or a power loss could bring back what the tombstone hides.
      */
     public void confirm(Request.ConfirmTombstones request, Consumer<Reply> onReply) {
-        boolean mayAnswer = node.failureDetector().mayAnswer(node.self());
+
         BitSet damaged = store.damagedLeaves();
         List<Boolean> confirmed =
                 request.tombstones().stream()
                         .map(tombstone ->
-                                mayAnswer
+                                node.mayAnswer()
                                         && !damaged.get(MerkleTree.leafOf(tombstone.key().token()))
                                         && isConfirmed(tombstone.key(), tombstone.version()))
                         .toList();
@@ -124,18 +120,16 @@ public final class TombstoneReaper {
      */
     public void reap(Request.ReapTombstones request, Consumer<Reply> onReply) {
         List<KeyVersion> tombstones = request.tombstones();
-        Runnable done = () -> onReply.accept(answer(tombstones));
-        Runnable one = Scheduler.countdown(tombstones.size() + 1, done);
-        for (KeyVersion tombstone : tombstones) {
-            StoredMeta held = store.meta(tombstone.key());
-            if (held == null || isDead(held)) {
-                store.giveUp(tombstone.key(), tombstone.version(), gone -> one.run());
-            } else {
-                one.run(); // A late value has been merged with the tombstone since it was
-                // confirmed.
-            }
+        Scheduler.forEach(tombstones, this::giveUp, () -> onReply.accept(answer(tombstones)));
+    }
+
+    private void giveUp(KeyVersion tombstone, Runnable done) {
+        StoredMeta held = store.meta(tombstone.key());
+        if (held == null || isDead(held)) {
+            store.giveUp(tombstone.key(), tombstone.version(), _ -> done.run());
+        } else { // A late value has been merged with the tombstone since it was confirmed.
+            done.run();
         }
-        one.run();
     }
 
     private Reply answer(List<KeyVersion> tombstones) {
@@ -153,9 +147,12 @@ public final class TombstoneReaper {
         blocked = whatBlocksAll();
         if (blocked.isEmpty()) {
             passing = true;
-            eachPage(
+            node.eachPage(
                     0,
-                    leaf -> store.tombstones(deadBeforeMillis(), leaf, BATCH),
+                    leaf ->
+                            running
+                                    ? store.tombstones(deadBeforeMillis(), leaf, BATCH)
+                                    : EntryPage.NONE,
                     this::reapOwn,
                     this::pruneVectors);
         }
@@ -165,30 +162,11 @@ public final class TombstoneReaper {
         long before = deadBeforeMillis();
         long now = before + node.options().graceMillis();
         long longBefore = Math.max(before, now - VectorPruning.QUIET_MILLIS);
-        eachPage(
+        node.eachPage(
                 0,
-                leaf -> store.siblings(before, longBefore, leaf, BATCH),
-                pruning::prune,
+                leaf -> running ? store.siblings(before, longBefore, leaf, BATCH) : EntryPage.NONE,
+                (quiet, next) -> Scheduler.forEach(quiet, new VectorPruning(node)::prune, next),
                 () -> passing = false);
-    }
-
-    /** Goes through pages of the index one after the other, each in a task of its own. */
-    private void eachPage(
-            int leaf,
-            IntFunction<EntryPage> pages,
-            BiConsumer<List<StoredMeta>, Runnable> each,
-            Runnable done) {
-        EntryPage page = pages.apply(leaf);
-        each.accept(
-                page.entries(),
-                () -> {
-                    if (page.nextLeaf() == EntryPage.END) {
-                        done.run();
-                    } else if (running) {
-                        node.scheduler()
-                                .execute(() -> eachPage(page.nextLeaf(), pages, each, done));
-                    }
-                });
     }
 
     /**
@@ -237,10 +215,8 @@ public final class TombstoneReaper {
     private List<KeyVersion> agreed(List<KeyVersion> tombstones, Map<NodeId, Reply> replies) {
         List<KeyVersion> agreed = new ArrayList<>();
         for (int i = 0; i < tombstones.size(); i++) {
-            Map<NodeId, Answer> answers = new TreeMap<>();
-            for (Map.Entry<NodeId, Reply> reply : replies.entrySet()) {
-                answers.put(reply.getKey(), answer(reply.getValue(), i));
-            }
+            int index = i;
+            Map<NodeId, Answer> answers = answers(replies, reply -> answer(reply, index));
             if (Forgetting.isSafe(answers)) {
                 agreed.add(tombstones.get(i));
             } else {
@@ -257,13 +233,16 @@ public final class TombstoneReaper {
         return Answer.SILENT;
     }
 
+    private static Answer hasForgotten(Reply reply) {
+        return reply instanceof Reply.Done ? Answer.AGREES : Answer.SILENT;
+    }
+
     private static String objection(Map<NodeId, Answer> answers, Map<NodeId, Reply> replies) {
-        for (Map.Entry<NodeId, Reply> reply : replies.entrySet()) {
-            if (answers.get(reply.getKey()) != Answer.AGREES) {
-                return "node " + reply.getKey() + objection(reply.getValue());
-            }
-        }
-        return "";
+        return replies.entrySet().stream()
+                .filter(reply -> answers.get(reply.getKey()) != Answer.AGREES)
+                .map(reply -> "node " + reply.getKey() + objection(reply.getValue()))
+                .findFirst()
+                .orElse("");
     }
 
     private static String objection(Reply reply) {
@@ -300,7 +279,7 @@ public final class TombstoneReaper {
                 others,
                 theirs,
                 replies -> {
-                    if (Forgetting.isSafe(haveForgotten(replies))) {
+                    if (Forgetting.isSafe(answers(replies, TombstoneReaper::hasForgotten))) {
                         reap(new Request.ReapTombstones(agreed), here);
                     } else {
                         next.run();
@@ -308,14 +287,10 @@ public final class TombstoneReaper {
                 });
     }
 
-    /**
-     * Returns which other owners have removed their tombstones. The first owner may remove its own
-     * copies only after all other owners have removed theirs.
-     */
-    private static Map<NodeId, Answer> haveForgotten(Map<NodeId, Reply> replies) {
+    private static Map<NodeId, Answer> answers(
+            Map<NodeId, Reply> replies, Function<Reply, Answer> meaning) {
         Map<NodeId, Answer> answers = new TreeMap<>();
-        replies.forEach((owner, reply) ->
-                answers.put(owner, reply instanceof Reply.Done ? Answer.AGREES : Answer.SILENT));
+        replies.forEach((member, reply) -> answers.put(member, meaning.apply(reply)));
         return answers;
     }
 

@@ -3,7 +3,6 @@ package dev.minidynamo.core.antientropy;
 import dev.minidynamo.model.Key;
 import dev.minidynamo.model.NodeId;
 import dev.minidynamo.model.Siblings;
-import dev.minidynamo.model.ports.Scheduler;
 import dev.minidynamo.model.protocol.Reply;
 import dev.minidynamo.model.protocol.Request;
 import dev.minidynamo.storage.store.StoredMeta;
@@ -27,43 +26,35 @@ record VectorPruning(OwnNode node) {
     static final long QUIET_MILLIS = 600_000;
 
     /**
-     * Shortens the version vectors of these keys where this is possible.
-     *
-     * @param quiet keys that have not been written for some time
+     * Shortens the version vector of a key that has not been written for some time, if possible.
      */
-    void prune(List<StoredMeta> quiet, Runnable done) {
-        Runnable one = Scheduler.countdown(quiet.size() + 1, done);
-        quiet.forEach(entry -> prune(entry.key(), one));
-        one.run();
-    }
-
-    private void prune(Key key, Runnable next) {
-        List<NodeId> owners = node.owners(key);
-        if (owners.getFirst().equals(node.self())
+    void prune(StoredMeta quiet, Runnable done) {
+        Key key = quiet.key();
+        if (node.owners(key).getFirst().equals(node.self())
                 && node.store().read(key) instanceof Reply.Found(Siblings held)
                 && !held.seen().isEmpty()) {
-            pruneIfAllAgree(key, held, owners, next);
+            node.askAll(
+                    node.ring().nodes(),
+                    _ -> new Request.Read(key, null, true),
+                    replies -> pruneIfAllAgree(key, held, replies, done));
         } else {
-            next.run();
+            done.run();
         }
     }
 
-    private void pruneIfAllAgree(Key key, Siblings held, List<NodeId> owners, Runnable next) {
+    private void pruneIfAllAgree(
+            Key key, Siblings held, Map<NodeId, Reply> replies, Runnable done) {
         Map<NodeId, Reply> agreement = new TreeMap<>();
-        for (NodeId other : node.ring().nodes()) {
-            boolean owner = owners.contains(other);
-            agreement.put(other, owner ? new Reply.Found(held) : new Reply.Missing());
+        node.ring().nodes().forEach(member -> agreement.put(member, new Reply.Missing()));
+        node.owners(key).forEach(owner -> agreement.put(owner, new Reply.Found(held)));
+        if (replies.equals(agreement)) {
+            node.store()
+                    .apply(
+                            key,
+                            new Siblings(held.version(), List.of(), held.values()),
+                            _ -> done.run());
+        } else {
+            done.run();
         }
-        node.askAll(
-                node.ring().nodes(),
-                _ -> new Request.Read(key, null, true),
-                replies -> {
-                    if (replies.equals(agreement)) {
-                        Siblings pruned = new Siblings(held.version(), List.of(), held.values());
-                        node.store().apply(key, pruned, _ -> next.run());
-                    } else {
-                        next.run();
-                    }
-                });
     }
 }

@@ -13,16 +13,15 @@ final class Counters {
 
     private final LatencyWindow readLatency = new LatencyWindow();
     private final LatencyWindow writeLatency = new LatencyWindow();
-    private final List<OfMode> modes = Arrays.stream(Mode.values()).map(OfMode::new).toList();
+    private final List<OfMode> modes = Arrays.stream(Mode.values()).map(_ -> new OfMode()).toList();
     long repairs;
     long repairsSkipped;
     int backgroundRepairs;
 
     private static final class OfMode {
 
-        private final Mode mode;
-        private final LatencyCounts.Running readLatency = new LatencyCounts.Running();
-        private final LatencyCounts.Running writeLatency = new LatencyCounts.Running();
+        private final LatencyCounts.Running reads = new LatencyCounts.Running();
+        private final LatencyCounts.Running writes = new LatencyCounts.Running();
         private long written;
         private long rejected;
         private long indeterminate;
@@ -30,11 +29,7 @@ final class Counters {
         private long answered;
         private long unavailable;
 
-        OfMode(Mode mode) {
-            this.mode = mode;
-        }
-
-        ModeStatus status() {
+        ModeStatus status(Mode mode) {
             return new ModeStatus(
                     mode,
                     written,
@@ -43,8 +38,8 @@ final class Counters {
                     diskFull,
                     answered,
                     unavailable,
-                    readLatency.now(),
-                    writeLatency.now());
+                    reads.now(),
+                    writes.now());
         }
     }
 
@@ -55,7 +50,7 @@ final class Counters {
 
     void wrote(Mode mode, WriteOutcome outcome, long nanos) {
         OfMode counts = modes.get(mode.ordinal());
-        counts.writeLatency.record(nanos);
+        counts.writes.record(nanos);
         switch (outcome) {
             case WriteOutcome.Written _ -> counts.written++;
             case WriteOutcome.Rejected _, WriteOutcome.Conflict _ -> {
@@ -70,7 +65,7 @@ final class Counters {
 
     void read(Mode mode, ReadOutcome outcome, long nanos) {
         OfMode counts = modes.get(mode.ordinal());
-        counts.readLatency.record(nanos);
+        counts.reads.record(nanos);
         readLatency.record(nanos);
         if (outcome instanceof ReadOutcome.Unavailable) {
             counts.unavailable++;
@@ -80,7 +75,8 @@ final class Counters {
     }
 
     CoordinatorStatus status(long inFlightBytes) {
-        List<ModeStatus> now = modes.stream().map(OfMode::status).toList();
+        List<ModeStatus> now =
+                Arrays.stream(Mode.values()).map(m -> modes.get(m.ordinal()).status(m)).toList();
         return new CoordinatorStatus(
                 sum(now, ModeStatus::written),
                 sum(now, ModeStatus::rejected),

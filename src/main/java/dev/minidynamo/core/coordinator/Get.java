@@ -20,16 +20,17 @@ final class Get extends Operation<ReadOutcome> {
 
     Get(QuorumCoordinator coordinator, Call<ReadOutcome> call) {
         super(coordinator, call);
-        this.read = new ReadRound(this, this.quorums.r(), neededForNothing());
+        this.read = newRead();
     }
 
-    private int neededForNothing() {
-        return quorums.strict() ? Math.max(quorums.r(), quorums.w()) : quorums.r();
+    private ReadRound newRead() {
+        int r = quorums.r();
+        return new ReadRound(this, r, quorums.strict() ? Math.max(r, quorums.w()) : r);
     }
 
     @Override
     void run() {
-        read = new ReadRound(this, quorums.r(), neededForNothing());
+        read = newRead();
         store = null;
         begin(read, () -> hold(read.newest()));
     }

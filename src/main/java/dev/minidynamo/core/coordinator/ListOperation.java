@@ -131,21 +131,22 @@ final class ListOperation {
      */
     private void confirm(ListOutcome.Page page) {
         List<PageEntry> alive = new ArrayList<>(page.entries());
-        Runnable one =
-                Scheduler.countdown(page.entries().size() + 1, () -> answer(alive, page.next()));
-        for (PageEntry entry : page.entries()) {
-            coordinator.askAll(
-                    withoutIt(entry.key()),
-                    new Request.Inspect(entry.key()),
-                    leftMillis(),
-                    replies -> {
-                        if (replies.values().stream().anyMatch(reply -> hides(reply, entry))) {
-                            alive.remove(entry);
-                        }
-                        one.run();
-                    });
-        }
-        one.run();
+        Scheduler.forEach(
+                page.entries(),
+                (entry, end) -> confirm(entry, alive, end),
+                () -> answer(alive, page.next()));
+    }
+
+    private void confirm(PageEntry entry, List<PageEntry> alive, Runnable end) {
+        Consumer<Map<NodeId, Reply>> heard =
+                replies -> {
+                    if (replies.values().stream().anyMatch(reply -> hides(reply, entry))) {
+                        alive.remove(entry);
+                    }
+                    end.run();
+                };
+        Request inspect = new Request.Inspect(entry.key());
+        coordinator.askAll(withoutIt(entry.key()), inspect, leftMillis(), heard);
     }
 
     private List<NodeId> withoutIt(Key key) {

@@ -116,7 +116,7 @@ final class HintDelivery {
                     up
                             && !node.mayBeReaped(hint.version())
                             && !hint.version().equals(aside.get(hint.key()));
-            case ADOPTED -> node.mayTake();
+            case ADOPTED -> node.mayAnswer();
             case DROPPED -> true;
         };
     }

@@ -112,7 +112,7 @@ public final class HintManager {
                 found -> {
                     found.forEach(manager::add);
                     manager.begin();
-                    // The rest of the node decides about mayTake(), so it is built first.
+                    // The rest of the node decides about mayAnswer(), so it is built first.
                     opened.accept(manager);
                     manager.targets.values().forEach(hints -> hints.delivery.proceed());
                 },

@@ -37,10 +37,10 @@ public interface HintPorts {
     boolean holds(Key key);
 
     /**
-     * Whether this node may move cells from hints to its own store. It may not until it has caught
-     * up after its start, because their values may have been deleted while it was away (P7).
+     * Whether this node has caught up since its start. Until then, it moves no hints to its own
+     * store, because their values may have been deleted while it was away (P7).
      */
-    boolean mayTake();
+    boolean mayAnswer();
 
     /**
      * Whether a write may have been deleted, and its tombstone removed, while this node was away.

@@ -4,13 +4,10 @@ import dev.minidynamo.model.NodeId;
 import dev.minidynamo.model.ports.Clock;
 import dev.minidynamo.model.ports.Scheduler;
 import dev.minidynamo.model.protocol.BatchHeader;
-import dev.minidynamo.model.protocol.DataMark;
 import dev.minidynamo.model.protocol.Reply;
 import dev.minidynamo.model.protocol.Request;
 import dev.minidynamo.model.protocol.Transport;
 import dev.minidynamo.model.protocol.Transport.Priority;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -105,13 +102,6 @@ public class FailureDetector {
         }
     }
 
-    /**
-     * Returns the fingerprint of the ring that a node had at its last message; 0 before the first.
-     */
-    public long ringOf(NodeId node) {
-        return state(node).ringFingerprint;
-    }
-
     /** Sends the first heartbeats, and begins to check the peers at every tick. */
     public void start() {
         running = true;
@@ -125,7 +115,8 @@ public class FailureDetector {
         timer.cancel();
     }
 
-    private PeerState state(NodeId node) {
+    /** Returns what is known of a node. */
+    public PeerState peer(NodeId node) {
         return node.equals(self) ? own : peers.getOrDefault(node, stranger);
     }
 
@@ -134,7 +125,7 @@ public class FailureDetector {
      * down.
      */
     public Liveness liveness(NodeId node) {
-        return state(node).liveness;
+        return peer(node).liveness;
     }
 
     /**
@@ -146,55 +137,16 @@ public class FailureDetector {
     }
 
     public long upMillis(NodeId node) {
-        return state(node).upMillis(clock.monotonicNanos());
+        return peer(node).upMillis(clock.monotonicNanos());
     }
 
     /** Whether a node may answer reads, as its last message said; false before the first. */
     public boolean mayAnswer(NodeId node) {
-        return state(node).mayAnswer;
+        return peer(node).mayAnswer;
     }
 
     public void setOwnMayAnswer(boolean may) {
         own.mayAnswer = may;
-    }
-
-    /**
-     * Whether a peer has no data and may not answer reads, according to its last answer to a
-     * heartbeat.
-     */
-    public boolean blank(NodeId node) {
-        return state(node).blank;
-    }
-
-    /** Whether a peer was {@link #blank} at any time since this node began to watch it. */
-    public boolean seenBlank(NodeId node) {
-        return state(node).seenBlank;
-    }
-
-    /**
-     * Whether a request to a peer has failed, and the peer has never answered since this node began
-     * to watch it.
-     */
-    public boolean neverAnswered(NodeId node) {
-        return state(node).neverAnswered();
-    }
-
-    /**
-     * Returns the last {@link DataMark} that a peer has received from this node; null until the
-     * peer answers a heartbeat. While this node may not answer reads, it sends no marks, so this is
-     * a mark from before its start.
-     */
-    public @Nullable DataMark markSeenBy(NodeId node) {
-        return state(node).markSeen;
-    }
-
-    /**
-     * Returns the identity of a peer's data directory and the number of records that were ever
-     * synced to its log, as the peer last reported them. Returns {@link DataMark#NONE} if it has
-     * not reported them yet.
-     */
-    public DataMark markOf(NodeId node) {
-        return state(node).mark;
     }
 
     /**

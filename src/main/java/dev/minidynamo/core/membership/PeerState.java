@@ -10,7 +10,7 @@ import dev.minidynamo.model.protocol.Reply.Failure;
 import org.jspecify.annotations.Nullable;
 
 /** The state of one peer: when it last answered, and what it reports about its data. */
-final class PeerState {
+public final class PeerState {
 
     /**
      * The interval at which each peer is checked. An overdue peer gets a heartbeat at every check.
@@ -48,14 +48,13 @@ final class PeerState {
     private long timesDown;
     private String lastFailure = "";
 
-    // Reported by the peer. The getters of FailureDetector explain these fields.
     boolean mayAnswer;
-    boolean blank;
-    boolean seenBlank;
-    DataMark mark = DataMark.NONE;
     private long markTimestamp;
-    long ringFingerprint;
-    @Nullable DataMark markSeen;
+    private long ringFingerprint;
+    private DataMark mark = DataMark.NONE;
+    private @Nullable DataMark markSeen;
+    private boolean blank;
+    private boolean seenBlank;
 
     PeerState(NodeId id, long nowNanos) {
         this.id = id;
@@ -84,8 +83,36 @@ final class PeerState {
         return second.observe(process, before, header.mark(), nowNanos);
     }
 
+    /** Returns the fingerprint of the peer's ring at its last message; 0 before the first. */
+    public long ringFingerprint() {
+        return ringFingerprint;
+    }
+
+    /** Returns how much data the peer last reported; {@link DataMark#NONE} before that. */
+    public DataMark mark() {
+        return mark;
+    }
+
+    /**
+     * Returns the last mark that the peer has received from this node; null until it answers a
+     * heartbeat. A node that may not answer sends no marks, so this one is from before its start.
+     */
+    public @Nullable DataMark markSeen() {
+        return markSeen;
+    }
+
+    /** Whether the peer had no data and could not answer reads at its last heartbeat. */
+    public boolean isBlank() {
+        return blank;
+    }
+
+    /** Whether the peer was blank at any time since this node began to watch it. */
+    public boolean wasBlank() {
+        return seenBlank;
+    }
+
     /** Whether a request to the peer has failed, and the peer has never answered. */
-    boolean neverAnswered() {
+    public boolean neverAnswered() {
         return !everHeard && failedSinceHeard;
     }
 

@@ -114,7 +114,7 @@ public record Node(
                                     ports.clock().wallMillis(),
                                     mayAnswer(),
                                     antiEntropy.blankMillisAgo(),
-                                    failureDetector.markOf(from)));
+                                    failureDetector.peer(from).mark()));
             case Request.TreeHashes hashes ->
                     onReply.accept(antiEntropy.answers().treeHashes(from, hashes));
             case Request.LeafList leaves -> onReply.accept(antiEntropy.answers().leafList(leaves));

@@ -15,6 +15,7 @@ import dev.minidynamo.model.Membership;
 import dev.minidynamo.model.ports.NodePorts;
 import dev.minidynamo.model.protocol.RequestHandler;
 import dev.minidynamo.model.version.HybridLogicalClock;
+import dev.minidynamo.model.version.Stamps;
 import dev.minidynamo.storage.store.WalStore;
 
 import java.io.IOException;
@@ -104,18 +105,18 @@ public class NodeAssembly {
         return node;
     }
 
-    private QuorumCoordinator coordinator(OwnNode own, TimestampBound bound) {
+    private QuorumCoordinator coordinator(OwnNode own, Stamps stamps) {
         CoordinatorPorts world =
                 new CoordinatorPorts(
-                        ports.clock(),
-                        ports.scheduler(),
+                        own.clock(),
+                        own.scheduler(),
                         own.transport(),
                         own.failureDetector(),
-                        bound,
+                        stamps,
                         ports.random());
-        return coordinator(
-                new QuorumCoordinator(options.self(), own.ring(), world, options.coordinator()),
-                world);
+        QuorumCoordinator real =
+                new QuorumCoordinator(own.self(), own.ring(), world, options.coordinator());
+        return coordinator(real, world);
     }
 
     // ---- overridden by subclasses

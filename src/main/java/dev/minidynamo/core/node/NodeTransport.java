@@ -12,8 +12,6 @@ import dev.minidynamo.model.protocol.Request;
 import dev.minidynamo.model.protocol.RequestHandler;
 import dev.minidynamo.model.protocol.Transport;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -23,7 +21,7 @@ import java.util.function.Consumer;
 final class NodeTransport implements Transport {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
-    private static final long SWEEP_MILLIS = 25;
+
     private static final Reply LATE =
             new Reply.Failed(Reply.Failure.TIMEOUT, "the own disk did not answer");
 
@@ -37,8 +35,6 @@ final class NodeTransport implements Transport {
     private final Clock clock;
     private final Scheduler scheduler;
     private final Transport remote;
-    private final List<Call> waiting = new ArrayList<>();
-    private boolean sweeping;
 
     private final Ring ring;
 
@@ -80,7 +76,7 @@ final class NodeTransport implements Transport {
         final long deadlineNanos;
         final Consumer<Reply> onReply;
         final long fingerprint = ring.fingerprint();
-        Reply ifLate = LATE;
+        Scheduler.Timer timer = () -> {};
         boolean answered;
 
         Call(
@@ -100,9 +96,18 @@ final class NodeTransport implements Transport {
             return fingerprint != ring.fingerprint() && !request.isAboutTheRing();
         }
 
+        long leftMillis() {
+            return (deadlineNanos - clock.monotonicNanos()) / NANOS_PER_MILLI;
+        }
+
+        void answerIfLate(Reply reply) {
+            timer = scheduler.after(Math.max(0, leftMillis()) + 1, () -> answer(reply));
+        }
+
         void answer(Reply reply) {
             if (!answered) {
                 answered = true;
+                timer.cancel();
                 scheduler.attempt(() -> onReply.accept(reply));
             }
         }
@@ -131,7 +136,7 @@ final class NodeTransport implements Transport {
             call.answer(new Reply.Failed(Reply.Failure.BROKEN, "this node failed, by a bug"));
         }
         if (!call.answered) {
-            await(call);
+            call.answerIfLate(LATE);
         }
     }
 
@@ -153,8 +158,7 @@ final class NodeTransport implements Transport {
                     if (first
                             && reply.isRefusal(Reason.RING_MISMATCH)
                             && !call.request.isAboutTheRing()) {
-                        call.ifLate = reply;
-                        await(call);
+                        call.answerIfLate(reply);
                         parts.rings.exchange(call.to, () -> sendAgain(call, reply));
                     } else {
                         call.answer(reply);
@@ -170,41 +174,15 @@ final class NodeTransport implements Transport {
     private boolean isOfAnotherRing(Call call, Reply reply) {
         return !call.request.isAboutTheRing()
                 && !(reply instanceof Reply.Refused || reply instanceof Reply.Failed)
-                && parts.failureDetector.ringOf(call.to) != call.fingerprint;
+                && parts.failureDetector.peer(call.to).ringFingerprint() != call.fingerprint;
     }
 
     private void sendAgain(Call call, Reply refusal) {
-        long restMillis = (call.deadlineNanos - clock.monotonicNanos()) / NANOS_PER_MILLI;
-        if (!call.answered && restMillis > 0 && !call.isOutdated()) {
-            waiting.remove(call);
-            sendAway(call, restMillis, false);
+        if (!call.answered && call.leftMillis() > 0 && !call.isOutdated()) {
+            call.timer.cancel();
+            sendAway(call, call.leftMillis(), false);
         } else {
             call.answer(refusal);
-        }
-    }
-
-    private void await(Call call) {
-        waiting.add(call);
-        if (!sweeping) {
-            sweeping = true;
-            scheduler.after(SWEEP_MILLIS, this::sweep);
-        }
-    }
-
-    /**
-     * Answers the requests that have timed out. A separate timer for each request would cost more.
-     */
-    private void sweep() {
-        long now = clock.monotonicNanos();
-        for (Call call : List.copyOf(waiting)) {
-            if (now - call.deadlineNanos >= 0) {
-                call.answer(call.ifLate);
-            }
-        }
-        waiting.removeIf(call -> call.answered);
-        sweeping = !waiting.isEmpty();
-        if (sweeping) {
-            scheduler.after(SWEEP_MILLIS, this::sweep);
         }
     }
 }

@@ -12,15 +12,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RingAgreement {
 
-    private static final long PROMISE_NANOS = 4_000_000_000L;
+    private static final long PROMISE_MILLIS = 4_000;
 
     private final NodeId self;
     private final RingKeeper keeper;
     private @Nullable Promise promise;
-    private long farewellNanos;
+    private long farewellMillis;
 
     /** The time since which this node has been leaving the ring, or null. */
-    private @Nullable Long leavingSinceNanos;
+    private @Nullable Long leavingSinceMillis;
 
     /**
      * The highest epoch of the rings that other leaders may have written with the agreement of this
@@ -29,7 +29,7 @@ public final class RingAgreement {
     private long possible = -1;
 
     /** The agreement of this node to a change that a leader has proposed. */
-    private record Promise(NodeId leader, Membership next, long nanos) {}
+    private record Promise(NodeId leader, Membership next, long millis) {}
 
     RingAgreement(NodeId self, RingKeeper keeper) {
         this.self = self;
@@ -41,7 +41,7 @@ public final class RingAgreement {
      * can move to other nodes.
      */
     public void farewell(long millis) {
-        farewellNanos = millis * 1_000_000;
+        farewellMillis = millis;
     }
 
     /** Returns what a leader has to know before it changes the ring. */
@@ -58,7 +58,7 @@ public final class RingAgreement {
         if (keeper.ring.members().epoch() != next.epoch() - 1 && next.epoch() > 1) {
             return self + " does not know the ring of the cluster yet; ask again";
         }
-        promise = new Promise(leader, next, monotonicNanos());
+        promise = new Promise(leader, next, keeper.own.monotonicMillis());
         return "";
     }
 
@@ -78,19 +78,19 @@ public final class RingAgreement {
      */
     String objection(NodeId leader, Membership next, boolean removal) {
         Membership now = keeper.ring.members();
-        long nanos = monotonicNanos();
+        long millis = keeper.own.monotonicMillis();
         if (next.epoch() != now.changes() + 1) {
             return self + " has another ring; it will have the cluster's in a moment";
         }
         if (promise != null
                 && promise.next.epoch() == next.epoch()
                 && !leader.equals(promise.leader)
-                && nanos - promise.nanos < PROMISE_NANOS) {
+                && millis - promise.millis < PROMISE_MILLIS) {
             return "another change of the ring is under way";
         }
         String why = removal ? "" : whatIsUnfinished(now);
         if (why.isEmpty()) {
-            promise = new Promise(leader, next, nanos);
+            promise = new Promise(leader, next, millis);
             if (!leader.equals(self)) {
                 possible = Math.max(possible, next.outranking(now, -1).epoch());
             }
@@ -99,7 +99,7 @@ public final class RingAgreement {
     }
 
     private String whatIsUnfinished(Membership now) {
-        if (!keeper.mayAnswer()) {
+        if (!keeper.own.mayAnswer()) {
             return self + " has yet to catch up after its start";
         }
         if (keeper.pending() > 0) {
@@ -115,20 +115,16 @@ public final class RingAgreement {
 
     void noteLeaving() {
         if (!self.equals(keeper.ring.members().leaving())) {
-            leavingSinceNanos = null;
-        } else if (leavingSinceNanos == null) {
-            leavingSinceNanos = monotonicNanos();
+            leavingSinceMillis = null;
+        } else if (leavingSinceMillis == null) {
+            leavingSinceMillis = keeper.own.monotonicMillis();
         }
     }
 
     private boolean isSayingFarewell(Membership now) {
-        return farewellNanos > 0
+        return farewellMillis > 0
                 && self.equals(now.leaving())
-                && (leavingSinceNanos == null
-                        || monotonicNanos() - leavingSinceNanos < farewellNanos);
-    }
-
-    private long monotonicNanos() {
-        return keeper.own.ports().clock().monotonicNanos();
+                && (leavingSinceMillis == null
+                        || keeper.own.monotonicMillis() - leavingSinceMillis < farewellMillis);
     }
 }

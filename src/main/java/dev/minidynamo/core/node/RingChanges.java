@@ -10,6 +10,8 @@ import dev.minidynamo.model.protocol.Request;
 import dev.minidynamo.model.protocol.Request.ChangeRing.Part;
 import dev.minidynamo.model.protocol.Transport.Priority;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Adds and removes members, one change at a time.
@@ -75,9 +78,16 @@ public final class RingChanges {
     private void tick() {
         agreement.noteLeaving();
         keeper.agree();
-        endLeaving();
-        unifyQuorums();
-        followFiles();
+        Membership now = members();
+        Membership next = ownChange(now);
+        if (next != null && mayOrder(next)) {
+            order(next, false, _ -> {});
+        }
+        followFiles(now);
+    }
+
+    private boolean mayOrder(Membership next) {
+        return !ordering && leader(next).equals(self);
     }
 
     private Membership members() {
@@ -155,8 +165,9 @@ public final class RingChanges {
         prepare(
                 asked.stream().filter(now::contains).toList(),
                 replies -> {
-                    Set<String> outdated = removal ? Set.of() : outdated(replies);
-                    if (outdated.isEmpty()) {
+                    // Earlier versions do not know from which owners they have to copy partitions.
+                    Set<String> outdated = objections(replies, RingChanges::isUnknown, "");
+                    if (removal || outdated.isEmpty()) {
                         askToAgree(next, removal, asked, onReply);
                     } else {
                         decide(next, outdated, onReply);
@@ -180,17 +191,17 @@ public final class RingChanges {
     }
 
     /**
-     * Returns an objection for each member of an earlier version. Such a member does not know from
-     * which earlier owners it has to copy its partitions.
+     * Returns a sentence for each reply that objects; {@code advice} follows if it is a failure.
      */
-    private static Set<String> outdated(Map<NodeId, Reply> replies) {
-        Set<String> objections = new TreeSet<>();
+    private static Set<String> objections(
+            Map<NodeId, Reply> replies, Predicate<Reply> objects, String advice) {
+        Set<String> all = new TreeSet<>();
         replies.forEach((member, reply) -> {
-            if (isUnknown(reply)) {
-                objections.add(objection(member, reply));
+            if (objects.test(reply)) {
+                all.add(objection(member, reply) + (reply instanceof Reply.Failed ? advice : ""));
             }
         });
-        return objections;
+        return all;
     }
 
     private static boolean isUnknown(Reply reply) {
@@ -204,16 +215,13 @@ public final class RingChanges {
         Part agree = removal ? Part.AGREE_TO_REMOVAL : Part.AGREE;
         Function<NodeId, Request> ask =
                 member -> new Request.ChangeRing(next, now.contains(member) ? agree : Part.JOIN);
+        Predicate<Reply> objects = reply -> !(reply instanceof Reply.Done);
         Consumer<Map<NodeId, Reply>> heard =
-                replies -> {
-                    Set<String> objections = new TreeSet<>();
-                    replies.forEach((member, reply) -> {
-                        boolean goneToo = removal && reply instanceof Reply.Failed;
-                        objections.add(objection(member, reply) + (goneToo ? GONE_TOO : ""));
-                    });
-                    objections.remove("");
-                    decide(next, objections, onReply);
-                };
+                replies ->
+                        decide(
+                                next,
+                                objections(replies, objects, removal ? GONE_TOO : ""),
+                                onReply);
         keeper.own.transport().sendAll(asked, ask, Priority.CLIENT, ANSWER_MILLIS, heard);
     }
 
@@ -240,11 +248,7 @@ public final class RingChanges {
     private void tellAll(Membership next, Consumer<Reply> onReply) {
         ordering = false;
         List<NodeId> others = next.config().ids().stream().filter(o -> !o.equals(self)).toList();
-        Runnable one =
-                Scheduler.countdown(
-                        others.size() + 1, () -> onReply.accept(answer(whatKept(next))));
-        others.forEach(other -> keeper.exchange(other, one));
-        one.run();
+        Scheduler.forEach(others, keeper::exchange, () -> onReply.accept(answer(whatKept(next))));
     }
 
     private String whatKept(Membership next) {
@@ -266,56 +270,38 @@ public final class RingChanges {
         };
     }
 
-    /** Removes the leaving member from the ring as soon as it has handed over all its data. */
-    private void endLeaving() {
-        Membership now = members();
-        NodeId left = now.leaving();
-        if (left != null && !ordering) {
-            Membership next = now.without(left).ofFiles(now.ofFiles());
-            if (leader(next).equals(self)) {
-                order(next, false, _ -> {});
-            }
-        }
-    }
-
     /**
-     * Gives all members the {@code r} and {@code w} of this node, if it is the leader and they
-     * differ. This is a change of the ring, so that the members compare their data.
+     * Returns a change that no operator asks for, or null. It removes the leaving member once that
+     * has handed over its data. Or it gives all members the {@code r} and {@code w} of the leader
+     * if they differ; this is a change of the ring, so that the members compare their data.
      */
-    private void unifyQuorums() {
-        Membership now = members();
-        Membership next = new Membership(now.changes() + 1, now.config(), null, now.ofFiles());
-        if (!ordering
-                && keeper.quorumsDiffer()
-                && now.epoch() >= 0
-                && now.leaving() == null
-                && leader(next).equals(self)
-                && now.config().ids().stream().allMatch(keeper.own.failureDetector()::isUp)) {
-            order(next, false, _ -> {});
+    private @Nullable Membership ownChange(Membership now) {
+        NodeId left = now.leaving();
+        if (left != null) {
+            return now.without(left).ofFiles(now.ofFiles());
         }
+        boolean allUp = now.config().ids().stream().allMatch(keeper.own.failureDetector()::isUp);
+        return keeper.quorumsDiffer() && now.epoch() >= 0 && allUp
+                ? new Membership(now.changes() + 1, now.config(), null, now.ofFiles())
+                : null;
     }
 
     /**
      * Changes to the ring of {@code nodes.json} if all members that stay have the same file.
      * Members that joined without a file have no say in {@code r} and {@code w}.
      */
-    private void followFiles() {
-        Membership now = members();
+    private void followFiles(Membership now) {
         NodesFileChange file = keeper.nodesFile;
         Membership next = file.next(now);
-        if (ordering || next == null || !leader(next).equals(self)) {
+        if (next == null || !mayOrder(next)) {
             return;
         }
-        List<NodeId> asked = now.staying().stream().filter(file.file().ids()::contains).toList();
+        Predicate<Reply> sameFile =
+                reply -> reply instanceof Reply.Prepared is && file.agreesWith(is.ofFile(), now);
         prepare(
-                asked,
+                now.staying().stream().filter(file.file().ids()::contains).toList(),
                 replies -> {
-                    boolean all =
-                            replies.values().stream()
-                                    .allMatch(reply ->
-                                            reply instanceof Reply.Prepared prepared
-                                                    && file.agreesWith(prepared.ofFile(), now));
-                    if (all && members().equals(now)) {
+                    if (replies.values().stream().allMatch(sameFile) && members().equals(now)) {
                         order(next, lacksAMember(next), _ -> {});
                     }
                 });

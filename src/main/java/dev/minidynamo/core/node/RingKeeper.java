@@ -6,7 +6,6 @@ import dev.minidynamo.core.antientropy.OwnNode;
 import dev.minidynamo.core.hints.HintManager;
 import dev.minidynamo.core.membership.FailureDetector;
 import dev.minidynamo.core.membership.FailureDetector.Liveness;
-import dev.minidynamo.core.replica.MayAnswer;
 import dev.minidynamo.core.ring.Ring;
 import dev.minidynamo.model.ClusterConfig;
 import dev.minidynamo.model.Membership;
@@ -120,11 +119,6 @@ public final class RingKeeper {
         }
     }
 
-    /** Whether this node may answer reads. */
-    boolean mayAnswer() {
-        return antiEntropy.mayAnswer() == MayAnswer.YES;
-    }
-
     public RingChanges changes() {
         return changes;
     }
@@ -156,13 +150,15 @@ public final class RingKeeper {
      * its members have it. From then on, no node changes to the ring of another file on its own.
      */
     void agree() {
-        if (ring.members().epoch() >= 0 || !mayAnswer()) {
+        if (ring.members().epoch() >= 0 || !own.mayAnswer()) {
             return;
         }
         FailureDetector peers = own.failureDetector();
         long with =
                 ring.nodes().stream()
-                        .filter(o -> o.equals(self) || peers.ringOf(o) == ring.fingerprint())
+                        .filter(o ->
+                                o.equals(self)
+                                        || peers.peer(o).ringFingerprint() == ring.fingerprint())
                         .count();
         if (with * 2 > ring.nodes().size()) {
             learn(ring.members().agreed(), () -> {});

@@ -1,5 +1,8 @@
 package dev.minidynamo.model.ports;
 
+import java.util.Collection;
+import java.util.function.BiConsumer;
+
 /** The event loop of a node. It runs all tasks of the core, one at a time. */
 public interface Scheduler {
 
@@ -33,6 +36,15 @@ public interface Scheduler {
                 done.run();
             }
         };
+    }
+
+    /**
+     * Starts an action for each item; runs {@code done} when all actions have reported their end.
+     */
+    static <T> void forEach(Collection<T> items, BiConsumer<T, Runnable> action, Runnable done) {
+        Runnable one = countdown(items.size() + 1, done);
+        items.forEach(item -> action.accept(item, one));
+        one.run();
     }
 
     interface Timer {

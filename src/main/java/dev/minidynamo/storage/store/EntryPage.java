@@ -6,4 +6,7 @@ import java.util.List;
 public record EntryPage(List<StoredMeta> entries, int nextLeaf) {
 
     public static final int END = -1;
+
+    /** A last page without entries. */
+    public static final EntryPage NONE = new EntryPage(List.of(), END);
 }

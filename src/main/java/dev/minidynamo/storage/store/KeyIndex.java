@@ -106,6 +106,17 @@ final class KeyIndex {
         return buckets[leaf].slots();
     }
 
+    List<EntryRef> entries(int leaf) {
+        List<EntryRef> entries = new ArrayList<>();
+        for (Slot slot : slots(leaf)) {
+            if (!slot.damaged()) {
+                entries.add(
+                        new EntryRef(slot.token(), slot.timestamp(), slot.hash(), slot.siblings()));
+            }
+        }
+        return entries;
+    }
+
     /**
      * Returns the first leaf from {@code leaf} on that has entries; {@link #LEAVES} if there is
      * none.

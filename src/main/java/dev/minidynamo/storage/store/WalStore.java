@@ -277,14 +277,7 @@ public final class WalStore {
 
     /** Returns the undamaged entries of a leaf of the Merkle tree, in unsigned token order. */
     public List<EntryRef> leaf(int leaf) {
-        List<EntryRef> entries = new ArrayList<>();
-        for (Slot slot : index.slots(leaf)) {
-            if (!slot.damaged()) {
-                entries.add(
-                        new EntryRef(slot.token(), slot.timestamp(), slot.hash(), slot.siblings()));
-            }
-        }
-        return entries;
+        return index.entries(leaf);
     }
 
     /** Reads the cells with this token, except damaged ones. */

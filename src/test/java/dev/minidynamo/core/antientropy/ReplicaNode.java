@@ -281,7 +281,7 @@ final class ReplicaNode implements Transport {
                                     net.now(),
                                     antiEntropy.mayAnswer() == MayAnswer.YES,
                                     antiEntropy.blankMillisAgo(),
-                                    failureDetector.markOf(from)));
+                                    failureDetector.peer(from).mark()));
             case Request.TreeHashes hashes ->
                     onReply.accept(antiEntropy.answers().treeHashes(from, hashes));
             case Request.LeafList leaves -> onReply.accept(antiEntropy.answers().leafList(leaves));

@@ -147,7 +147,7 @@ final class HintWorld implements Clock, Transport {
         }
 
         @Override
-        public boolean mayTake() {
+        public boolean mayAnswer() {
             return mayTake;
         }
 

@@ -281,13 +281,13 @@ class FailureDetectorTest {
         net.startAll();
         net.loop.runFor(1_000);
         assertThat(net.node(1).failureDetector.mayAnswer(peer)).isFalse();
-        assertThat(net.node(1).failureDetector.blank(peer)).isTrue();
+        assertThat(net.node(1).failureDetector.peer(peer).isBlank()).isTrue();
         net.node(2).synchronised = true;
         net.node(2).blankMillisAgo = 1_000;
         net.loop.runFor(1_000);
         assertThat(net.node(1).failureDetector.mayAnswer(peer)).isTrue();
-        assertThat(net.node(1).failureDetector.blank(peer)).isFalse();
-        assertThat(net.node(1).failureDetector.seenBlank(peer)).isTrue();
+        assertThat(net.node(1).failureDetector.peer(peer).isBlank()).isFalse();
+        assertThat(net.node(1).failureDetector.peer(peer).wasBlank()).isTrue();
     }
 
     @ParameterizedTest(name = "{0} ms ago: {1}")
@@ -298,7 +298,7 @@ class FailureDetectorTest {
         net.startAll();
         net.loop.runFor(900);
         assertThat(net.node(1).failureDetector.liveness(net.node(2).id)).isEqualTo(Liveness.UP);
-        assertThat(net.node(1).failureDetector.seenBlank(net.node(2).id)).isEqualTo(seen);
+        assertThat(net.node(1).failureDetector.peer(net.node(2).id).wasBlank()).isEqualTo(seen);
     }
 
     @Test
