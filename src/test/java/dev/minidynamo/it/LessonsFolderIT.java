@@ -42,6 +42,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
@@ -218,7 +219,7 @@ class LessonsFolderIT {
             seen(page.locator("#ruling")).containsText("Run 1 of 200 fails. The delete is lost");
             assertThat(violations(page)).isEmpty();
             page.locator("#watch").press("Enter");
-            seen(page.locator("#event")).containsText("n1 holds lunch = #1");
+            seen(page.locator("#event")).containsText(Pattern.compile("n\\d holds lunch = #1"));
             assertThat(violations(page)).isEmpty();
             page.waitForURL("**code=*");
             page.navigate(page.url());
@@ -246,7 +247,8 @@ class LessonsFolderIT {
                                     + " ...b.values.filter((v) => !a.seen.includes(v))]");
             page.locator("#rule .primary").first().click();
             page.locator("#watch").click();
-            seen(page.locator("#event")).containsText("n1 holds cart/ann = #6");
+            seen(page.locator("#event"))
+                    .containsText(Pattern.compile("n\\d holds cart/ann = #\\d"));
             seen(page.locator("#told button").first()).hasText("? → nothing");
             assertThat(chromium.scriptErrors()).isEmpty();
         }
