@@ -17,6 +17,7 @@ import java.util.concurrent.locks.LockSupport;
 /** Nodes of the released version are replaced by today's one by one, while clients write. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the released version is built by a shell")
 @Tag("thorough")
+@Tag("upgrade")
 class UpgradeIT {
 
     private static final int CLIENTS = 4;
