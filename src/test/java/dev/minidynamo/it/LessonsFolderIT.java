@@ -222,7 +222,7 @@ class LessonsFolderIT {
             seen(page.locator("#event")).containsText(Pattern.compile("n\\d holds lunch = #1"));
             assertThat(violations(page)).isEmpty();
             page.waitForURL("**code=*");
-            page.navigate(page.url());
+            page = chromium.open(page.url()); // another visitor, who has not written this text
             seen(page.locator("#ruling")).containsText("Read it before you run it.");
             seen(page.locator("#code")).hasValue("(nodes) => true");
             assertThat(page.frames()).as("frames that could run it").hasSize(1);
