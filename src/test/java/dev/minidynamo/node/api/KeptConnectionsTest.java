@@ -10,8 +10,6 @@ import dev.minidynamo.node.keys.ApiOptions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,7 +22,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Requests over kept connections. */
-@Execution(ExecutionMode.CONCURRENT)
 class KeptConnectionsTest {
 
     private static final int OPERATIONS = 4;
