@@ -32,10 +32,7 @@ import java.util.function.Supplier;
  */
 public final class AntiEntropyScheduler {
 
-    /**
-     * The minimum pause between two rounds with the same peer, if the first one ended because it
-     * had fetched as many keys as a round may fetch.
-     */
+    /** The minimum pause after a round that has reached its limit of keys. */
     private static final long PAUSE_MILLIS = 10;
 
     private final OwnNode node;
@@ -73,9 +70,7 @@ public final class AntiEntropyScheduler {
         }
     }
 
-    /**
-     * @param hints supplies the hints that this node holds, with one element for each target
-     */
+    /** Creates the scheduler; {@code hints} supplies the hints of this node, by target. */
     @SuppressWarnings("this-escape")
     public AntiEntropyScheduler(OwnNode node, Supplier<List<? extends CellsForOthers>> hints) {
         this.node = node;
@@ -166,10 +161,7 @@ public final class AntiEntropyScheduler {
         return start.blankMillisAgo();
     }
 
-    /**
-     * Returns how much data this node has, as every message to a peer reports it; {@link
-     * DataMark#NONE} if this node may not answer reads.
-     */
+    /** Returns how much data this node has; {@link DataMark#NONE} if it may not answer. */
     public DataMark mark() {
         return start.isPassed() ? node.dataMark() : DataMark.NONE;
     }
@@ -197,10 +189,7 @@ public final class AntiEntropyScheduler {
         return peers.computeIfAbsent(peer, _ -> new PeerRounds());
     }
 
-    /**
-     * Whether to compare this node with a peer. A peer that may not answer is left out, because it
-     * may hold deleted values.
-     */
+    /** Leaves out a peer that may not answer, because it may hold deleted values. */
     private boolean mayCompare(NodeId peer) {
         return running
                 && enabled
@@ -216,10 +205,7 @@ public final class AntiEntropyScheduler {
         round.start(() -> ended(round));
     }
 
-    /**
-     * Whether an entry is old enough to be fetched. A very young entry may belong to a write under
-     * way.
-     */
+    /** Whether an entry is too old to belong to a write that is still under way. */
     private boolean isRipe(LeafEntry entry) {
         long written = entry.timestamp() >>> Version.COUNTER_BITS;
         long age = node.failureDetector().clusterMillis() - written;

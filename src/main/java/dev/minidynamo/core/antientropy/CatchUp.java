@@ -32,9 +32,7 @@ final class CatchUp {
         WAITING,
         /** Some partitions are being compared with their owners, one owner after the other. */
         COMPARING,
-        /**
-         * The results of a comparison are being evaluated and written to disk; a pause may follow.
-         */
+        /** The results are being evaluated and written to disk; a pause may follow. */
         CONCLUDING
     }
 
@@ -61,10 +59,7 @@ final class CatchUp {
     /** The current or last comparison. */
     private Comparison comparison;
 
-    /**
-     * Whether this node may have forgotten rings on which it was an owner, because it started
-     * without data or from a backup.
-     */
+    /** Whether this node started empty or from a backup, so it may have forgotten rings. */
     private boolean forgetful;
 
     CatchUp(OwnNode node, MerkleTree tree, StartCheck start, DeletedElsewhere deleted) {
@@ -220,10 +215,7 @@ final class CatchUp {
         }
     }
 
-    /**
-     * Starts to compare each partition for which the owners that {@link OtherOwners} requires can
-     * be asked.
-     */
+    /** Starts to compare each partition of which enough {@link OtherOwners} can be asked. */
     private void compareNext() {
         Map<NodeId, BitSet> toAsk = partitions.earlier.sources(partitions.toCopy);
         BitSet all = new BitSet();

@@ -16,9 +16,7 @@ final class Comparison {
 
     final List<Round> rounds = new ArrayList<>();
 
-    /**
-     * @param partitions the partitions to compare, by peer
-     */
+    /** Prepares one round with each peer, about the given partitions. */
     Comparison(OwnNode node, MerkleTree tree, Map<NodeId, BitSet> partitions) {
         partitions.forEach((peer, these) -> {
             MerkleWalk walk = new MerkleWalk(tree, peer, node.store()::leaf, these);

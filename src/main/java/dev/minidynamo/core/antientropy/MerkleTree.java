@@ -40,10 +40,7 @@ public final class MerkleTree implements LeafListener {
     private final long[] partitions = new long[Ring.PARTITIONS];
     private final int[] entries = new int[Ring.PARTITIONS];
 
-    /**
-     * The partitions that have entries. A group without any of them has the hash 0, which need not
-     * be computed.
-     */
+    /** The partitions that have entries. The hash of a group without any of them is 0. */
     private final BitSet filled = new BitSet(Ring.PARTITIONS);
 
     /** For each node, the partitions that both it and this node own. */
@@ -116,10 +113,7 @@ public final class MerkleTree implements LeafListener {
         return WIDTHS[level];
     }
 
-    /**
-     * Returns the first partition below a tree node. For a leaf, returns the partition that
-     * contains it.
-     */
+    /** Returns the first partition below a tree node, or the partition of a leaf. */
     static int firstPartition(int level, int index) {
         return (int) ((long) index * Ring.PARTITIONS / width(level));
     }
@@ -146,10 +140,7 @@ public final class MerkleTree implements LeafListener {
         return h ^ (h >>> 33);
     }
 
-    /**
-     * Returns the partitions that this node and another node both own. The caller must not modify
-     * the set.
-     */
+    /** Returns the partitions that both nodes own. The caller must not modify the set. */
     BitSet shared(NodeId node) {
         return shared.getOrDefault(node, NONE);
     }

@@ -111,9 +111,7 @@ final class MerkleWalk {
     /** The leaves whose entries are compared next. */
     private final List<Integer> leaves = new ArrayList<>();
 
-    /**
-     * @param ownEntries returns this node's entries of a leaf
-     */
+    /** Prepares a walk; {@code ownEntries} returns this node's entries of a leaf. */
     MerkleWalk(
             MerkleTree tree, NodeId peer, IntFunction<List<EntryRef>> ownEntries, BitSet wanted) {
         this.tree = tree;

@@ -67,10 +67,7 @@ final class OtherMembers {
                         && !peers.peer(member).wasBlank());
     }
 
-    /**
-     * Asks the members that are up and have not finished. Does nothing while earlier requests are
-     * under way.
-     */
+    /** Asks the members that are up and have not finished, unless requests are under way. */
     void ask() {
         List<NodeId> others =
                 node.peers().stream().filter(o -> peers.isUp(o) && !hasFinished(o)).toList();

@@ -70,10 +70,7 @@ public record OwnNode(
         return !mayAnswer() && version.wallMillis() < reapedBeforeMillis();
     }
 
-    /**
-     * Returns the time before which a tombstone may have been removed. All later tombstones still
-     * exist.
-     */
+    /** Returns the time before which a tombstone may have been removed. */
     long reapedBeforeMillis() {
         return failureDetector.clusterMillis() - options.graceMillis();
     }
@@ -83,10 +80,7 @@ public record OwnNode(
         store.apply(key, cell, reply -> store.whenSynced(() -> taken.accept(reply.isStored())));
     }
 
-    /**
-     * Returns the identity of this node's data directory, and the number of records that were ever
-     * synced to its log.
-     */
+    /** Returns the identity of the data directory, and how many records were ever synced. */
     DataMark dataMark() {
         return new DataMark(store.incarnation(), store.durableRecords());
     }

@@ -25,10 +25,7 @@ final class OwnershipHandoff {
     private boolean progressed;
     private boolean stopped;
 
-    /**
-     * The number of copies that this node has handed over to their owners and deleted since it
-     * started.
-     */
+    /** The number of copies that this node has handed over and deleted since it started. */
     long handedOver;
 
     OwnershipHandoff(OwnNode node, MerkleTree tree) {

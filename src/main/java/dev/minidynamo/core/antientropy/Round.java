@@ -52,10 +52,7 @@ final class Round {
     /** The compared partitions of which the peer has lost nothing that it stored as an owner. */
     final BitSet whole = new BitSet();
 
-    /**
-     * The tokens (positions of keys on the ring) of the entries that this node has and the peer
-     * lacks.
-     */
+    /** The tokens of the entries that this node has and the peer lacks. */
     final Set<Long> missing = new HashSet<>();
 
     long entriesListed;
@@ -63,18 +60,13 @@ final class Round {
     long pulled;
     long bytes;
 
-    /**
-     * Whether the round ended before everything was compared, because it had fetched as many keys
-     * as a round may fetch.
-     */
+    /** Whether the round reached its limit of keys before everything was compared. */
     boolean more;
 
     /** The reason why the round failed, or empty. */
     String error = "";
 
-    /**
-     * @param wanted decides which of the peer's newer entries are fetched
-     */
+    /** Prepares a round that fetches those of the peer's newer entries that are wanted. */
     Round(OwnNode node, NodeId peer, MerkleWalk walk, Predicate<LeafEntry> wanted) {
         this.node = node;
         this.peer = peer;

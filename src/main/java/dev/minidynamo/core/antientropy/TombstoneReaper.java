@@ -115,9 +115,7 @@ public final class TombstoneReaper {
         return !held.siblings() || held.deadSinceMillis() < deadBeforeMillis();
     }
 
-    /**
-     * Removes tombstones that every node has confirmed. Replies once none of them can come back.
-     */
+    /** Removes tombstones that all nodes have confirmed; replies once that is durable. */
     public void reap(Request.ReapTombstones request, Consumer<Reply> onReply) {
         List<KeyVersion> tombstones = request.tombstones();
         Scheduler.forEach(tombstones, this::giveUp, () -> onReply.accept(answer(tombstones)));
@@ -294,10 +292,7 @@ public final class TombstoneReaper {
         return answers;
     }
 
-    /**
-     * Returns the tombstones that this node holds and the reasons why they are kept, to be shown to
-     * users.
-     */
+    /** Returns the tombstones that this node holds, and the reasons why they are kept. */
     public TombstoneStatus status() {
         Map<Integer, List<StoredMeta>> byPartition = new TreeMap<>();
         long now = node.clock().wallMillis();

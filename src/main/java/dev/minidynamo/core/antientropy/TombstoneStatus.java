@@ -17,8 +17,6 @@ public record TombstoneStatus(
         String blocked,
         List<Partition> partitions) {
 
-    /**
-     * The number of tombstones and expired cells of a partition, and the reason why they are kept.
-     */
+    /** The number of tombstones and expired cells of a partition, and why they are kept. */
     public record Partition(int partition, int tombstones, String because) {}
 }

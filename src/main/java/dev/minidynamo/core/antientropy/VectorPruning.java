@@ -25,9 +25,7 @@ record VectorPruning(OwnNode node) {
     /** Longer than a write can be under way, and than clocks can differ. */
     static final long QUIET_MILLIS = 600_000;
 
-    /**
-     * Shortens the version vector of a key that has not been written for some time, if possible.
-     */
+    /** Shortens the version vector of a key that was not written lately, if possible. */
     void prune(StoredMeta quiet, Runnable done) {
         Key key = quiet.key();
         if (node.owners(key).getFirst().equals(node.self())

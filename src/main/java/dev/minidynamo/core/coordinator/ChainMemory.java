@@ -43,19 +43,14 @@ final class ChainMemory {
         byKey.computeIfPresent(key, (_, chains) -> change.apply(chains));
     }
 
-    /**
-     * Assigns the version of a write. Returns the context with this write; the write has the newest
-     * version in it.
-     */
+    /** Assigns the version of a write, and returns the context with it as newest version. */
     Siblings add(Key key, Siblings context, Version stamp) {
         Chains chains = of(key).next(context, stamp);
         put(key, chains);
         return context.including(chains.last());
     }
 
-    /**
-     * Remembers the chains of a key, and forgets those of the keys that were not written lately.
-     */
+    /** Remembers the chains of a key, and forgets the keys that were not written lately. */
     private void put(Key key, Chains chains) {
         Chains before = byKey.remove(key);
         size += chains.all().size() - (before == null ? 0 : before.all().size());

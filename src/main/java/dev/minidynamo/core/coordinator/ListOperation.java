@@ -125,10 +125,7 @@ final class ListOperation {
         return b.version().isNewerThan(a.version()) ? b : a;
     }
 
-    /**
-     * For each key, asks the owners that did not return it whether they hold a delete. Removes
-     * deleted keys from the page.
-     */
+    /** Removes each key from the page for which an owner that left it out holds a delete. */
     private void confirm(ListOutcome.Page page) {
         List<PageEntry> alive = new ArrayList<>(page.entries());
         Scheduler.forEach(
@@ -165,10 +162,7 @@ final class ListOperation {
                 && !newer(entry, inspected.own()).equals(entry);
     }
 
-    /**
-     * Answers the client. If the page is empty and more keys follow, requests the next page
-     * instead, as long as there is time.
-     */
+    /** Answers the client, or skips an empty page if more keys follow and there is time. */
     private void answer(List<PageEntry> alive, @Nullable Key next) {
         if (alive.isEmpty() && next != null && leftMillis() > 0) {
             asked = new Request.Scan(asked.prefix(), next, asked.limit());

@@ -28,10 +28,7 @@ abstract class Operation<O> {
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final long STAMP_CHECK_MILLIS = 10;
 
-    /**
-     * Receives a new version, and the time by the majority's clocks, at which the value's time to
-     * live begins.
-     */
+    /** Receives a new version, and the majority's time, at which a time to live begins. */
     interface Stamped {
         void accept(Version version, long nowMillis);
     }
@@ -232,10 +229,7 @@ abstract class Operation<O> {
 
     // ---- time
 
-    /**
-     * Calls {@link Round#onSilence} after {@link CoordinatorOptions#fallbackAfterMillis}. A healthy
-     * node answers earlier.
-     */
+    /** Calls {@link Round#onSilence} once a healthy node would have answered. */
     final void watchForSilence(Round watched) {
         after(coordinator.options.fallbackAfterMillis(), watched::onSilence);
     }

@@ -15,10 +15,7 @@ final class Participant {
 
     final NodeId node;
 
-    /**
-     * The owner for which this node takes part in the round: the node itself, or the owner for
-     * which it stands in.
-     */
+    /** The node itself if it is an owner; otherwise the owner for which it stands in. */
     final NodeId owner;
 
     Answer answer = Answer.UNASKED;
@@ -34,16 +31,10 @@ final class Participant {
     long sentNanos;
     long elapsedNanos;
 
-    /**
-     * Whether the coordinator has already looked for another node to store the write instead of
-     * this one.
-     */
+    /** Whether the coordinator has already looked for another node to store the write. */
     boolean replaced;
 
-    /**
-     * Whether the coordinator or another owner keeps a hint for this owner that does not count
-     * toward W; see {@link StoreRound}.
-     */
+    /** Whether this owner has a hint that does not count toward W; see {@link StoreRound}. */
     boolean hinted;
 
     Participant(NodeId node, NodeId owner) {

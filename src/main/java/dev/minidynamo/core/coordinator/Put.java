@@ -40,9 +40,7 @@ final class Put extends Operation<WriteOutcome> {
     /** Whether replicas may have stored the write before the ring changed. */
     private boolean mayBeStored;
 
-    /**
-     * @param value null to delete
-     */
+    /** Prepares a write of the value, or a delete if the value is null. */
     Put(QuorumCoordinator coordinator, @Nullable Value value, Call<WriteOutcome> call) {
         super(coordinator, call);
         this.value = value;

@@ -170,10 +170,7 @@ public class QuorumCoordinator {
         return ports.clock().wallMillis();
     }
 
-    /**
-     * Returns the time by the majority's clocks, which decides when values with a time to live
-     * expire.
-     */
+    /** Returns the majority's time, which decides when values expire. */
     long clusterMillis() {
         return ports.stamps().nowMillis();
     }

@@ -39,9 +39,7 @@ final class ReadRound extends Round {
     private @Nullable Cell own;
     private @Nullable Cell newest;
 
-    /**
-     * @param neededForNothing the number of replicas that must answer if none of them holds a copy
-     */
+    /** If no replica holds a copy, the round needs {@code neededForNothing} answers. */
     ReadRound(Operation<?> operation, int needed, int neededForNothing) {
         super(operation, needed);
         this.neededForNothing = neededForNothing;

@@ -36,10 +36,7 @@ public record ReplicaAnswer(
          * version is very young.
          */
         STALE,
-        /**
-         * The node holds nothing and needs no repair: it is a fallback, or no node has returned a
-         * copy.
-         */
+        /** The node holds nothing, and is a fallback or no other node has a copy. */
         MISSING,
         /** The node received the request and refused it. */
         REFUSED,

@@ -56,10 +56,7 @@ record Replicas(
         return failureDetector.liveness(node) != Liveness.UP;
     }
 
-    /**
-     * Returns how many of the key's N copies can be stored now, on owners or fallbacks that are not
-     * down; see {@link Places}.
-     */
+    /** Returns how many of the key's N {@link Places} can be filled now. */
     int live() {
         return (int)
                 Stream.concat(primaries().stream(), fallbacks().stream())
@@ -68,10 +65,7 @@ record Replicas(
                         .count();
     }
 
-    /**
-     * Returns a new list of the nodes that may store a hint for an owner. {@link #standIn} removes
-     * nodes from it.
-     */
+    /** Returns the nodes that may store a hint, as a new list for {@link #standIn}. */
     List<NodeId> fallbacks() {
         return ownersOnly ? new ArrayList<>() : new ArrayList<>(nodes.fallbacks());
     }

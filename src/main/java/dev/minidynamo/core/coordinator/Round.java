@@ -33,15 +33,10 @@ abstract class Round {
 
     abstract Quorum.State quorum();
 
-    /**
-     * Called when a healthy node would have answered, so that the round can ask other nodes instead
-     * of silent ones.
-     */
+    /** Called when a healthy node would have answered, so that others can be asked. */
     void onSilence() {}
 
-    /**
-     * Returns the state of the round. A pending round fails when the client's request times out.
-     */
+    /** Returns the state of the round, which fails when the client's request times out. */
     final Quorum.State state() {
         Quorum.State now = quorum();
         return now == Quorum.State.PENDING && expired ? Quorum.State.IMPOSSIBLE : now;

@@ -11,10 +11,7 @@ import dev.minidynamo.model.Version;
  */
 public record Value(byte[] bytes, String contentType, long ttlMillis) {
 
-    /**
-     * Returns the cell to store. Its time to live begins at {@code nowMillis}, the time on the
-     * clocks of most nodes.
-     */
+    /** Returns the cell to store; its time to live begins at the majority's time. */
     Cell.Live cell(Version version, long nowMillis) {
         long expiresAtMillis = ttlMillis == 0 ? Cell.NEVER : nowMillis + ttlMillis;
         return new Cell.Live(version, bytes, contentType, expiresAtMillis);

@@ -27,10 +27,7 @@ public sealed interface WriteOutcome {
     /** No replica has stored the write, and it will never appear. */
     record Rejected(String why, int live, int needed, Rounds rounds) implements WriteOutcome {}
 
-    /**
-     * The write was not stored. {@code why} says what the client must do before it repeats the
-     * write.
-     */
+    /** The write was not stored; {@code why} says what the client must do first. */
     record Conflict(String why, Rounds rounds) implements WriteOutcome {}
 
     /**

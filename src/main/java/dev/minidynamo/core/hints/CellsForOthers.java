@@ -8,14 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.function.Consumer;
 
-/**
- * Cells that a node holds only to pass them on: hints, or copies of keys that it no longer owns.
- */
+/** Cells that a node holds only to pass them on: hints, or copies that it no longer owns. */
 public interface CellsForOthers {
 
-    /**
-     * Returns the target of the hints, or null for copies, which go to all owners of their keys.
-     */
+    /** Returns the target of the hints; null for copies, which go to all owners. */
     @Nullable NodeId target();
 
     /**

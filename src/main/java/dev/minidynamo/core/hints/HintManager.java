@@ -47,10 +47,7 @@ public final class HintManager {
 
     boolean paused;
 
-    /**
-     * The number of hints that this node has moved to its own store, because their target left the
-     * ring.
-     */
+    /** The number of hints moved to this node's store, because their target left the ring. */
     long adopted;
 
     private final Worker worker;
@@ -76,10 +73,7 @@ public final class HintManager {
         DAMAGED
     }
 
-    /**
-     * Receives a report for hints that will not be delivered. The key is null if it is not known
-     * which keys are lost.
-     */
+    /** Is told of hints that will not be delivered. The key is null if it is unknown. */
     public interface LossListener {
         void lost(NodeId target, @Nullable Key key, Loss loss);
     }
@@ -207,10 +201,7 @@ public final class HintManager {
         listeners.forEach(listener -> listener.lost(target, key, loss));
     }
 
-    /**
-     * Calls {@code listener} for every hint that is lost, and at once for each log that is already
-     * known to be damaged.
-     */
+    /** Reports each lost hint from now on, and at once each log that is already damaged. */
     public void onLoss(LossListener listener) {
         listeners.add(listener);
         targets.values().stream()

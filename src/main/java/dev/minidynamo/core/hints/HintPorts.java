@@ -22,10 +22,7 @@ public interface HintPorts {
 
     FailureDetector failureDetector();
 
-    /**
-     * Returns the ports for the logs of hints. These logs share the store's memory for keys and its
-     * reserved disk space.
-     */
+    /** Returns the ports for logs of hints, which share the store's memory and disk reserve. */
     CellLog.Ports logPorts();
 
     boolean isMember(NodeId node);

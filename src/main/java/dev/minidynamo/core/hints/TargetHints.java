@@ -32,9 +32,7 @@ final class TargetHints implements CellsForOthers {
     enum Ending {
         /** The target has the cell, or a newer one. */
         DELIVERED,
-        /**
-         * This node has moved the cell to its own store, because the hint will not be delivered.
-         */
+        /** The hint will not be delivered, so this node has moved it to its own store. */
         ADOPTED,
         /** The hint is deleted, because an operator has dropped all hints for the target. */
         DROPPED
@@ -43,9 +41,7 @@ final class TargetHints implements CellsForOthers {
     /** The maximum size of the hints that wait for the disk, in bytes. */
     static final long MOST_PENDING_BYTES = 16 << 20;
 
-    /**
-     * The most bytes that a record has besides its key and value, unless its content type is long.
-     */
+    /** The most bytes that a record has besides its key, its value and a long content type. */
     private static final int RECORD_BYTES = 96;
 
     final NodeId target;
@@ -90,10 +86,7 @@ final class TargetHints implements CellsForOthers {
         cells.start(this::damaged);
     }
 
-    /**
-     * Stores a hint. {@code done} gets the reply once the hint is durable, or once it is certain
-     * that the hint will not be kept.
-     */
+    /** Stores a hint; {@code done} gets the reply once the hint is durable or refused. */
     void store(Key key, Cell cell, Consumer<Reply> done) {
         StoredMeta held = cells.meta(key);
         boolean siblings = cell instanceof Siblings;

@@ -50,10 +50,7 @@ public class FailureDetector {
     /** The minimum time between two ticks that counts as a pause of this node itself. */
     private static final long OWN_STALL_MILLIS = 600;
 
-    /**
-     * The time for which the clock of a silent peer is still used to find the majority's time.
-     * Clocks drift, but slowly.
-     */
+    /** How long the clock of a silent peer still counts, because clocks drift only slowly. */
     private static final long CLOCK_KEPT_NANOS = 600_000 * NANOS;
 
     /** The maximum difference between two clocks that agree. */
@@ -120,10 +117,7 @@ public class FailureDetector {
         return node.equals(self) ? own : peers.getOrDefault(node, stranger);
     }
 
-    /**
-     * Returns the state of a node. This node itself is always up. A node outside the ring is always
-     * down.
-     */
+    /** Returns the state of a node. This node is up; a node outside the ring is down. */
     public Liveness liveness(NodeId node) {
         return peer(node).liveness;
     }
@@ -171,9 +165,7 @@ public class FailureDetector {
         listeners.add(listener);
     }
 
-    /**
-     * Records the outcome of a request. Any answer shows that the node is alive, even a refusal.
-     */
+    /** Records the outcome of a request. Even a refusal shows that the node is alive. */
     public void observe(NodeId node, Reply outcome, long elapsedNanos) {
         PeerState peer = peers.get(node);
         if (peer != null) {
@@ -208,10 +200,7 @@ public class FailureDetector {
         return 2 * agreeing > count ? median : clocks[0];
     }
 
-    /**
-     * Returns the fraction of the ring's clocks that are known, including this node's own; 1 if all
-     * are.
-     */
+    /** Returns the fraction of the ring's clocks that are known, including this node's own. */
     public double knownClocks() {
         return (double) clocks(clock.wallMillis()).length / (peers.size() + 1);
     }

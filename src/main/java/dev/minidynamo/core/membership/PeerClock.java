@@ -52,10 +52,7 @@ final class PeerClock {
         return best != null && nowNanos - best.takenNanos <= nanos;
     }
 
-    /**
-     * Returns the peer's wall clock at {@code nowNanos} of this node's monotonic clock; 0 if
-     * unknown.
-     */
+    /** Returns the peer's wall clock at a time of this node's monotonic clock; 0 if unknown. */
     long wallMillisAt(long nowNanos) {
         return best == null ? 0 : Math.floorDiv(best.baseNanos + nowNanos, 1_000_000L);
     }

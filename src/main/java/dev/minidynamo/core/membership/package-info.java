@@ -1,6 +1,4 @@
-/**
- * The failure detector, which decides which peers are up and estimates the time from their clocks.
- */
+/** The failure detector: decides which peers are up, and estimates the time by their clocks. */
 @NullMarked
 package dev.minidynamo.core.membership;
 

@@ -48,10 +48,7 @@ public record Node(
         long startedMillis)
         implements WireIdentity {
 
-    /**
-     * Starts the periodic work of the node. This does not wait for any write, because the disk may
-     * be full.
-     */
+    /** Starts the periodic work. Waits for no write, because the disk may be full. */
     public void start() {
         watch.start(this);
         failureDetector.start();

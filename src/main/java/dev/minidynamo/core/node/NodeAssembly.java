@@ -125,10 +125,7 @@ public class NodeAssembly {
         return new Ring(members);
     }
 
-    /**
-     * Returns the hybrid clock. Its floor is the highest timestamp that this node may have given
-     * out before its restart.
-     */
+    /** Returns the hybrid clock, with a floor above all timestamps from before the restart. */
     protected HybridLogicalClock hybridClock(WalStore store) {
         return new HybridLogicalClock(ports.clock(), store.hlcFloor());
     }
@@ -137,9 +134,7 @@ public class NodeAssembly {
         return new AntiEntropyScheduler(own, hints::all);
     }
 
-    /**
-     * Returns the function that decides whether this node may answer reads of a key that it owns.
-     */
+    /** Returns the function that decides whether this node may answer for one of its keys. */
     protected Function<Key, MayAnswer> mayAnswer(AntiEntropyScheduler antiEntropy) {
         return antiEntropy::mayAnswer;
     }

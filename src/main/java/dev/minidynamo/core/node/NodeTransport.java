@@ -25,9 +25,7 @@ final class NodeTransport implements Transport {
     private static final Reply LATE =
             new Reply.Failed(Reply.Failure.TIMEOUT, "the own disk did not answer");
 
-    /**
-     * The reply if the ring has changed since the request. The request may have been carried out.
-     */
+    /** The reply if the ring has changed meanwhile. The request may have been carried out. */
     static final Reply RING_CHANGED =
             new Reply.Refused(Reason.RING_MISMATCH, "the ring has changed");
 
@@ -64,10 +62,7 @@ final class NodeTransport implements Transport {
         return parts.handler;
     }
 
-    /**
-     * A pending request. It is answered exactly once: with the reply or, if it times out, with an
-     * error.
-     */
+    /** A pending request. It is answered exactly once, at the latest when it times out. */
     private final class Call {
 
         final NodeId to;

@@ -6,10 +6,7 @@ import dev.minidynamo.model.protocol.Reply;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * Decides whether this node agrees to a change of the ring that a leader has proposed; see {@link
- * RingChanges}.
- */
+/** Decides whether this node agrees to one of the {@link RingChanges} that a leader proposes. */
 public final class RingAgreement {
 
     private static final long PROMISE_MILLIS = 4_000;
@@ -36,10 +33,7 @@ public final class RingAgreement {
         this.keeper = keeper;
     }
 
-    /**
-     * Sets how long this node at least stays a member after it has begun to leave, so that clients
-     * can move to other nodes.
-     */
+    /** Sets how long a leaving node at least stays a member, so that clients can move away. */
     public void farewell(long millis) {
         farewellMillis = millis;
     }

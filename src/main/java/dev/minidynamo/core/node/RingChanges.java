@@ -190,9 +190,7 @@ public final class RingChanges {
         keeper.own.transport().sendAll(asked, _ -> prepare, Priority.CLIENT, ANSWER_MILLIS, heard);
     }
 
-    /**
-     * Returns a sentence for each reply that objects; {@code advice} follows if it is a failure.
-     */
+    /** Returns a sentence for each reply that objects, with {@code advice} after a failure. */
     private static Set<String> objections(
             Map<NodeId, Reply> replies, Predicate<Reply> objects, String advice) {
         Set<String> all = new TreeSet<>();

@@ -64,9 +64,7 @@ public final class RingKeeper {
     /** The last ring of a peer that differed from this node's only in {@code r} or {@code w}. */
     private @Nullable Membership withOtherQuorums;
 
-    /**
-     * @param maker creates the ring of the given members
-     */
+    /** Keeps the ring of {@code own}; {@code maker} creates the ring of other members. */
     @SuppressWarnings("this-escape")
     RingKeeper(
             ClusterConfig config,
@@ -110,9 +108,7 @@ public final class RingKeeper {
         return new EarlierRingsFile(disk).exists();
     }
 
-    /**
-     * Saves the {@code r} and {@code w} of {@code nodes.json} in a folder of an earlier version.
-     */
+    /** Saves the quorums of {@code nodes.json} in the folder of an earlier version. */
     void keepQuorums() {
         if (ring.members().epoch() >= 0 && !keepsQuorums(own.ports().disk())) {
             write(ring.members());

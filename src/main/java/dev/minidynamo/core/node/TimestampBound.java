@@ -44,10 +44,7 @@ public final class TimestampBound implements Stamps {
     private long startedNanos;
     private long steadyFromNanos;
 
-    /**
-     * The difference between the wall clock and the monotonic clock. It changes only if the wall
-     * clock is set.
-     */
+    /** The wall clock minus the monotonic clock. It changes only if the wall clock is set. */
     private long wallAheadMillis = Long.MIN_VALUE / 2;
 
     private boolean writing;

@@ -1,6 +1,4 @@
-/**
- * Assembles a node from the other packages of the core, manages its ring, and reports its status.
- */
+/** Assembles a node from the other packages of the core, and manages its ring. */
 @NullMarked
 package dev.minidynamo.core.node;
 

@@ -24,10 +24,7 @@ public enum MayAnswer {
      * sloppy reads.
      */
     FEWER_READS,
-    /**
-     * The node has just started, and has yet to learn from its peers whether it had more data
-     * before it stopped.
-     */
+    /** The node has just started, and has yet to learn from its peers if it had more data. */
     UNCHECKED,
     /**
      * The node reached none of its peers when it started, so its data may be an old backup. It

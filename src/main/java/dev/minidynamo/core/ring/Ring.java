@@ -121,10 +121,7 @@ public final class Ring {
         return Bytes.hash(bytes, 0, bytes.length);
     }
 
-    /**
-     * Describes everything that determines the ring, for the error message when two nodes have
-     * different rings.
-     */
+    /** Describes everything that determines the ring, for the error about different rings. */
     public String describe() {
         return describe(now.members);
     }
@@ -149,10 +146,7 @@ public final class Ring {
                 + (members.leaving() == null ? "" : " leaving=" + members.leaving());
     }
 
-    /**
-     * The members of the ring, and everything that is computed from them. A change of the ring
-     * replaces the whole object.
-     */
+    /** The members and everything computed from them. A change of the ring replaces it. */
     private static final class Layout {
 
         final Membership members;
