@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
@@ -32,7 +32,7 @@ public final class LinkFaults {
 
     private final boolean enabled;
     private final LongSupplier monotonicNanos;
-    private final Map<NodeId, Rule> rules = new ConcurrentSkipListMap<>();
+    private final Map<NodeId, Rule> rules = new ConcurrentHashMap<>();
 
     public LinkFaults(boolean enabled, LongSupplier monotonicNanos) {
         this.enabled = enabled;
@@ -80,6 +80,7 @@ public final class LinkFaults {
         return Math.max(0, rule.untilNanos() - monotonicNanos.getAsLong()) / 1_000_000;
     }
 
+    /** Returns the active rules, sorted by peer. */
     public Map<NodeId, Rule> inForce() {
         Map<NodeId, Rule> live = new TreeMap<>(rules);
         live.keySet().removeIf(peer -> rule(peer) == null);

@@ -7,6 +7,7 @@ import dev.minidynamo.model.NodeId;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
 class LinkFaultsTest {
@@ -37,6 +38,21 @@ class LinkFaultsTest {
         assertThat(faults.inForce()).containsOnlyKeys(n3);
         faults.heal();
         assertThat(faults.inForce()).isEmpty();
+    }
+
+    @Test
+    void theRulesCanBeReadWhileAnotherThreadHealsThem() {
+        CompletableFuture<Void> healing =
+                CompletableFuture.runAsync(() -> {
+                    for (int i = 0; i < 500_000; i++) {
+                        faults.put(N2, true, 0, 0, 9);
+                        faults.heal();
+                    }
+                });
+        while (!healing.isDone()) {
+            assertThat(faults.inForce().size()).isLessThan(2);
+        }
+        healing.join();
     }
 
     @Test
