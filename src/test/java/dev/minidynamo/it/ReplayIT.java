@@ -148,7 +148,7 @@ class ReplayIT extends DashboardCluster {
         dashboard.succeed("put", "dinner", "fish");
         dashboard.succeed("put", "supper", "soup");
         dashboard.result().getByText("What happened?").click();
-        seen(dashboard.find("#sentence")).hasText("A client writes supper = soup through n1.");
+        seen(dashboard.find("#sentence")).containsText("A client writes supper = soup through n1.");
         Page still =
                 chromium.open(
                         cluster.dashboardUrl() + "/",

@@ -127,9 +127,14 @@ final class NotedCluster {
                 Membership.of(cluster.shape.config()));
     }
 
-    /** Returns the sentences of all steps but the first. */
+    /** Returns the {@link #text} of all steps but the first. */
     List<String> steps(@Nullable String key) {
-        return replay(key).recording().steps().stream().skip(1).map(Recording.Step::text).toList();
+        return replay(key).recording().steps().stream().skip(1).map(NotedCluster::text).toList();
+    }
+
+    /** Returns the sentences of a step, without the nodes that have stored a write. */
+    static String text(Recording.Step step) {
+        return step.text().replaceFirst(" This is stored on [^.]+\\.", "");
     }
 
     List<String> keys() {

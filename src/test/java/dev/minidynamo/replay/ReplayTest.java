@@ -52,6 +52,21 @@ class ReplayTest {
     }
 
     @Test
+    void aWriteNamesTheNodesThatHaveStoredIt() {
+        NotedCluster nodes = NotedCluster.of(3);
+        nodes.put(1, "lunch", "soup").put(1, "cart/ann", "tea").run(1_000);
+        nodes.kill(2);
+        nodes.run(4_000).put(1, "lunch", "pizza").put(3, "cart/ann", "milk").run(2_000);
+        nodes.start(2);
+        assertThat(nodes.run(4_000).replay(null).recording().steps())
+                .extracting(Recording.Step::text)
+                .contains(
+                        SOUP + " This is stored on n1, n2 and n3.",
+                        PIZZA + " This is stored on n1 and n3.",
+                        "A client writes cart/ann = milk through n3. This is stored on n1 and n3.");
+    }
+
+    @Test
     void aProcessThatIsKilledFromOutsideLosesItsNotesAndItsAgentNoticesItLate() {
         NotedCluster nodes = NotedCluster.of(3);
         nodes.run(900).put(2, "lunch", "soup");
@@ -102,7 +117,7 @@ class ReplayTest {
         nodes.run(90_000);
         Recording recording = nodes.replay(null).recording();
         assertThat(recording.steps())
-                .extracting(step -> step.text().replaceFirst(" n1 answers: .*", ""))
+                .extracting(step -> NotedCluster.text(step).replaceFirst(" n1 answers: .*", ""))
                 .containsExactly(
                         "This is the cluster before it happened. Press Next for each step.",
                         "The network is split: n1 cannot reach n2 and n3.",
@@ -126,7 +141,7 @@ class ReplayTest {
         nodes.run(200_000).put(1, "lunch", "pizza");
         Recording recording = nodes.replay("lunch").recording();
         assertThat(recording.steps())
-                .extracting(Recording.Step::text)
+                .extracting(NotedCluster::text)
                 .containsSubsequence("n2 is killed.", "n3 is paused.", PIZZA);
         assertThat(state(recording, 0, 2).condition()).isEqualTo("up");
         assertThat(state(recording, recording.steps().get(1).to(), 2).condition())
@@ -146,7 +161,7 @@ class ReplayTest {
         nodes.run(4_000);
         Recording recording = nodes.replay(null).recording();
         assertThat(recording.steps())
-                .extracting(Recording.Step::text)
+                .extracting(NotedCluster::text)
                 .contains("All links work again.");
         assertThat(state(recording, recording.events().size() - 1, 1).cutOff()).isEmpty();
     }
@@ -212,7 +227,7 @@ class ReplayTest {
                         new Replays.Choice(null, 0, 3_000_000),
                         Membership.of(NotedCluster.of(3).cluster.shape.config()));
         assertThat(replay.recording().steps())
-                .extracting(Recording.Step::text)
+                .extracting(NotedCluster::text)
                 .containsExactly(
                         "This is the cluster before it happened. n2 is already down. Press Next for"
                                 + " each step.",
@@ -226,7 +241,7 @@ class ReplayTest {
         nodes.put(1, "lunch", value).get(2, "lunch");
         Recording recording = nodes.replay("lunch").recording();
         assertThat(recording.steps())
-                .extracting(Recording.Step::text)
+                .extracting(NotedCluster::text)
                 .contains(
                         "A client writes lunch = " + value + " through n1.",
                         "A client reads lunch through n2. n2 answers: lunch is " + value + ".");
@@ -295,7 +310,7 @@ class ReplayTest {
         nodes.put(1, "traffic:2", "a");
         assertThat(nodes.keys()).containsExactly("e", "d", "c", "b");
         Replay replay = nodes.replay("a");
-        assertThat(replay.recording().steps().get(1).text())
+        assertThat(NotedCluster.text(replay.recording().steps().get(1)))
                 .isEqualTo("A client writes a = x through n1.");
         assertThat(replay.requestAt(Long.MAX_VALUE)).isEqualTo(1);
     }

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -26,6 +27,9 @@ final class Copies {
     /** The time in which a node has stored a value that was sent to it. */
     private static final long STORING_MICROS = 5_000_000;
 
+    /** The time after which a message counts as late. */
+    static final long LATE_MICROS = 500_000;
+
     private record Place(NodeId node, Key key) {}
 
     private record Delivered(Cell cell, long micros) {}
@@ -33,6 +37,9 @@ final class Copies {
     private final Map<Place, TreeMap<Long, @Nullable Cell>> held = new HashMap<>();
     private final Map<Place, Delivered> delivered = new HashMap<>();
     private final Map<Version, Cell> cells = new HashMap<>();
+
+    /** The time at which each node is first known to have stored a version. */
+    private final Map<Version, Map<NodeId, Long>> stored = new HashMap<>();
 
     /** The versions that clients wrote within the history. */
     private final Set<Version> written = new HashSet<>();
@@ -44,6 +51,9 @@ final class Copies {
                 if (write.cause() == Request.Cause.CLIENT) {
                     written.add(write.cell().version());
                 }
+                if (write.hintFor() == null && one.reply() instanceof Reply.Written) {
+                    stores(one.to(), write.cell().version(), one.replied());
+                }
             }
             if (one.reply() instanceof Reply.Found(Cell cell)) {
                 learn(cell);
@@ -53,6 +63,7 @@ final class Copies {
             if (dated.note() instanceof Note.Holds holds) {
                 if (holds.copy() != null) {
                     learn(holds.copy());
+                    stores(dated.node(), holds.copy().version(), dated.micros());
                 }
                 gets(dated.node(), holds.key(), holds.copy(), dated.micros());
             } else if (dated.note() instanceof Note.Copied copied) {
@@ -67,6 +78,18 @@ final class Copies {
      */
     private void learn(Cell cell) {
         cells.putIfAbsent(cell.version(), cell);
+    }
+
+    private void stores(NodeId node, Version version, long micros) {
+        stored.computeIfAbsent(version, _ -> new TreeMap<>()).merge(node, micros, Math::min);
+    }
+
+    /** Returns the nodes that stored a write before the client got its answer, or soon after. */
+    List<String> storedInTime(Version write, long answeredMicros) {
+        return stored.getOrDefault(write, Map.of()).entrySet().stream()
+                .filter(one -> one.getValue() < answeredMicros + LATE_MICROS)
+                .map(one -> one.getKey().value())
+                .toList();
     }
 
     /** Returns all known cells. */

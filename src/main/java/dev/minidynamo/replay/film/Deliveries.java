@@ -22,7 +22,12 @@ final class Deliveries {
     private Deliveries() {}
 
     private record Delivery(
-            NodeId from, NodeId to, Key key, Cell cell, Cause cause, long sent, long received) {}
+            NodeId from, NodeId to, Key key, Cell cell, Cause cause, long sent, long received) {
+
+        boolean isLate() {
+            return received != Exchange.NEVER && received - sent > Copies.LATE_MICROS;
+        }
+    }
 
     /**
      * Returns a chapter for each delivery. They are judged in the order in which they are shown, so
@@ -34,7 +39,8 @@ final class Deliveries {
             Cell had = copies.including(one.cell, one.to, one.key, one.received);
             Happening what = describe(one, had);
             if (what != null) {
-                chapters.add(new Chapter(one.sent, one.key, what));
+                long micros = what instanceof Happening.LateWrite ? one.received : one.sent;
+                chapters.add(new Chapter(micros, one.key, what));
             }
             if (had == null) {
                 copies.delivers(one.to, one.key, one.cell, one.sent);
@@ -82,7 +88,8 @@ final class Deliveries {
             }
             case READ_REPAIR -> had == null ? new Happening.ReadRepair(from, to, what) : null;
             case ANTI_ENTROPY -> had == null ? new Happening.AntiEntropy(from, to, what) : null;
-            case CLIENT -> null;
+            case CLIENT ->
+                    had == null && one.isLate() ? new Happening.LateWrite(from, to, what) : null;
         };
     }
 }

@@ -19,8 +19,10 @@ sealed interface Happening {
      *
      * @param what the key or, for a write, the key and its new value
      * @param answer the answer of the node, or null if there is none
+     * @param storedOn the nodes that have stored a successful write in time; otherwise empty
      */
-    record Request(String node, Wish wish, String what, @Nullable Words answer)
+    record Request(
+            String node, Wish wish, String what, @Nullable Words answer, List<String> storedOn)
             implements Happening {}
 
     record HintKept(String keeper, String target, String what) implements Happening {}
@@ -33,6 +35,9 @@ sealed interface Happening {
      */
     record HintDelivered(String keeper, String target, String what, String already)
             implements Happening {}
+
+    /** A client's write reaches a node that was paused, or is behind a slow link. */
+    record LateWrite(String from, String to, String what) implements Happening {}
 
     record ReadRepair(String by, String node, String what) implements Happening {}
 

@@ -29,6 +29,8 @@ final class Sentences {
                             + target
                             + ".";
             case Happening.HintDelivered hint -> delivery(hint);
+            case Happening.LateWrite(var from, var to, var what) ->
+                    "The message of " + from + " reaches " + to + " late. Now it has " + what + ".";
             case Happening.ReadRepair(var by, var node, var what) ->
                     "A read has found that "
                             + node
@@ -94,10 +96,11 @@ final class Sentences {
         if (answer == null) {
             return sentence + " It gets no answer.";
         }
-        boolean told = request.wish() == Wish.READ;
-        return told || answer.kind().equals(Words.NO)
-                ? sentence + " " + node + " answers: " + answer.text() + "."
-                : sentence;
+        if (request.wish() == Wish.READ || answer.kind().equals(Words.NO)) {
+            return sentence + " " + node + " answers: " + answer.text() + ".";
+        }
+        List<String> stored = request.storedOn();
+        return stored.isEmpty() ? sentence : sentence + " This is stored on " + list(stored) + ".";
     }
 
     private static String process(Past.State state, Past.@Nullable State before) {

@@ -74,19 +74,27 @@ final class Story {
 
     private void addRequests() {
         Map<List<Long>, Words> answers = new HashMap<>();
+        Map<List<Long>, List<String>> stored = new HashMap<>();
         for (Dated dated : history.notes()) {
             if (dated.note() instanceof Note.Told(var call, _, var answer)) {
-                answers.put(List.of((long) dated.process(), call), answer.words());
+                List<Long> id = List.of((long) dated.process(), call);
+                answers.put(id, answer.words());
+                if (answer.version() != null) {
+                    stored.put(id, copies.storedInTime(answer.version(), dated.micros()));
+                }
             }
         }
         for (Dated dated : history.notes()) {
             if (dated.note() instanceof Note.Asked(var call, var key, var wish, var value)) {
                 String what = wish == Note.Wish.WRITE ? key + " = " + value : key.toString();
-                Words answer = answers.get(List.of((long) dated.process(), call));
+                List<Long> id = List.of((long) dated.process(), call);
+                List<String> nodes =
+                        wish == Note.Wish.READ ? List.of() : stored.getOrDefault(id, List.of());
+                String node = dated.node().value();
                 add(
                         dated.micros(),
                         key,
-                        new Happening.Request(dated.node().value(), wish, what, answer));
+                        new Happening.Request(node, wish, what, answers.get(id), nodes));
             }
         }
     }

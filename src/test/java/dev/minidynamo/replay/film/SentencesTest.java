@@ -31,16 +31,17 @@ class SentencesTest {
     static List<Arguments> sentences() {
         return List.of(
                 says(
-                        new Happening.Request("n1", Wish.WRITE, "lunch = pizza", DONE),
-                        "A client writes lunch = pizza through n1."),
+                        new Happening.Request(
+                                "n1", Wish.WRITE, "lunch = pizza", DONE, List.of("n1", "n3")),
+                        "A client writes lunch = pizza through n1. This is stored on n1 and n3."),
                 says(
-                        new Happening.Request("n1", Wish.DELETE, "lunch", NO),
+                        new Happening.Request("n1", Wish.DELETE, "lunch", NO, List.of()),
                         "A client deletes lunch through n1. n1 answers: too few replicas answer."),
                 says(
-                        new Happening.Request("n1", Wish.READ, "lunch", FOUND),
+                        new Happening.Request("n1", Wish.READ, "lunch", FOUND, List.of()),
                         "A client reads lunch through n1. n1 answers: lunch is pizza."),
                 says(
-                        new Happening.Request("n1", Wish.READ, "lunch", null),
+                        new Happening.Request("n1", Wish.READ, "lunch", null, List.of()),
                         "A client reads lunch through n1. It gets no answer."),
                 says(
                         new Happening.HintDelivered("n1", "n2", "lunch = pizza", ""),

@@ -103,6 +103,30 @@ class StoryTest {
                         "n3 delivers its hint to n2, which already has lunch = pizza.");
     }
 
+    @Test
+    void aWriteThatReachesAPausedNodeLateExplainsWhyItsHintIsNotNeeded() {
+        Request write = new Request.Write(LUNCH, PIZZA, Cause.CLIENT, null);
+        Exchange late =
+                new Exchange(
+                        N1,
+                        N2,
+                        LUNCH,
+                        write,
+                        100,
+                        6_000_000,
+                        new Reply.Written(),
+                        6_000_100,
+                        2_000_000);
+        List<Exchange> both = List.of(late, hint(N1, 6_100_000, 6_100_100));
+        List<Dated> notes =
+                List.of(new Dated(6_000_100, N2, 0, new Note.Holds(LUNCH, PIZZA, List.of())));
+        assertThat(Story.of(new History(both, notes, List.of(), List.of()), List.of()))
+                .extracting(chapter -> Sentences.of(chapter.what()))
+                .containsExactly(
+                        "The message of n1 reaches n2 late. Now it has lunch = pizza.",
+                        "n1 delivers its hint to n2, which already has lunch = pizza.");
+    }
+
     private static Exchange hint(NodeId from, long sent, long received) {
         Request write = new Request.Write(LUNCH, PIZZA, Cause.HINT, null);
         Reply stored = new Reply.Written();
