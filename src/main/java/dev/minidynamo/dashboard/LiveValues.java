@@ -126,7 +126,18 @@ final class LiveValues {
             return moving;
         }
         boolean young = node.healthy() && !node.report().synchronised();
-        return young ? lasted + " · not yet synchronised" : lasted;
+        return lasted + (young ? " · not yet synchronised" : received(node));
+    }
+
+    /** Returns how many hints the others have delivered to a node since they started, if any. */
+    private String received(NodeSnapshot node) {
+        long hints =
+                snapshot.nodes().stream()
+                        .flatMap(other -> other.report().hints().targets().stream())
+                        .filter(target -> node.view().id().equals(target.target()))
+                        .mapToLong(HintStatus.Target::delivered)
+                        .sum();
+        return hints == 0 ? "" : " · got " + Words.count(hints, "hint");
     }
 
     /**

@@ -145,7 +145,8 @@ public final class Traffic {
 
         String counts() {
             String good = Words.number(succeeded.get());
-            return good + " succeeded, " + Words.number(failed.get()) + " failed";
+            String counts = good + " succeeded, " + Words.number(failed.get()) + " failed";
+            return on ? counts : counts + "; its keys are removed";
         }
 
         private void go() {

@@ -14,12 +14,13 @@ const word = ({ value: text }) => text.replace(/[,:]/g, " ").trim();
 let whom = [];
 
 // Opens the menu for n1, for n1 and n2, or for nobody in particular, which is the ring.
-export function openMenu(target, film, event, address) {
+export function openMenu(target, film, event, address, keyName) {
   whom = target.dataset.act.split(" ").filter(Boolean);
   const state = film.states[film.events[event].states[film.nodes.indexOf(whom[0])]];
   const what = whom.length === 0 ? ["ring"] : whom.length === 2 ? ["way"] : ["node", state.condition];
   for (const part of menu.querySelectorAll("[data-when]")) part.hidden = !part.dataset.when.split(" ").some((word) => what.includes(word)) || ("free" in part.dataset && address.has("puzzle"));
   menu.querySelector("h2").textContent = whom.length === 0 ? "The whole ring" : whom.length === 2 ? `The link between ${whom.join(" and ")}` : whom[0];
+  menu.querySelector("#menu-key").textContent = keyName;
   const peers = menu.querySelector("#peers");
   peers.replaceChildren(peers.firstElementChild, ...film.nodes.filter((name) => !whom.includes(name)).map((name) => {
     const peer = Object.assign(document.createElement("button"), { type: "button", textContent: name });

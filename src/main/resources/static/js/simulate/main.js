@@ -158,7 +158,7 @@ function say(sentence) {
 function open(target) {
   halt();
   if (isPuzzle && actsLeft(acts()) <= 0) return say("You have no acts left. Take one back first.");
-  openMenu(target, film, Math.floor(moment), address);
+  openMenu(target, film, Math.floor(moment), address, film.keys[+find("key").value].name);
 }
 
 // ---- steps and moments

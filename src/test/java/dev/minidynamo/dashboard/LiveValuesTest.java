@@ -27,6 +27,13 @@ class LiveValuesTest {
     }
 
     @Test
+    void aNodeThatIsBackShowsTheHintsThatItGot() {
+        Map<String, String> live = values(hinted(0, Condition.UP, Condition.UP, Condition.UP));
+        assertThat(live.get("n2.detail")).endsWith(" · got 5 hints");
+        assertThat(live.get("n3.detail")).doesNotContain("hint");
+    }
+
+    @Test
     void aSilentNodeKeepsItsLastFiguresWithTheirAge() {
         Map<String, String> live = values(hinted(37, Condition.UP, Condition.DOWN, Condition.UP));
         assertThat(live)

@@ -109,7 +109,7 @@ final class Snapshots {
                                 "count",
                                 count,
                                 "targets",
-                                List.of(Map.of("target", "n2", "count", count)))));
+                                List.of(Map.of("target", "n2", "count", count, "delivered", 5)))));
     }
 
     /** The same cluster, with these links cut, such as {@code n1-n2}, for another 21 seconds. */

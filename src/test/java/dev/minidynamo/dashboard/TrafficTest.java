@@ -77,7 +77,7 @@ class TrafficTest {
         await().until(() -> keys("DELETE").size() == 10);
 
         assertThat(value("on")).isEqualTo("false");
-        assertThat(value("text")).isEqualTo("20 succeeded, 0 failed");
+        assertThat(value("text")).isEqualTo("20 succeeded, 0 failed; its keys are removed");
         assertThat(keys("DELETE")).isEqualTo(keys("PUT")).isEqualTo(keys("GET"));
         assertThat(nodes.all()).allSatisfy(node -> assertThat(node.asked).hasSizeGreaterThan(8));
     }
@@ -88,7 +88,7 @@ class TrafficTest {
         traffic.start();
         await().until(() -> keys("DELETE").size() == 10);
 
-        assertThat(value("text")).isEqualTo("20 succeeded, 0 failed");
+        assertThat(value("text")).isEqualTo("20 succeeded, 0 failed; its keys are removed");
     }
 
     @Test
@@ -97,7 +97,7 @@ class TrafficTest {
         traffic.start();
         await().until(() -> !keys("DELETE").isEmpty());
 
-        assertThat(value("text")).isEqualTo("0 succeeded, 20 failed");
+        assertThat(value("text")).isEqualTo("0 succeeded, 20 failed; its keys are removed");
         assertThat(value("failure")).matches("Last failure: n\\d says: too few replicas");
         nodes.all().forEach(node -> node.refuses = false);
         await().until(() -> keys("DELETE").size() == 10);
