@@ -2,13 +2,18 @@ package dev.minidynamo.client;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 
+import dev.minidynamo.core.ring.Ring;
 import dev.minidynamo.model.ClusterConfig;
 import dev.minidynamo.model.ClusterConfig.Member;
 import dev.minidynamo.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
 
 /**
  * {@code /admin/ring}: the members of the ring, and what each still has to do for the last change.
@@ -60,5 +65,32 @@ public record MembersReport(
     public record Change(long epoch, boolean dryRun, List<Move> moves) {}
 
     /** The estimated number of keys that move from one member to another. */
-    public record Move(NodeId from, NodeId to, int partitions, long keys) {}
+    public record Move(NodeId from, NodeId to, int partitions, long keys) {
+
+        /**
+         * Returns what each member gives up to each other one, ordered by their names.
+         *
+         * @param keysPerPartition returns the average number of keys in a member's partitions
+         */
+        public static List<Move> between(
+                Ring before, Ring after, ToDoubleFunction<NodeId> keysPerPartition) {
+            Map<NodeId, Map<NodeId, Integer>> given = new TreeMap<>();
+            for (int p = 0; p < Ring.PARTITIONS; p++) {
+                List<NodeId> old = before.preferenceList(p).primaries();
+                List<NodeId> now = after.preferenceList(p).primaries();
+                List<NodeId> lost = old.stream().filter(node -> !now.contains(node)).toList();
+                List<NodeId> gained = now.stream().filter(node -> !old.contains(node)).toList();
+                for (int i = 0; i < gained.size(); i++) {
+                    given.computeIfAbsent(lost.get(i), _ -> new TreeMap<>())
+                            .merge(gained.get(i), 1, Integer::sum);
+                }
+            }
+            List<Move> moves = new ArrayList<>();
+            given.forEach((from, byTarget) -> {
+                double keys = keysPerPartition.applyAsDouble(from);
+                byTarget.forEach((to, n) -> moves.add(new Move(from, to, n, Math.round(keys * n))));
+            });
+            return moves;
+        }
+    }
 }

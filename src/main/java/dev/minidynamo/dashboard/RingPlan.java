@@ -1,6 +1,6 @@
 package dev.minidynamo.dashboard;
 
-import dev.minidynamo.core.ring.Move;
+import dev.minidynamo.client.MembersReport.Move;
 import dev.minidynamo.core.ring.Ring;
 import dev.minidynamo.model.ClusterConfig.Member;
 import dev.minidynamo.model.Membership;
@@ -56,7 +56,12 @@ public record RingPlan(
                 joins,
                 dead,
                 RingPicture.dashes((joins ? after : before).vnodes(), id),
-                sentence(now, id, joins, dead, Move.between(before, after)),
+                sentence(
+                        now,
+                        id,
+                        joins,
+                        dead,
+                        Move.between(before, after, from -> keysPerPartition(now, from))),
                 "The first replica changes for %s of the keys, on the marked arcs. With hash modulo number of nodes, it would change for %s."
                         .formatted(whole(replaced(before, after)), whole(modulo)),
                 joins ? warning(now.config().n()) : "");
@@ -81,10 +86,9 @@ public record RingPlan(
         List<String> parts = new ArrayList<>();
         long all = 0;
         for (Move move : moves) {
-            long keys = keys(now, move);
-            all += keys;
+            all += move.keys();
             parts.add(
-                    Words.count(keys, "key")
+                    Words.count(move.keys(), "key")
                             + (joins ? " from " + move.from() : " to " + move.to()));
         }
         return "%s will %s about %s of all copies"
@@ -92,15 +96,10 @@ public record RingPlan(
                 + (all == 0 ? ". There are no keys yet." : ": " + Words.list(parts) + ".");
     }
 
-    /**
-     * Estimates the number of keys that move, from the number of keys on the node that hands them
-     * over.
-     */
-    private static long keys(ClusterSnapshot now, Move move) {
-        double owned = now.ring().ownership(move.from()) * Ring.PARTITIONS * now.config().n();
-        Optional<NodeSnapshot> from = now.node(move.from().value());
+    private static double keysPerPartition(ClusterSnapshot now, NodeId id) {
+        Optional<NodeSnapshot> from = now.node(id.value());
         long held = from.map(node -> node.report().store().liveKeys()).orElse(0L);
-        return Math.round(held * move.partitions() / Math.max(1, owned));
+        return (double) held / Math.max(1, now.ring().ownedBy(id).cardinality());
     }
 
     private static double replaced(Ring before, Ring after) {

@@ -1,8 +1,8 @@
 package dev.minidynamo.node.api;
 
 import dev.minidynamo.client.MembersReport;
+import dev.minidynamo.client.MembersReport.Move;
 import dev.minidynamo.core.node.Node;
-import dev.minidynamo.core.ring.Move;
 import dev.minidynamo.core.ring.Ring;
 import dev.minidynamo.model.ClusterConfig;
 import dev.minidynamo.model.Membership;
@@ -170,8 +170,9 @@ record RingController(OnLoop loop, Node node) {
         } catch (IllegalArgumentException impossible) {
             throw new Problem(409, String.valueOf(impossible.getMessage()));
         }
-        List<MembersReport.Move> moves =
-                Move.between(node.ring(), new Ring(next)).stream().map(this::view).toList();
+        int owned = node.ring().ownedBy(node.options().self()).cardinality();
+        double keys = (double) node.store().liveKeys() / Math.max(1, owned);
+        List<Move> moves = Move.between(node.ring(), new Ring(next), _ -> keys);
         if (!dryRun) {
             String objection = loop.await(answer -> node.rings().changes().change(next, answer));
             if (!objection.isEmpty()) {
@@ -180,17 +181,5 @@ record RingController(OnLoop loop, Node node) {
         }
         long epoch = dryRun ? next.changes() : node.ring().members().changes();
         return new MembersReport.Change(epoch, dryRun, moves);
-    }
-
-    /**
-     * Describes the data that moves from one member to another. The number of keys is estimated
-     * from the average number of keys in this node's own partitions.
-     */
-    private MembersReport.Move view(Move move) {
-        double owned = node.ring().ownership(node.options().self()) * Ring.PARTITIONS;
-        double keys =
-                node.store().liveKeys() / Math.max(1, owned * node.ring().members().config().n());
-        return new MembersReport.Move(
-                move.from(), move.to(), move.partitions(), Math.round(keys * move.partitions()));
     }
 }
