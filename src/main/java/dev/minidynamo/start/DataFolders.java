@@ -1,6 +1,5 @@
 package dev.minidynamo.start;
 
-import dev.minidynamo.core.node.RingFile;
 import dev.minidynamo.model.ClusterConfig;
 import dev.minidynamo.model.ClusterConfig.Member;
 import dev.minidynamo.model.Membership;
@@ -9,6 +8,7 @@ import dev.minidynamo.network.DataDirectoryInUseException;
 import dev.minidynamo.network.FileDisk;
 import dev.minidynamo.settings.HostPort;
 import dev.minidynamo.settings.StartRefused;
+import dev.minidynamo.storage.ring.RingFile;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.FileSystemUtils;

@@ -2,11 +2,11 @@ package dev.minidynamo.start;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.core.node.RingFile;
 import dev.minidynamo.model.ClusterConfig;
 import dev.minidynamo.model.Membership;
 import dev.minidynamo.model.NodeId;
 import dev.minidynamo.network.FileDisk;
+import dev.minidynamo.storage.ring.RingFile;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

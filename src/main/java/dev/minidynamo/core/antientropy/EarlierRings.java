@@ -7,6 +7,7 @@ import dev.minidynamo.model.ClusterConfig;
 import dev.minidynamo.model.Membership;
 import dev.minidynamo.model.NodeId;
 import dev.minidynamo.model.ports.Worker;
+import dev.minidynamo.storage.ring.EarlierRingsFile;
 
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -12,6 +12,7 @@ import dev.minidynamo.model.version.CellMerge;
 import dev.minidynamo.model.version.Winner;
 import dev.minidynamo.storage.store.CellLog;
 import dev.minidynamo.storage.store.EntryPage;
+import dev.minidynamo.storage.store.HintRecord;
 import dev.minidynamo.storage.store.StoredMeta;
 import dev.minidynamo.storage.wal.LogOptions;
 

@@ -1,7 +1,6 @@
 package dev.minidynamo.core.node;
 
 import dev.minidynamo.core.antientropy.AntiEntropyScheduler;
-import dev.minidynamo.core.antientropy.EarlierRingsFile;
 import dev.minidynamo.core.antientropy.OwnNode;
 import dev.minidynamo.core.hints.HintManager;
 import dev.minidynamo.core.membership.FailureDetector;
@@ -16,6 +15,8 @@ import dev.minidynamo.model.ports.Worker;
 import dev.minidynamo.model.protocol.Reply;
 import dev.minidynamo.model.protocol.Request;
 import dev.minidynamo.model.protocol.Transport.Priority;
+import dev.minidynamo.storage.ring.EarlierRingsFile;
+import dev.minidynamo.storage.ring.RingFile;
 
 import org.jspecify.annotations.Nullable;
 

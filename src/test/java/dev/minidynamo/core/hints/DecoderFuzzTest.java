@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 
 import dev.minidynamo.simulator.sim.SimRandom;
+import dev.minidynamo.storage.store.HintRecord;
 
 import org.junit.jupiter.api.Test;
 

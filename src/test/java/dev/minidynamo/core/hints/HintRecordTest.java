@@ -10,6 +10,7 @@ import dev.minidynamo.model.NodeId;
 import dev.minidynamo.model.Siblings;
 import dev.minidynamo.model.Version;
 import dev.minidynamo.storage.store.CellRecord;
+import dev.minidynamo.storage.store.HintRecord;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

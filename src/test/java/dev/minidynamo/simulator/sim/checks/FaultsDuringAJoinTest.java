@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.core.coordinator.Mode;
 import dev.minidynamo.core.coordinator.ReadOutcome;
 import dev.minidynamo.core.coordinator.WriteOutcome;
-import dev.minidynamo.core.node.RingFile;
 import dev.minidynamo.core.ring.Ring;
 import dev.minidynamo.model.Key;
 import dev.minidynamo.model.Siblings;
@@ -17,6 +16,7 @@ import dev.minidynamo.simulator.sim.SimCluster;
 import dev.minidynamo.simulator.sim.SimDisk;
 import dev.minidynamo.simulator.sim.SimNode;
 import dev.minidynamo.simulator.sim.Step;
+import dev.minidynamo.storage.ring.RingFile;
 import dev.minidynamo.storage.wal.SyncMode;
 
 import org.junit.jupiter.api.DisplayName;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.core.coordinator.Mode;
 import dev.minidynamo.core.coordinator.WriteOutcome;
 import dev.minidynamo.core.node.Node;
-import dev.minidynamo.core.node.RingFile;
 import dev.minidynamo.model.Membership;
 import dev.minidynamo.model.NodeId;
 import dev.minidynamo.model.protocol.Request;
 import dev.minidynamo.simulator.sim.Shape;
 import dev.minidynamo.simulator.sim.SimNode;
+import dev.minidynamo.storage.ring.RingFile;
 import dev.minidynamo.storage.wal.SyncMode;
 
 import org.junit.jupiter.api.DisplayName;

@@ -12,7 +12,6 @@ import dev.minidynamo.core.coordinator.Value;
 import dev.minidynamo.core.coordinator.WriteOutcome;
 import dev.minidynamo.core.node.NodeAssembly;
 import dev.minidynamo.core.node.NodeOptions;
-import dev.minidynamo.core.node.RingFile;
 import dev.minidynamo.core.replica.MayAnswer;
 import dev.minidynamo.model.ClusterConfig;
 import dev.minidynamo.model.Key;
@@ -27,6 +26,7 @@ import dev.minidynamo.simulator.sim.FaultKind;
 import dev.minidynamo.simulator.sim.Scenario;
 import dev.minidynamo.simulator.sim.Scenarios;
 import dev.minidynamo.simulator.sim.mutants.Mutants.Mutant;
+import dev.minidynamo.storage.ring.RingFile;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

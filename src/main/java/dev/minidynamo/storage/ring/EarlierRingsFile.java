@@ -1,6 +1,5 @@
-package dev.minidynamo.core.antientropy;
+package dev.minidynamo.storage.ring;
 
-import dev.minidynamo.core.ring.Ring;
 import dev.minidynamo.model.Membership;
 import dev.minidynamo.model.ports.Disk;
 import dev.minidynamo.model.protocol.MalformedMessageException;
@@ -15,15 +14,17 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * The file in which a node keeps the {@link EarlierRings}. If it is missing or damaged, the node
- * compares every partition that it has not noted as complete.
+ * The file in which a node keeps the earlier rings whose changes are unfinished. If it is missing
+ * or damaged, the node compares every partition that it has not noted as complete.
  */
 public final class EarlierRingsFile {
 
     private static final String NAME = "earlier";
 
     private static final int MAGIC = 0x4d444552; // MDER
-    private static final int PARTITION_BYTES = Ring.PARTITIONS / Byte.SIZE;
+
+    /** One bit for each partition. */
+    private static final int PARTITION_BYTES = 2_048;
 
     private final CheckedFile file;
 
@@ -31,25 +32,23 @@ public final class EarlierRingsFile {
      * @param lost the partitions of which the node may have lost something
      * @param rings the unfinished earlier rings, oldest first
      */
-    record Contents(BitSet lost, List<Membership> rings) {}
-
-    private final Disk disk;
+    public record Contents(BitSet lost, List<Membership> rings) {}
 
     public EarlierRingsFile(Disk disk) {
-        this.disk = disk;
+
         file = new CheckedFile(disk, "", NAME, MAGIC);
     }
 
     /** Whether the file exists. Folders of earlier versions do not have it. */
     public boolean exists() {
         try {
-            return disk.exists(NAME);
+            return file.disk().exists(NAME);
         } catch (IOException unreadable) {
             return true;
         }
     }
 
-    void write(Contents contents) throws IOException {
+    public void write(Contents contents) throws IOException {
         List<byte[]> rings = contents.rings.stream().map(MembershipCodec::encode).toList();
         int bytes = rings.stream().mapToInt(ring -> Integer.BYTES + ring.length).sum();
         ByteBuffer body = ByteBuffer.allocate(PARTITION_BYTES + bytes);
@@ -58,7 +57,7 @@ public final class EarlierRingsFile {
         file.write(body.array());
     }
 
-    Contents read() {
+    public Contents read() {
         try {
             CheckedFile.Contents found = file.read();
             if (found != null && found.version() == CheckedFile.VERSION) {

@@ -1,9 +1,8 @@
-package dev.minidynamo.core.hints;
+package dev.minidynamo.storage.store;
 
 import dev.minidynamo.model.Cell;
 import dev.minidynamo.model.Key;
 import dev.minidynamo.model.protocol.SiblingsCodec;
-import dev.minidynamo.storage.store.CellRecord;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -16,10 +15,10 @@ import java.util.List;
  * delivered hints ({@code docs/formats.md}). These are converted to the current form when they are
  * read.
  */
-final class HintRecord implements CellRecord.Form {
+public final class HintRecord implements CellRecord.Form {
 
     /** The format version of logs that contain these records. */
-    static final int VERSION = 2;
+    public static final int VERSION = 2;
 
     private static final byte STORED = 1;
     private static final byte DELIVERED = 2;

@@ -1,4 +1,4 @@
-package dev.minidynamo.core.node;
+package dev.minidynamo.storage.ring;
 
 import dev.minidynamo.model.Membership;
 import dev.minidynamo.model.ports.Disk;
@@ -20,7 +20,6 @@ public final class RingFile {
     public static final String NAME = "ring";
 
     private static final int MAGIC = 0x4d445247; // MDRG
-    private static final int VERSION = 1;
 
     private final CheckedFile file;
 
@@ -29,14 +28,14 @@ public final class RingFile {
     }
 
     public void write(Membership members) throws IOException {
-        file.write(VERSION, MembershipCodec.encode(members));
+        file.write(MembershipCodec.encode(members));
     }
 
     /**
      * Returns the stored ring, or null if the file is missing or cannot be read. An unreadable file
      * is no error, because the peers have the ring too.
      */
-    @Nullable Membership read() {
+    public @Nullable Membership read() {
         try {
             return decode(file.read());
         } catch (IOException damaged) {
@@ -51,7 +50,7 @@ public final class RingFile {
 
     private static @Nullable Membership decode(CheckedFile.@Nullable Contents contents) {
         try {
-            return contents == null || contents.version() != VERSION
+            return contents == null || contents.version() != CheckedFile.VERSION
                     ? null
                     : MembershipCodec.decode(contents.body());
         } catch (MalformedMessageException damaged) {
