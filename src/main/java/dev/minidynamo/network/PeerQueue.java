@@ -207,7 +207,7 @@ final class PeerQueue {
         answerBytesPerRequest = Math.max(1, Math.max(each, 0.8 * answerBytesPerRequest));
         switch (answered.answer()) {
             case BatchAnswer.Replies(BatchHeader from, List<Reply> replies) -> {
-                context.identity.observe(from);
+                context.identity.observe(from, "");
                 if (from.ringFingerprint() == context.identity.ringFingerprint()) {
                     context.otherRings.accepted(peer);
                 }

@@ -53,7 +53,7 @@ final class TransportFixture implements AutoCloseable {
             }
 
             @Override
-            public void observe(BatchHeader peer) {
+            public void observe(BatchHeader peer, String process) {
                 // nothing here looks at a clock
             }
 

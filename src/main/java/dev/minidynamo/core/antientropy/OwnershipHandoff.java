@@ -66,7 +66,6 @@ final class OwnershipHandoff {
         }
         for (KeyCell stored : node.store().byToken(token)) {
             underWay++;
-
             node.askAll(
                     node.owners(stored.key()),
                     _ -> OwnNode.write(stored),

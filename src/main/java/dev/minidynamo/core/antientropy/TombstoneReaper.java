@@ -84,7 +84,6 @@ public final class TombstoneReaper {
      * be synced first, or a power loss could bring back what the tombstone hides.
      */
     public void confirm(Request.ConfirmTombstones request, Consumer<Reply> onReply) {
-
         BitSet damaged = store.damagedLeaves();
         List<Boolean> confirmed =
                 request.tombstones().stream()

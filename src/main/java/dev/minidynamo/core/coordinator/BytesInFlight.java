@@ -27,18 +27,8 @@ final class BytesInFlight {
         return total > most / 2;
     }
 
-    final class Share {
-
-        private long bytes;
-
-        void add(int more) {
-            bytes += more;
-            total += more;
-        }
-
-        void release() {
-            total -= bytes;
-            bytes = 0;
-        }
+    /** Adds the bytes of a value, or subtracts them if they are negative. */
+    void add(long bytes) {
+        total += bytes;
     }
 }

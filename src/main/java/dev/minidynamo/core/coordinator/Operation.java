@@ -39,10 +39,11 @@ abstract class Operation<O> {
     Quorums quorums;
     Replicas replicas;
     private final Call<O> call;
-    private final BytesInFlight.Share memory;
+
     private final long startedNanos;
     private final long startedMillis;
     private long ring;
+    private long bytesInFlight;
     private @Nullable Round round;
     private Runnable next = () -> {};
     private boolean answered;
@@ -66,7 +67,7 @@ abstract class Operation<O> {
         this.call = call;
         this.quorums = call.quorums.get();
         this.replicas = coordinator.replicas(key, options);
-        this.memory = coordinator.inFlight.new Share();
+
         this.startedNanos = coordinator.nanos();
         this.startedMillis = coordinator.wallMillis();
         this.ring = coordinator.ring.fingerprint();
@@ -96,7 +97,7 @@ abstract class Operation<O> {
 
     final void start(int valueBytes) {
         boolean full = coordinator.inFlight.isFull();
-        memory.add(valueBytes);
+        hold(valueBytes);
         if (full) {
             refuse("overloaded: too many bytes in unfinished requests");
         } else {
@@ -157,8 +158,13 @@ abstract class Operation<O> {
 
     private void releaseMemory() {
         if (answered && !keepsValue()) {
-            memory.release();
+            hold(-bytesInFlight);
         }
+    }
+
+    private void hold(long bytes) {
+        bytesInFlight += bytes;
+        coordinator.inFlight.add(bytes);
     }
 
     // ---- requests and replies
@@ -217,7 +223,7 @@ abstract class Operation<O> {
             coordinator.ports.stamps().observe(cell.version());
             Cell needed = keep(cell);
             if (!answered) {
-                memory.add(needed.valueBytes());
+                hold(needed.valueBytes());
             }
             return new Reply.Found(needed);
         }

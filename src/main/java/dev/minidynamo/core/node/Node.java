@@ -145,11 +145,6 @@ public record Node(
      * the timestamp may then be wrong too.
      */
     @Override
-    public void observe(BatchHeader peer) {
-        observe(peer, "");
-    }
-
-    @Override
     public void observe(BatchHeader peer, String process) {
         if (timestampBound.isNear(peer.wallMillis())) {
             hlc.observe(peer.timestamp());

@@ -101,16 +101,14 @@ public final class RingChanges {
             case AGREE -> onReply.accept(answer(agreement.objection(from, change.next(), false)));
             case AGREE_TO_REMOVAL ->
                     onReply.accept(answer(agreement.objection(from, change.next(), true)));
-            case JOIN ->
-                    // The newcomer has to know from whose ring it takes over its partitions.
-                    keeper.exchange(
-                            from,
-                            () ->
-                                    onReply.accept(
-                                            answer(
-                                                    agreement.objectionToJoin(
-                                                            from, change.next()))));
+            case JOIN -> agreeToJoin(from, change.next(), onReply);
         }
+    }
+
+    /** The newcomer first has to know from whose ring it takes over its partitions. */
+    private void agreeToJoin(NodeId leader, Membership next, Consumer<Reply> onReply) {
+        keeper.exchange(
+                leader, () -> onReply.accept(answer(agreement.objectionToJoin(leader, next))));
     }
 
     private static Reply answer(String objection) {

@@ -17,17 +17,10 @@ public interface WireIdentity {
     /**
      * Processes the header of a peer's message. Above all, it advances this node's hybrid logical
      * clock.
-     */
-    void observe(BatchHeader peer);
-
-    /**
-     * The same for a message of which the process is known.
      *
      * @param process the name that the peer's process has given itself at its start, or empty
      */
-    default void observe(BatchHeader peer, String process) {
-        observe(peer);
-    }
+    void observe(BatchHeader peer, String process);
 
     /** Returns a short description of this node's ring, for a peer whose ring differs. */
     String ringDescription();

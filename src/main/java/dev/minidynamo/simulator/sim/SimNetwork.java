@@ -250,7 +250,7 @@ public final class SimNetwork {
             return;
         }
         Node node = last(call.to);
-        node.observe(batch.header());
+        node.observe(batch.header(), "");
         Consumer<Reply> answer =
                 reply -> respond(call, new BatchAnswer.Replies(node.header(), List.of(reply)));
         RequestBatch.Item item = batch.items().getFirst();
@@ -309,7 +309,7 @@ public final class SimNetwork {
     private static void answered(Call call, byte[] bytes) {
         BatchAnswer answer = read(bytes, BatchCodec::decodeAnswer);
         if (answer instanceof BatchAnswer.Replies replies) {
-            last(call.from).observe(replies.header());
+            last(call.from).observe(replies.header(), "");
         }
         call.answer(replyIn(answer));
     }

@@ -201,7 +201,7 @@ final class TestNode implements AutoCloseable {
             }
 
             @Override
-            public void observe(BatchHeader peer) {
+            public void observe(BatchHeader peer, String process) {
                 hlc.observe(peer.timestamp());
             }
 
