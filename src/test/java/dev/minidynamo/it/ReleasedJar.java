@@ -14,7 +14,10 @@ enum ReleasedJar {
     /** Without siblings, and with the ring of its {@code nodes.json} alone. */
     FIRST("2a4f5c6", "target/quick", "-Pquick"),
     /** With both. */
-    SECOND("594dc67", "target", "-DskipTests");
+    SECOND("594dc67", "target", "-Dexec.skip=true"),
+    /** In this and the next version, an owner of a cart assigns the version of each write. */
+    THIRD("ba463cc9", "target", "-Dexec.skip=true"),
+    FOURTH("269a168b", "target", "-Dexec.skip=true");
 
     private static final Path FOLDER = Path.of("target", "released").toAbsolutePath();
 

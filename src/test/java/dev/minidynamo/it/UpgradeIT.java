@@ -7,17 +7,22 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 
-/** Nodes of the released version are replaced by today's one by one, while clients write. */
+/** Nodes of each released version are replaced by today's one by one, while clients write. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the released version is built by a shell")
 @Tag("thorough")
-@Tag("upgrade")
 class UpgradeIT {
 
     private static final int CLIENTS = 4;
@@ -25,12 +30,14 @@ class UpgradeIT {
     private static final int WRITTEN_BEFORE = 500;
     private static final int WRITTEN_BETWEEN = 200;
     private static final int MISSED = 20;
+    private static final String CONTEXT = "Dynamo-Context";
     private static final String HINTS = "dynamo_hints";
 
     private volatile String away = "";
     private volatile boolean over;
 
     @Test
+    @Tag("upgrade")
     void aClusterIsUpgradedNodeByNodeAndLosesNothing() throws Exception {
         ClusterPlan plan = RealCluster.of(3).withoutSiblings().jar(ReleasedJar.FIRST.get());
         try (RealCluster cluster = plan.flags("--mode=strict").start()) {
@@ -59,6 +66,7 @@ class UpgradeIT {
     }
 
     @Test
+    @Tag("upgrade")
     void cartsHintsAndAChangedRingOutliveAnUpgrade() throws Exception {
         try (RealCluster cluster = RealCluster.of(3).jar(ReleasedJar.SECOND.get()).start()) {
             cluster.join("n4");
@@ -80,6 +88,98 @@ class UpgradeIT {
             }
             assertThat(cart(cluster, "n4")).contains("milk", "bread");
         }
+    }
+
+    @Test
+    void nodesOfTheThirdReleaseWorkInOneClusterWithNewOnes() throws Exception {
+        workTogether(ReleasedJar.THIRD.get());
+    }
+
+    @Test
+    @Tag("upgrade")
+    void nodesOfTheFourthReleaseWorkInOneClusterWithNewOnes() throws Exception {
+        workTogether(ReleasedJar.FOURTH.get());
+    }
+
+    private static void workTogether(Path released) throws IOException {
+        try (RealCluster cluster = RealCluster.of(3).jar(released).start()) {
+            write(cluster, "n1", "cart/ann", "milk");
+            write(cluster, "n2", "cart/ann", "bread");
+            write(cluster, "n3", "plain", "exported");
+            String beforeTheUpgrade = context(cluster, "n1");
+            String export = command(cluster, released, "export", "--url=" + cluster.url("n1"));
+
+            cluster.upgrade("n1");
+            write(cluster, "n1", "cart/ann", "cake", CONTEXT, beforeTheUpgrade);
+            assertThat(cart(cluster, "n2")).isEqualTo("cake");
+            eachReplacesWhatTheOtherHasRead(cluster, "n1", "n2");
+            eachReplacesWhatTheOtherHasRead(cluster, "n2", "n1");
+            hintsArrive(cluster, "n1", "n3");
+            hintsArrive(cluster, "n2", "n1");
+
+            cluster.upgrade("n2");
+            eachReplacesWhatTheOtherHasRead(cluster, "n3", "n2");
+            cluster.upgrade("n3");
+            assertThat(cart(cluster, "n3")).isEqualTo("merged by n2");
+            assertThat(cluster.get("n3", "plain")).isEqualTo("through n3");
+
+            Path file = Files.writeString(cluster.folder().resolve("export.jsonl"), export);
+            command(cluster, RealProcess.jar(), "import", "--url=" + cluster.url("n1"), "" + file);
+            assertThat(cluster.get("n2", "plain")).isEqualTo("exported");
+            assertThat(cart(cluster, "n2")).contains("milk", "bread");
+        }
+    }
+
+    /** Both nodes add to the cart; then one replaces the values that the other has returned. */
+    private static void eachReplacesWhatTheOtherHasRead(
+            RealCluster cluster, String reader, String writer) {
+        write(cluster, reader, "cart/ann", "tea");
+        write(cluster, writer, "cart/ann", "jam");
+        assertThat(cart(cluster, reader)).contains("tea", "jam");
+        String merged = "merged by " + writer;
+        write(cluster, writer, "cart/ann", merged, CONTEXT, context(cluster, reader));
+        write(cluster, reader, "plain?mode=strict", "through " + reader);
+        for (String node : cluster.ids()) {
+            assertThat(cart(cluster, node)).isEqualTo(merged);
+            assertThat(cluster.get(node, "plain?mode=strict")).isEqualTo("through " + reader);
+        }
+    }
+
+    private static void hintsArrive(RealCluster cluster, String keeper, String dead) {
+        cluster.kill(dead);
+        cluster.awaitDown(keeper, dead);
+        write(cluster, keeper, "cart/of-" + dead, "missed");
+        cluster.await("a hint is kept", () -> cluster.metric(HINTS) > 0);
+        cluster.restart(dead);
+        cluster.await("the hint has arrived", () -> cluster.metric(HINTS) == 0);
+        String all = cluster.url(dead) + "/kv/cart/of-" + dead + "?r=3";
+        cluster.await("all answer", () -> cluster.send("GET", all, null).body().equals("missed"));
+    }
+
+    private static void write(
+            RealCluster cluster, String node, String key, String value, String... headers) {
+        HttpResponse<String> answer =
+                cluster.send("PUT", cluster.url(node) + "/kv/" + key, value, headers);
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(204);
+    }
+
+    private static String context(RealCluster cluster, String node) {
+        String url = cluster.url(node) + "/kv/cart/ann";
+        return cluster.send("GET", url, null).headers().firstValue(CONTEXT).orElseThrow();
+    }
+
+    /** Runs a command for clients, and returns the lines of JSON that it prints. */
+    private static String command(RealCluster cluster, Path jar, String... arguments)
+            throws IOException {
+        Path log = Files.createTempFile(cluster.folder(), "command", ".txt");
+        List<String> program = List.of("-jar", jar.toString());
+        RealProcess process =
+                RealProcess.start(
+                        ClusterPlan.JVM_FLAGS, program, List.of(arguments), Map.of(), log);
+        assertThat(process.exitStatus()).as(Files.readString(log)).isZero();
+        return Files.readAllLines(log).stream()
+                .filter(line -> line.startsWith("{"))
+                .collect(Collectors.joining("\n", "", "\n"));
     }
 
     private static String cart(RealCluster cluster, String node) {
