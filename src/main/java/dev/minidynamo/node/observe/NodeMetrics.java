@@ -24,7 +24,7 @@ final class NodeMetrics {
             new Metric(
                     "dynamo.operations",
                     "operations",
-                    "Reads and writes coordinated by this node, by outcome" + " and mode");
+                    "Reads and writes coordinated by this node, by outcome and mode");
     private static final Metric KEYS =
             new Metric("dynamo.keys", "keys", "Keys in the store, live or deleted (tombstone)");
     private static final Metric LOG_BYTES =
@@ -84,7 +84,7 @@ final class NodeMetrics {
                 new Metric(
                         "dynamo.skipped.read.repairs",
                         "repairs",
-                        "Repairs left to anti-entropy because too" + " many were in progress"),
+                        "Repairs left to anti-entropy because too many were in progress"),
                 CoordinatorStatus::repairsSkipped);
         coordinator.counter(
                 new Metric(
@@ -109,7 +109,7 @@ final class NodeMetrics {
                 new Metric(
                         "dynamo.damaged.leaves",
                         "leaves",
-                        "Damaged ranges of keys that have not been repaired" + " yet"),
+                        "Damaged ranges of keys that have not been repaired yet"),
                 StoreStatus::damagedLeaves);
         store.gauge(
                 new Metric("dynamo.snapshot.age", "seconds", "Time since the last index snapshot"),
@@ -127,7 +127,7 @@ final class NodeMetrics {
                 new Metric(
                         "dynamo.key.memory.limit",
                         "bytes",
-                        "Memory limit of the index; new keys are refused" + " beyond it"),
+                        "Memory limit of the index; new keys are refused beyond it"),
                 StoreStatus::indexBytesMost);
     }
 
@@ -167,7 +167,7 @@ final class NodeMetrics {
                 new Metric(
                         "dynamo.hlc.drift",
                         "seconds",
-                        "Lead of the hybrid logical clock over this node's" + " clock"),
+                        "Lead of the hybrid logical clock over this node's clock"),
                 NodeMetrics::hlcDrift);
     }
 
@@ -181,7 +181,7 @@ final class NodeMetrics {
                 new Metric(
                         "dynamo.synchronised",
                         "boolean",
-                        "1 if this node's replica counts toward read" + " quorums"),
+                        "1 if this node's replica counts toward read quorums"),
                 status -> status.synchronised() ? 1 : 0);
         node.gauge(
                 new Metric(
@@ -193,13 +193,13 @@ final class NodeMetrics {
                 new Metric(
                         "dynamo.pending",
                         "partitions",
-                        "Partitions that this node owns but has not received" + " completely"),
+                        "Partitions that this node owns but has not received completely"),
                 status -> status.antiEntropy().partitionsToSynchronise());
         node.gauge(
                 new Metric(
                         "dynamo.ring",
                         "changes",
-                        "Number of changes of the ring, by added and removed" + " members"),
+                        "Number of changes of the ring, by added and removed members"),
                 NodeStatus::ringEpoch);
     }
 }

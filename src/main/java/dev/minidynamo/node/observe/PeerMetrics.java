@@ -32,7 +32,7 @@ final class PeerMetrics {
             new Metric(
                     "dynamo.antientropy.keys",
                     "keys",
-                    "Keys that anti-entropy copied from a peer (pulled) or" + " to it (pushed)");
+                    "Keys that anti-entropy copied from a peer (pulled) or to it (pushed)");
 
     private static final Metric BODIES =
             new Metric(
@@ -99,7 +99,7 @@ final class PeerMetrics {
                 new Metric(
                         "dynamo.peer.requests",
                         "requests",
-                        "Requests that a peer answered; a batch carries" + " one or more"),
+                        "Requests that a peer answered; a batch carries one or more"),
                 Traffic::requests);
         sent.counter(BODIES, Traffic::sentBytes, "direction", "sent");
         sent.counter(BODIES, Traffic::receivedBytes, "direction", "received");
@@ -159,7 +159,7 @@ final class PeerMetrics {
                 new Metric(
                         "dynamo.divergence",
                         "entries",
-                        "Entries that differed from a peer's in the last" + " comparison"),
+                        "Entries that differed from a peer's in the last comparison"),
                 AntiEntropyStatus.Peer::differing);
         compared.counter(TRANSFERRED, AntiEntropyStatus.Peer::pulled, "direction", "pulled");
         compared.counter(TRANSFERRED, AntiEntropyStatus.Peer::pushed, "direction", "pushed");
