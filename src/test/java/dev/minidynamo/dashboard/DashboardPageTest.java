@@ -104,6 +104,11 @@ class DashboardPageTest extends DashboardTest {
     }
 
     @Test
+    void nginxIsToldNotToHoldAnswersBack() throws Exception {
+        mvc.perform(get("/")).andExpect(header().string("X-Accel-Buffering", "no"));
+    }
+
+    @Test
     void keysAndValuesAreShownEscapedEverywhere() throws Exception {
         String console =
                 body(

@@ -98,6 +98,10 @@ class DashboardAccessIT extends DashboardCluster {
         page.labelled("Kill n3").press("Enter");
         seen(page.find("#toasts")).containsText("n3 was killed");
         assertThat(page.page().url()).endsWith("/#nodes");
+        assertThat(page.page().context().cookies())
+                .as("other programs on localhost share the cookies, and use JSESSIONID")
+                .extracting(cookie -> cookie.name)
+                .containsExactly("MINI_DYNAMO_SESSION");
         cluster.await(
                 "the page, loaded again, shows n3 down",
                 () -> {

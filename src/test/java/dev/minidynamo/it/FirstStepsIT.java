@@ -102,6 +102,20 @@ class FirstStepsIT extends DashboardCluster {
         seen(page.locator("body:target")).hasCount(0);
     }
 
+    /** A screen of 1366 by 768 at 125 % leaves 1093 by 490 points for the page. */
+    @Test
+    void theRingTakesHalfOfTheBigScreenOfASmallLaptop() {
+        Page page = newcomer(1093, 490);
+        page.keyboard().press("v");
+        seen(page.locator("body:target")).isVisible();
+        page.locator("#console-key").fill("small");
+        page.locator("#console-value").fill("laptop");
+        page.locator("#console-form button[value=put]").click();
+        seen(page.locator("#console-result .headline")).containsText("Stored on");
+
+        assertThat(page.locator(".ring-svg").boundingBox().height).isGreaterThanOrEqualTo(245);
+    }
+
     @Test
     void thePagePollsWhereAProxyHoldsItsStreamBack() {
         Page page =

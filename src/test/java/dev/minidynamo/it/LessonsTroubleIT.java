@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
+import com.microsoft.playwright.options.Media;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.SimpleFileServer;
 
@@ -113,6 +114,34 @@ class LessonsTroubleIT {
         seen(page.locator(".intro")).containsText("only from a web server");
         page.locator(".lessons a").first().click();
         seen(page.locator("#sentence")).containsText("python3 -m http.server");
+    }
+
+    @Test
+    void theTextOfAnExerciseOutlastsAReloadUntilItIsReset() {
+        Page page = open("?rule=winner", empty -> {});
+        seen(page.locator("#code")).not().isEmpty();
+        String given = page.locator("#code").inputValue();
+
+        page.locator("#code").fill("(a, b) => a");
+        page.reload();
+        seen(page.locator("#code")).hasValue("(a, b) => a");
+
+        page.locator("#first").click();
+        page.reload();
+        seen(page.locator("#code")).hasValue(given);
+    }
+
+    @Test
+    void aLessonIsPrintedInTheColoursOfTheLightTheme() {
+        assertThat(printedColour("dark")).isEqualTo(printedColour("light"));
+    }
+
+    private static Object printedColour(String theme) {
+        String choice = "localStorage.setItem('theme', '%s')".formatted(theme);
+        Page page = open("?lesson=quorums", empty -> empty.addInitScript(choice));
+        seen(page.locator("html")).hasAttribute("data-theme", theme);
+        page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
+        return page.locator("#sentence").evaluate("text => getComputedStyle(text).color");
     }
 
     @Test
