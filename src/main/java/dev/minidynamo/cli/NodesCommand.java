@@ -15,8 +15,6 @@ import java.util.List;
         subcommands = {AddNodeCommand.class, RemoveNodeCommand.class})
 public final class NodesCommand extends RingCommand {
 
-    private static final String ROW = "%-6s %-28s %7s  %-10s %s";
-
     @Override
     int run() {
         Client.Answer answer = client().get(RING);
@@ -25,10 +23,14 @@ public final class NodesCommand extends RingCommand {
             return refused(answer);
         }
         json(answer.json());
-        line(ROW.formatted("node", "address", "share", "state", "left to move"));
+        String row =
+                columnOf(ring.nodes().stream().map(MembersReport.Node::id), 6)
+                        + columnOf(ring.nodes().stream().map(MembersReport.Node::addr), 28)
+                        + "%7s  %-10s %s";
+        line(row.formatted("node", "address", "share", "state", "left to move"));
         for (MembersReport.Node node : ring.nodes()) {
             line(
-                    ROW.formatted(
+                    row.formatted(
                             node.id(),
                             node.addr(),
                             Math.round(node.ownership() * 100) + " %",

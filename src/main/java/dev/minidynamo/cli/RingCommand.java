@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A command that shows or changes the ring of a cluster. */
 abstract class RingCommand extends ClientCommand {
@@ -90,12 +91,21 @@ abstract class RingCommand extends ClientCommand {
             return refused(answer);
         }
         json(answer.json());
+        String row =
+                columnOf(plan.moves().stream().map(MembersReport.Move::from), 6)
+                        + "to "
+                        + columnOf(plan.moves().stream().map(MembersReport.Move::to), 6)
+                        + "%6d partitions, about %d keys";
         for (MembersReport.Move move : plan.moves()) {
-            line(
-                    "%-6s to %-6s %6d partitions, about %d keys"
-                            .formatted(move.from(), move.to(), move.partitions(), move.keys()));
+            line(row.formatted(move.from(), move.to(), move.partitions(), move.keys()));
         }
         line("Nothing was changed.");
         return OK;
+    }
+
+    /** Returns the format of a left-aligned column that is wide enough for all its cells. */
+    static String columnOf(Stream<?> cells, int leastWidth) {
+        int width = cells.mapToInt(cell -> cell.toString().length()).reduce(leastWidth, Math::max);
+        return "%-" + width + "s ";
     }
 }

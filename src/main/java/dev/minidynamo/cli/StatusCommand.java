@@ -25,7 +25,6 @@ public final class StatusCommand extends RingCommand {
 
     private static final int UNAUTHORIZED = 401;
     private static final String NO_ANSWER = "no answer";
-    private static final String ROW = "%-6s %-28s %-12s %8s %12s %12s";
 
     private boolean refused;
 
@@ -124,10 +123,14 @@ public final class StatusCommand extends RingCommand {
     }
 
     private void table(List<Map<String, @Nullable Object>> rows) {
-        line(ROW.formatted("node", "address", "state", "hints", "pulled", "log bytes"));
+        String format =
+                columnOf(rows.stream().map(row -> "" + row.get("id")), 6)
+                        + columnOf(rows.stream().map(row -> "" + row.get("url")), 28)
+                        + "%-12s %8s %12s %12s";
+        line(format.formatted("node", "address", "state", "hints", "pulled", "log bytes"));
         for (Map<String, @Nullable Object> row : rows) {
             Object[] cells = row.values().stream().map(cell -> cell == null ? "-" : cell).toArray();
-            line(ROW.formatted(cells));
+            line(format.formatted(cells));
         }
     }
 }

@@ -57,6 +57,15 @@ class NodesCommandTest extends CommandLineFixture {
     }
 
     @Test
+    void theColumnsAreAlignedForLongNames() {
+        stub.answerWith(ANSWER.replace("\"n1\"", "\"dynamo-0\""));
+        assertThat(nodes()).isZero();
+        List<String> lines = out.toString().lines().toList();
+        assertThat(lines.stream().skip(1).map(line -> line.indexOf("127.")))
+                .containsOnly(lines.getFirst().indexOf("address"));
+    }
+
+    @Test
     void aNodeThatRunsIsLetInByItsAddress() {
         assertThat(nodes("add", "n4", "--addr=127.0.0.1:9", "--zone=b")).isZero();
         assertThat(stub.asked().getFirst())
