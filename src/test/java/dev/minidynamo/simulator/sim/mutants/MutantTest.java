@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
+import java.util.stream.IntStream;
 
 /** A simulator is worth what it finds: each planted bug is caught within 500 seeds. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -31,7 +31,16 @@ import java.util.stream.LongStream;
 class MutantTest {
 
     /** Within how many seeds a mutant must be caught. */
-    private static final long SEEDS = 500;
+    private static final int SEEDS = 500;
+
+    /** The seeds after which each kind of scenario begins. A search takes the kinds in turn. */
+    private static final List<Long> KINDS =
+            List.of(
+                    0L,
+                    ScenarioGenerator.MEMBERS,
+                    ScenarioGenerator.FILES,
+                    ScenarioGenerator.BACKUPS,
+                    ScenarioGenerator.SPEEDS);
 
     /** So few seeds catch these that the search takes long. */
     private static final Set<String> RARE =
@@ -86,13 +95,8 @@ class MutantTest {
     /** Runs seeds on all processors until one breaks a promise; the lowest of those found. */
     private static Catch hunt(Mutants.Mutant mutant) {
         AtomicReference<Catch> found = new AtomicReference<>(new Catch(Long.MAX_VALUE, null));
-        LongStream.of(
-                        0,
-                        ScenarioGenerator.MEMBERS,
-                        ScenarioGenerator.FILES,
-                        ScenarioGenerator.BACKUPS,
-                        ScenarioGenerator.SPEEDS)
-                .flatMap(before -> LongStream.rangeClosed(before + 1, before + SEEDS))
+        IntStream.range(0, KINDS.size() * SEEDS)
+                .mapToLong(i -> KINDS.get(i % KINDS.size()) + i / KINDS.size() + 1)
                 .parallel()
                 .filter(seed -> found.get().violation == null)
                 .mapToObj(ScenarioGenerator::of)

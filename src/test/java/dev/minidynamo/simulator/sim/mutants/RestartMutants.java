@@ -59,7 +59,12 @@ final class RestartMutants {
                                 Reply nothingLeft = new Reply.SharedRing(now, 0, 0, 0);
                                 onReplySoon(real, to, _ -> onReply.accept(nothingLeft));
                             } else {
-                                real.send(to, request, priority, timeout, onReply);
+                                real.send(
+                                        to,
+                                        request,
+                                        priority,
+                                        timeout,
+                                        reply -> onReply.accept(withoutFormerCopies(reply)));
                             }
                         }),
                         Scenarios::changesCopies));
@@ -68,6 +73,15 @@ final class RestartMutants {
                         "a node that reaches nobody when it starts counts from then on",
                         assembly(CountingWhenCutOff::new),
                         RestartMutants::startsCutOff));
+    }
+
+    /** A former owner marks its leaves with entries without a hash. Only these are left. */
+    private static Reply withoutFormerCopies(Reply reply) {
+        if (reply instanceof Reply.LeafEntries(var entries)) {
+            var marks = entries.stream().filter(entry -> entry.hash() == 0).toList();
+            return marks.isEmpty() ? reply : new Reply.LeafEntries(marks);
+        }
+        return reply;
     }
 
     private static boolean startsCutOff(Scenario scenario) {
