@@ -29,11 +29,10 @@ class RecordingIT {
 
     private static final Path PICTURE = Path.of("docs", "images", "dashboard.webp");
     private static final int WIDTH = 1120;
-    private static final int HEIGHT = 640;
+    private static final int HEIGHT = 720;
     private static final long MOST_BYTES = 2_000_000;
     private static final long FRAME_MILLIS = 200;
     private static final long LONGEST_MILLIS = 400;
-    private static final int MISSED = 12;
     private static final int MOST_STEPS = 30;
 
     @TempDir private Path folder;
@@ -58,10 +57,7 @@ class RecordingIT {
             record(page, 3);
             page.getByLabel("Kill n2").click();
             record(page, 3);
-            for (int i = 0; i < MISSED; i++) {
-                assertThat(cluster.put("n1", "order:" + i, "while n2 is dead")).isEqualTo(204);
-                record(page, 0);
-            }
+            assertThat(cluster.put("n1", "lunch", "pizza")).isEqualTo(204);
             record(page, 2);
             page.getByLabel("Restart n2").click();
             while (!page.locator(".sentence").textContent().contains("3 of 3 nodes up")) {
