@@ -165,15 +165,18 @@ final class Failures {
         run.evidence("no key is missing " + took + " ms after the first read");
     }
 
-    /** Makes a node miss writes for which there are no hints. */
+    /**
+     * Makes a node miss writes for which there are no hints. It is cut off rather than killed,
+     * because a node that starts can catch up even while anti-entropy is paused.
+     */
     private static Keys miss(Cluster run, String victim, String other) throws InterruptedException {
         awaitKeys(run);
         Keys keys = Keys.of(run, victim);
 
-        run.step("Pause anti-entropy and handoff, kill " + victim + " and write");
+        run.step("Pause anti-entropy and handoff, cut off " + victim + " and write");
         run.antiEntropy(false);
         run.hintDelivery(false);
-        run.kill(victim);
+        run.cutOff(victim);
         keys.put(other, MISSED);
 
         run.step("Drop the hints");
@@ -184,11 +187,11 @@ final class Failures {
         run.evidence(
                 dropped + " hints were dropped. No node knows which writes " + victim + " missed");
 
-        run.step("Start " + victim);
-        run.cutOff(victim); // so that anti-entropy cannot run before start() disables it
-        run.start(victim);
+        run.step("Connect " + victim + " again");
         run.mendLinks();
-        run.evidence(keys.missingOn(victim, other) + " of " + KEYS + " keys are missing on it");
+        run.await(
+                "all keys to be missing on " + victim, () -> keys.missingOn(victim, other) == KEYS);
+        run.evidence("all " + KEYS + " keys are missing on it");
         return keys;
     }
 

@@ -64,6 +64,7 @@ final class ModelCluster extends Cluster {
     private final Map<String, Map<String, Cell>> stores = new TreeMap<>();
     private final Map<String, Map<String, Cell>> hintsFor = new TreeMap<>();
     private final Set<String> dead = new HashSet<>();
+    private final Set<String> cut = new HashSet<>();
     private final Set<String> paused = new HashSet<>();
     private boolean antiEntropy = true;
     private boolean delivery = true;
@@ -244,10 +245,15 @@ final class ModelCluster extends Cluster {
     private final Map<String, Set<String>> carts = new TreeMap<>();
 
     @Override
-    void cutOff(String node) {}
+    synchronized void cutOff(String node) {
+        cut.add(node);
+    }
 
     @Override
-    void mendLinks() {}
+    synchronized void mendLinks() {
+        cut.clear();
+        settle();
+    }
 
     @Override
     synchronized Read read(String through, String key) {
@@ -284,7 +290,8 @@ final class ModelCluster extends Cluster {
         Cell cell = new Cell(value == null ? "" : value, ++version, value == null);
         for (String node : nodes()) {
             if (owns(node, key)) {
-                (reachable(node) ? stores : hintsFor).get(node).put(key, cell);
+                boolean gets = reachable(node) && cut.contains(node) == cut.contains(through);
+                (gets ? stores : hintsFor).get(node).put(key, cell);
             }
         }
         return new Write(200, "v" + version, "written", up + " of 2", 1000);
