@@ -10,7 +10,10 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ReducedMotion;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -19,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** "What happened?": the replay of real nodes, after a node was killed during a write. */
@@ -78,6 +82,44 @@ class ReplayIT extends DashboardCluster {
                 .anyMatch(KILLED.asPredicate())
                 .anyMatch(KEPT.asPredicate())
                 .anyMatch(DELIVERED.asPredicate());
+    }
+
+    private static void control(String path) {
+        assertThat(post("/control/" + path).statusCode()).isLessThan(400);
+    }
+
+    @Test
+    @Tag("thorough")
+    void aWriteBehindASlowLinkArrivesLate() {
+        control("links?a=n1&b=n3&kind=slow&delayMillis=700&seconds=60");
+        assertThat(cluster.put("n1", "tea?w=3&timeout=5000", "green")).isEqualTo(204);
+        control("heal");
+        assertThat(String.join("\n", steps(replay("?key=tea"))))
+                .containsSubsequence(
+                        "The link between n1 and n3 is slow by 700 ms.",
+                        "A client writes tea = green through n1.",
+                        "The message of n1 reaches n3 late. Now it has tea = green.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "read-repair, This is called read repair.",
+        "cold-keys, This is called anti-entropy."
+    })
+    @Tag("thorough")
+    void aFinishedScenarioLeadsToItsReplay(String scenario, String sentence) {
+        control("scenarios/" + scenario);
+        Pattern link = Pattern.compile("href=\"replay(\\?from=\\d+)&amp;(to=\\d+)");
+        Matcher[] found = {null};
+        cluster.await(
+                "the scenario has ended",
+                () -> {
+                    String part = cluster.dashboardUrl() + "/parts/scenario/" + scenario;
+                    found[0] = link.matcher(cluster.send("GET", part, null).body());
+                    return found[0].find();
+                });
+        assertThat(steps(replay(found[0].group(1) + "&" + found[0].group(2))))
+                .anyMatch(step -> step.contains(sentence));
     }
 
     @Test

@@ -69,6 +69,7 @@ class EntranceTest {
         "GET,/admin/links",
         "GET,/debug/explain/a",
         "GET,/actuator/metrics",
+        "GET,/notes",
         "GET,/kv/a",
         "PUT,/kv/a",
         "GET,/kv?key=a"
