@@ -29,6 +29,8 @@ public final class EarlierRingsFile {
     private final CheckedFile file;
 
     /**
+     * The content of the file.
+     *
      * @param lost the partitions of which the node may have lost something
      * @param rings the unfinished earlier rings, oldest first
      */
