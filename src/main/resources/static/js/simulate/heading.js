@@ -18,7 +18,7 @@ export function showHeading(address) {
   return shown?.dataset;
 }
 
-export const linkTo = (kind, name) => [...document.querySelectorAll(".shelf a")].find((link) => link.search === `?${kind}=${name}`);
+export const linkTo = (kind, name) => [...document.querySelectorAll('.shelf a[href^="?"]')].find((link) => link.search === `?${kind}=${name}`);
 export const titleOf = (link) => link.querySelector("b").textContent;
 
 function placeOf(kind, number, list) {
