@@ -68,7 +68,7 @@ public record MembersReport(
     public record Move(NodeId from, NodeId to, int partitions, long keys) {
 
         /**
-         * Returns what each member gives up to each other one, ordered by their names.
+         * Returns the partitions and keys that move between members, sorted by source and target.
          *
          * @param keysPerPartition returns the average number of keys in a member's partitions
          */

@@ -189,7 +189,10 @@ public final class AntiEntropyScheduler {
         return peers.computeIfAbsent(peer, _ -> new PeerRounds());
     }
 
-    /** Leaves out a peer that may not answer, because it may hold deleted values. */
+    /**
+     * Whether to compare this node with a peer. A peer that may not answer is left out, because it
+     * may hold deleted values.
+     */
     private boolean mayCompare(NodeId peer) {
         return running
                 && enabled

@@ -215,7 +215,10 @@ final class CatchUp {
         }
     }
 
-    /** Starts to compare each partition of which enough {@link OtherOwners} can be asked. */
+    /**
+     * Starts to compare each partition for which the owners that {@link OtherOwners} requires can
+     * be asked.
+     */
     private void compareNext() {
         Map<NodeId, BitSet> toAsk = partitions.earlier.sources(partitions.toCopy);
         BitSet all = new BitSet();

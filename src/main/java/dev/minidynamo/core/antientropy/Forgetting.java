@@ -18,7 +18,9 @@ final class Forgetting {
         /** The node has no older value of the key. If it owns the key, it also holds the delete. */
         AGREES,
         OBJECTS,
-        /** The node is down or has not yet synchronised its data. */
+        /**
+         * The node gave no valid answer, because it is down or has not yet synchronised its data.
+         */
         SILENT
     }
 

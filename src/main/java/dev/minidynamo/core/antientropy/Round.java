@@ -66,7 +66,9 @@ final class Round {
     /** The reason why the round failed, or empty. */
     String error = "";
 
-    /** Prepares a round that fetches those of the peer's newer entries that are wanted. */
+    /**
+     * @param wanted decides which of the peer's newer entries are fetched
+     */
     Round(OwnNode node, NodeId peer, MerkleWalk walk, Predicate<LeafEntry> wanted) {
         this.node = node;
         this.peer = peer;

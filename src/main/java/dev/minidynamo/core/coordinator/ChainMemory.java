@@ -43,7 +43,10 @@ final class ChainMemory {
         byKey.computeIfPresent(key, (_, chains) -> change.apply(chains));
     }
 
-    /** Assigns the version of a write, and returns the context with it as newest version. */
+    /**
+     * Assigns the version of a write. Returns the context with this write; the write has the newest
+     * version in it.
+     */
     Siblings add(Key key, Siblings context, Version stamp) {
         Chains chains = of(key).next(context, stamp);
         put(key, chains);

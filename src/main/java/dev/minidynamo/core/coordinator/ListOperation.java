@@ -125,7 +125,10 @@ final class ListOperation {
         return b.version().isNewerThan(a.version()) ? b : a;
     }
 
-    /** Removes each key from the page for which an owner that left it out holds a delete. */
+    /**
+     * For each key, asks the owners that did not return it whether they hold a delete. Removes
+     * deleted keys from the page.
+     */
     private void confirm(ListOutcome.Page page) {
         List<PageEntry> alive = new ArrayList<>(page.entries());
         Scheduler.forEach(

@@ -28,7 +28,10 @@ abstract class Operation<O> {
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final long STAMP_CHECK_MILLIS = 10;
 
-    /** Receives a new version, and the majority's time, at which a time to live begins. */
+    /**
+     * Receives a new version, and the time by the majority's clocks, at which the value's time to
+     * live begins.
+     */
     interface Stamped {
         void accept(Version version, long nowMillis);
     }
@@ -39,7 +42,6 @@ abstract class Operation<O> {
     Quorums quorums;
     Replicas replicas;
     private final Call<O> call;
-
     private final long startedNanos;
     private final long startedMillis;
     private long ring;
@@ -67,7 +69,6 @@ abstract class Operation<O> {
         this.call = call;
         this.quorums = call.quorums.get();
         this.replicas = coordinator.replicas(key, options);
-
         this.startedNanos = coordinator.nanos();
         this.startedMillis = coordinator.wallMillis();
         this.ring = coordinator.ring.fingerprint();

@@ -34,7 +34,10 @@ final class Participant {
     /** Whether the coordinator has already looked for another node to store the write. */
     boolean replaced;
 
-    /** Whether this owner has a hint that does not count toward W; see {@link StoreRound}. */
+    /**
+     * Whether the coordinator or another owner keeps a hint for this owner that does not count
+     * toward W; see {@link StoreRound}.
+     */
     boolean hinted;
 
     Participant(NodeId node, NodeId owner) {

@@ -39,7 +39,9 @@ final class ReadRound extends Round {
     private @Nullable Cell own;
     private @Nullable Cell newest;
 
-    /** If no replica holds a copy, the round needs {@code neededForNothing} answers. */
+    /**
+     * @param neededForNothing the number of replicas that must answer if none of them holds a copy
+     */
     ReadRound(Operation<?> operation, int needed, int neededForNothing) {
         super(operation, needed);
         this.neededForNothing = neededForNothing;

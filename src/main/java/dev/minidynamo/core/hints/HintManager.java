@@ -73,7 +73,10 @@ public final class HintManager {
         DAMAGED
     }
 
-    /** Is told of hints that will not be delivered. The key is null if it is unknown. */
+    /**
+     * Receives a report for hints that will not be delivered. The key is null if it is not known
+     * which keys are lost.
+     */
     public interface LossListener {
         void lost(NodeId target, @Nullable Key key, Loss loss);
     }
@@ -201,7 +204,10 @@ public final class HintManager {
         listeners.forEach(listener -> listener.lost(target, key, loss));
     }
 
-    /** Reports each lost hint from now on, and at once each log that is already damaged. */
+    /**
+     * Calls {@code listener} for every hint that is lost, and at once for each log that is already
+     * known to be damaged.
+     */
     public void onLoss(LossListener listener) {
         listeners.add(listener);
         targets.values().stream()

@@ -42,7 +42,9 @@ final class TargetHints implements CellsForOthers {
     /** The maximum size of the hints that wait for the disk, in bytes. */
     static final long MOST_PENDING_BYTES = 16 << 20;
 
-    /** The most bytes that a record has besides its key, its value and a long content type. */
+    /**
+     * The most bytes that a record has besides its key and value, unless its content type is long.
+     */
     private static final int RECORD_BYTES = 96;
 
     final NodeId target;

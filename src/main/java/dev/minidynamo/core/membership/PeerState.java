@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
 /** The state of one peer: when it last answered, and what it reports about its data. */
 public final class PeerState {
 
-    /** The interval at which each peer is checked, and an overdue peer gets a heartbeat. */
+    /**
+     * The interval at which each peer is checked. An overdue peer gets a heartbeat at every check.
+     */
     static final long TICK_MILLIS = 100;
 
     /** The time between heartbeats to a peer that answers, or that is down. */

@@ -125,7 +125,10 @@ public class NodeAssembly {
         return new Ring(members);
     }
 
-    /** Returns the hybrid clock, with a floor above all timestamps from before the restart. */
+    /**
+     * Returns the hybrid clock. Its floor is the highest timestamp that this node may have given
+     * out before its restart.
+     */
     protected HybridLogicalClock hybridClock(WalStore store) {
         return new HybridLogicalClock(ports.clock(), store.hlcFloor());
     }

@@ -6,7 +6,10 @@ import dev.minidynamo.model.protocol.Reply;
 
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether this node agrees to one of the {@link RingChanges} that a leader proposes. */
+/**
+ * Decides whether this node agrees to a change of the ring that a leader has proposed; see {@link
+ * RingChanges}.
+ */
 public final class RingAgreement {
 
     private static final long PROMISE_MILLIS = 4_000;

@@ -105,7 +105,7 @@ public final class RingChanges {
         }
     }
 
-    /** The newcomer first has to know from whose ring it takes over its partitions. */
+    /** Gets the leader's ring first, because a newcomer copies from the owners on that ring. */
     private void agreeToJoin(NodeId leader, Membership next, Consumer<Reply> onReply) {
         keeper.exchange(
                 leader, () -> onReply.accept(answer(agreement.objectionToJoin(leader, next))));

@@ -65,7 +65,9 @@ public final class RingKeeper {
     /** The last ring of a peer that differed from this node's only in {@code r} or {@code w}. */
     private @Nullable Membership withOtherQuorums;
 
-    /** Keeps the ring of {@code own}; {@code maker} creates the ring of other members. */
+    /**
+     * @param maker creates the ring of the given members
+     */
     @SuppressWarnings("this-escape")
     RingKeeper(
             ClusterConfig config,

@@ -121,7 +121,10 @@ public final class Ring {
         return Bytes.hash(bytes, 0, bytes.length);
     }
 
-    /** Describes everything that determines the ring, for the error about different rings. */
+    /**
+     * Describes everything that determines the ring, for the error message when two nodes have
+     * different rings.
+     */
     public String describe() {
         return describe(now.members);
     }
@@ -146,7 +149,10 @@ public final class Ring {
                 + (members.leaving() == null ? "" : " leaving=" + members.leaving());
     }
 
-    /** The members and everything computed from them. A change of the ring replaces it. */
+    /**
+     * The members of the ring, and everything that is computed from them. A change of the ring
+     * replaces the whole object.
+     */
     private static final class Layout {
 
         final Membership members;

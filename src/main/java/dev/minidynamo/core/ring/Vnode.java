@@ -5,7 +5,10 @@ import dev.minidynamo.model.NodeId;
 /** One of a node's positions on the ring; the token is an unsigned 64-bit number. */
 public record Vnode(long token, NodeId node) implements Comparable<Vnode> {
 
-    /** Orders vnodes clockwise, and equal tokens by node, so that all nodes agree. */
+    /**
+     * Orders vnodes clockwise from zero. Equal tokens are ordered by node, so that every node
+     * computes the same ring.
+     */
     @Override
     public int compareTo(Vnode other) {
         int order = Long.compareUnsigned(token, other.token);

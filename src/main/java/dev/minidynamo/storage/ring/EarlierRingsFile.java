@@ -37,7 +37,6 @@ public final class EarlierRingsFile {
     public record Contents(BitSet lost, List<Membership> rings) {}
 
     public EarlierRingsFile(Disk disk) {
-
         file = new CheckedFile(disk, "", NAME, MAGIC);
     }
 
