@@ -74,7 +74,7 @@ async function start() {
   }, showDifference));
   find("change").addEventListener("click", ({ target }) => open(target));
   const showAct = isPuzzle ? () => go(film.steps.length - 1) : undefined;
-  startActs({ alter, showDifference, showAct, shown: () => ({ micros: film.events[Math.floor(moment)].micros, key: film.keys[+find("key").value].name }), open });
+  startActs({ alter, showDifference, showAct, shown: () => ({ micros: film.events[Math.floor(moment)].micros, key: chosenKey() }), open });
   document.addEventListener("keydown", press);
   document.addEventListener("click", ({ target, detail }) => detail && target.type === "range" && target.blur()); // the arrows stay with the lesson
   addEventListener("popstate", async () => {
@@ -83,6 +83,10 @@ async function start() {
     begin();
   });
   begin();
+}
+
+function chosenKey() {
+  return film.keys[+find("key").value].name;
 }
 
 function begin() {
@@ -158,7 +162,7 @@ function say(sentence) {
 function open(target) {
   halt();
   if (isPuzzle && actsLeft(acts()) <= 0) return say("You have no acts left. Take one back first.");
-  openMenu(target, film, Math.floor(moment), address, film.keys[+find("key").value].name);
+  openMenu(target, film, Math.floor(moment), address, chosenKey());
 }
 
 // ---- steps and moments

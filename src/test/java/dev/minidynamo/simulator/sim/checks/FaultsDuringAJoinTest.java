@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.core.coordinator.Mode;
 import dev.minidynamo.core.coordinator.ReadOutcome;
 import dev.minidynamo.core.coordinator.WriteOutcome;
-import dev.minidynamo.core.ring.Ring;
 import dev.minidynamo.model.Key;
 import dev.minidynamo.model.Siblings;
 import dev.minidynamo.simulator.sim.ClusterObserver;
 import dev.minidynamo.simulator.sim.FaultInjector;
 import dev.minidynamo.simulator.sim.FaultKind;
 import dev.minidynamo.simulator.sim.Shape;
-import dev.minidynamo.simulator.sim.SimCluster;
 import dev.minidynamo.simulator.sim.SimDisk;
 import dev.minidynamo.simulator.sim.SimNode;
 import dev.minidynamo.simulator.sim.Step;
@@ -26,14 +24,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.stream.IntStream;
 
 @DisplayName("P5, P7, P9, P13: disks and links fail while n4 takes the place of n3")
 class FaultsDuringAJoinTest {
 
     private final SimScript script =
             new SimScript(4, 1, 3, 2, 2, Shape.Comparison.ALWAYS, SyncMode.ALWAYS);
-    private final Key key = keyThatMoves();
+    private final Key key = StrictReadsDuringAJoinTest.keyThatMoves(script);
 
     FaultsDuringAJoinTest() {
         script.cluster.observe(new ClusterObserver() {});
@@ -48,16 +45,6 @@ class FaultsDuringAJoinTest {
         return read instanceof ReadOutcome.Value value
                 ? new String(value.cell().value(), StandardCharsets.UTF_8)
                 : read.getClass().getSimpleName();
-    }
-
-    /** A key of which n4 takes over the copy of n3. */
-    private Key keyThatMoves() {
-        Ring next = SimCluster.ring(script.cluster.shape.config(0b1111));
-        return IntStream.iterate(0, i -> i + 1)
-                .mapToObj(Shape::key)
-                .filter(key -> !next.preferenceList(key).isPrimary(Shape.id(2)))
-                .findFirst()
-                .orElseThrow();
     }
 
     private void join() {

@@ -26,7 +26,8 @@ class StrictReadsDuringAJoinTest {
             new SimScript(4, 1, 3, 2, 2, Shape.Comparison.ALWAYS, SyncMode.ALWAYS);
 
     /** Returns a key of which n4 takes over the copy of n3. */
-    private Key keyThatMoves() {
+    /** Returns a key that n3 gives up when n4 joins. */
+    static Key keyThatMoves(SimScript script) {
         Ring next = SimCluster.ring(script.cluster.shape.config(0b1111));
         return IntStream.iterate(0, i -> i + 1)
                 .mapToObj(Shape::key)
@@ -43,7 +44,7 @@ class StrictReadsDuringAJoinTest {
     @DisplayName("The second of two strict reads finds a write that ended between them")
     void aStrictReadFindsAWriteThatBeganOnTheRingBefore() {
         script.cluster.observe(new ClusterObserver() {});
-        Key key = keyThatMoves();
+        Key key = keyThatMoves(script);
         script.put(0, key, 2, Mode.STRICT);
         script.node(3).bootAsNewcomer();
         script.run(2_000);
