@@ -26,7 +26,6 @@ class StrictReadsDuringAJoinTest {
             new SimScript(4, 1, 3, 2, 2, Shape.Comparison.ALWAYS, SyncMode.ALWAYS);
 
     /** Returns a key of which n4 takes over the copy of n3. */
-    /** Returns a key that n3 gives up when n4 joins. */
     static Key keyThatMoves(SimScript script) {
         Ring next = SimCluster.ring(script.cluster.shape.config(0b1111));
         return IntStream.iterate(0, i -> i + 1)
