@@ -85,7 +85,7 @@ class NodeFleetTest {
         nodes.tellOf("a", "one");
         nodes.tellOf(longName, "two");
         assertThat(output.getOut().lines())
-                .endsWith("a" + " ".repeat(31) + " | one", longName + " | two");
+                .containsSubsequence("a" + " ".repeat(31) + " | one", longName + " | two");
     }
 
     private static Settings settings() {

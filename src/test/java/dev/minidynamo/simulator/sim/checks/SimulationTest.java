@@ -71,7 +71,6 @@ class SimulationTest {
     }
 
     private static void passes(Campaign.Result result) {
-        System.out.println("simulation: " + result);
         assertThat(result.failures()).as(result.toString()).isEmpty();
     }
 

@@ -77,7 +77,12 @@ class MutantTest {
     private static Catch find(Mutants.Mutant mutant) {
         Long before = lastCaughtBy().get(mutant.name());
         Violation again = before == null ? null : violation(mutant, ScenarioGenerator.of(before));
-        return again == null ? hunt(mutant) : new Catch(before, again);
+        if (again != null) {
+            return new Catch(before, again);
+        }
+        Catch found = hunt(mutant);
+        System.out.println("for sim/mutants.txt: " + found.seed + " " + mutant);
+        return found;
     }
 
     /** A file with a seed and the name of a mutant in each line. */
@@ -119,7 +124,6 @@ class MutantTest {
     @MethodSource("mutants")
     void isCaught(Mutants.Mutant mutant) {
         Catch caught = find(mutant);
-        System.out.println("mutant: " + mutant + ": seed " + caught.seed + ", " + caught.violation);
         assertThat(caught.violation).as(mutant + " survived " + SEEDS + " seeds").isNotNull();
         assertThat(caught.violation.invariant()).isNotEqualTo("exception");
     }
