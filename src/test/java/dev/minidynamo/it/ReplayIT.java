@@ -15,12 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -48,30 +44,14 @@ class ReplayIT extends DashboardCluster {
                 () -> cluster.metric("dynamo_hints", List.of("n1", "n3")) == 0);
     }
 
-    private static JsonNode replay(String query) {
-        String url = cluster.dashboardUrl();
-        String to =
-                cluster.send("GET", url + "/replay" + query, null)
-                        .headers()
-                        .firstValue("Location")
-                        .orElseThrow();
-        String number = to.replaceAll(".*replay=(\\d+).*", "$1");
-        String told = cluster.send("GET", url + "/simulate/replay?replay=" + number, null).body();
-        return JsonMapper.shared().readTree(told);
-    }
-
-    private static List<String> steps(JsonNode replay) {
-        List<String> texts = new ArrayList<>();
-        replay.path("recording")
-                .path("steps")
-                .forEach(step -> texts.add(step.path("text").asString()));
-        return texts;
+    private static List<String> steps(String query) {
+        return Replays.steps(cluster, query);
     }
 
     @Test
     void theReplayNamesTheDeadNodeTheHintAndItsDeliveryInThisOrder() {
         killDuringAWrite();
-        List<String> steps = steps(replay("?key=lunch"));
+        List<String> steps = steps("?key=lunch");
         assertThat(String.join("\n", steps))
                 .containsSubsequence(
                         "n2 is killed.",
@@ -84,6 +64,24 @@ class ReplayIT extends DashboardCluster {
                 .anyMatch(DELIVERED.asPredicate());
     }
 
+    @Test
+    @Tag("thorough")
+    void aNodeThatIsKilledFromOutsideCrashes() {
+        cluster.put("n1", "fruit", "plum");
+        cluster.processOf("n3").orElseThrow().destroyForcibly();
+        cluster.awaitDown("n1", "n3");
+        cluster.put("n1", "fruit", "mango");
+        cluster.restart("n3");
+        cluster.await("n3 has its hint", () -> cluster.metric("dynamo_hints") == 0);
+        assertThat(String.join("\n", steps("?key=fruit")))
+                .containsSubsequence(
+                        "A client writes fruit = plum through n1.",
+                        "n3 crashes.",
+                        "A client writes fruit = mango through n1.",
+                        "keeps it as a hint for n3.",
+                        "delivers its hint to n3");
+    }
+
     private static void control(String path) {
         assertThat(post("/control/" + path).statusCode()).isLessThan(400);
     }
@@ -94,7 +92,7 @@ class ReplayIT extends DashboardCluster {
         control("links?a=n1&b=n3&kind=slow&delayMillis=700&seconds=60");
         assertThat(cluster.put("n1", "tea?w=3&timeout=5000", "green")).isEqualTo(204);
         control("heal");
-        assertThat(String.join("\n", steps(replay("?key=tea"))))
+        assertThat(String.join("\n", steps("?key=tea")))
                 .containsSubsequence(
                         "The link between n1 and n3 is slow by 700 ms.",
                         "A client writes tea = green through n1.",
@@ -118,7 +116,7 @@ class ReplayIT extends DashboardCluster {
                     found[0] = link.matcher(cluster.send("GET", part, null).body());
                     return found[0].find();
                 });
-        assertThat(steps(replay(found[0].group(1) + "&" + found[0].group(2))))
+        assertThat(steps(found[0].group(1) + "&" + found[0].group(2)))
                 .anyMatch(step -> step.contains(sentence));
     }
 

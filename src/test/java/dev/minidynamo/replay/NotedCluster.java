@@ -114,7 +114,7 @@ final class NotedCluster {
         }
     }
 
-    private void tell(int node, Past.State state) {
+    void tell(int node, Past.State state) {
         archive.add(new Past.Event(nowMicros(), Shape.id(node - 1), state));
     }
 

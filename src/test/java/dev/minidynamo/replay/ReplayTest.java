@@ -67,6 +67,16 @@ class ReplayTest {
     }
 
     @Test
+    void aNodeThatGetsAWriteAsAHintSoonAfterwardsHasNotStoredItInTime() {
+        NotedCluster nodes = NotedCluster.of(3);
+        nodes.pause(3);
+        nodes.run(4_000).put(1, "lunch", "pizza").resume(3);
+        assertThat(nodes.run(3_000).replay("lunch").recording().steps())
+                .extracting(Recording.Step::text)
+                .contains(PIZZA + " This is stored on n1 and n2.");
+    }
+
+    @Test
     void aProcessThatIsKilledFromOutsideLosesItsNotesAndItsAgentNoticesItLate() {
         NotedCluster nodes = NotedCluster.of(3);
         nodes.run(900).put(2, "lunch", "soup");

@@ -81,11 +81,9 @@ public final class NotesReader {
                     case KILLED -> Past.State.KILLED;
                     case CRASHED -> Past.State.CRASHED;
                     case STOPPED -> Past.State.STOPPED;
-                    case UNKNOWN -> null;
+                    case UNKNOWN -> Past.State.SILENT;
                 };
-        if (state != null) {
-            archive.add(new Past.Event(event.atMillis() * 1_000, event.node(), state));
-        }
+        archive.add(new Past.Event(event.atMillis() * 1_000, event.node(), state));
     }
 
     /** Whether a node takes notes, as far as is known. */

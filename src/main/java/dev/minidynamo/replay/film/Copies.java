@@ -41,6 +41,9 @@ final class Copies {
     /** The time at which each node is first known to have stored a version. */
     private final Map<Version, Map<NodeId, Long>> stored = new HashMap<>();
 
+    /** The time at which a hint or a repair for a version first shows that a node lacks it. */
+    private final Map<Version, Map<NodeId, Long>> missed = new HashMap<>();
+
     /** The versions that clients wrote within the history. */
     private final Set<Version> written = new HashSet<>();
 
@@ -52,7 +55,10 @@ final class Copies {
                     written.add(write.cell().version());
                 }
                 if (write.hintFor() == null && one.reply() instanceof Reply.Written) {
-                    stores(one.to(), write.cell().version(), one.replied());
+                    note(stored, one.to(), write.cell().version(), one.replied());
+                    if (write.cause() != Request.Cause.CLIENT) {
+                        note(missed, one.to(), write.cell().version(), one.replied());
+                    }
                 }
             }
             if (one.reply() instanceof Reply.Found(Cell cell)) {
@@ -63,11 +69,15 @@ final class Copies {
             if (dated.note() instanceof Note.Holds holds) {
                 if (holds.copy() != null) {
                     learn(holds.copy());
-                    stores(dated.node(), holds.copy().version(), dated.micros());
+                    note(stored, dated.node(), holds.copy().version(), dated.micros());
                 }
                 gets(dated.node(), holds.key(), holds.copy(), dated.micros());
+                holds.hints()
+                        .forEach(hint ->
+                                note(missed, hint.target(), hint.version(), dated.micros()));
             } else if (dated.note() instanceof Note.Copied copied) {
                 learn(copied.cell());
+                note(missed, copied.to(), copied.cell().version(), dated.micros());
             }
         }
     }
@@ -80,14 +90,18 @@ final class Copies {
         cells.putIfAbsent(cell.version(), cell);
     }
 
-    private void stores(NodeId node, Version version, long micros) {
-        stored.computeIfAbsent(version, _ -> new TreeMap<>()).merge(node, micros, Math::min);
+    private static void note(
+            Map<Version, Map<NodeId, Long>> times, NodeId node, Version version, long micros) {
+        times.computeIfAbsent(version, _ -> new TreeMap<>()).merge(node, micros, Math::min);
     }
 
-    /** Returns the nodes that stored a write before the client got its answer, or soon after. */
+    /** Returns the nodes that a write itself reached before its answer, or soon after. */
     List<String> storedInTime(Version write, long answeredMicros) {
+        long late = answeredMicros + LATE_MICROS;
+        Map<NodeId, Long> lacking = missed.getOrDefault(write, Map.of());
         return stored.getOrDefault(write, Map.of()).entrySet().stream()
-                .filter(one -> one.getValue() < answeredMicros + LATE_MICROS)
+                .filter(one -> one.getValue() < late)
+                .filter(one -> lacking.getOrDefault(one.getKey(), late) >= late)
                 .map(one -> one.getKey().value())
                 .toList();
     }

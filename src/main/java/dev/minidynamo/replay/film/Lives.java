@@ -102,7 +102,8 @@ final class Lives {
     private long time(Event event, long since) {
         long time =
                 switch (event.state()) {
-                    case KILLED, CRASHED, STOPPED -> end(event.node(), event.micros());
+                    case KILLED, CRASHED, STOPPED -> end(event, lastNote(event));
+                    case SILENT -> end(event, Long.MIN_VALUE); // its process may continue later
                     case UP -> since == Long.MIN_VALUE ? event.micros() : up(event, since);
                     case STARTING, PAUSED -> event.micros();
                 };
@@ -115,20 +116,24 @@ final class Lives {
         return sign == null ? event.micros() : Math.min(sign, event.micros());
     }
 
+    /** Returns the time of the last note of the process that has ended. */
+    private long lastNote(Event end) {
+        return history.runs().stream()
+                .filter(run -> run.node().equals(end.node()) && run.firstMicros() < end.micros())
+                .mapToLong(History.Run::lastMicros)
+                .max()
+                .orElse(Long.MIN_VALUE);
+    }
+
     /**
      * Returns when a process ended: after its last sign of life, and before another node found out
      * that it does not answer.
      */
-    private long end(NodeId node, long noticed) {
-        long lastNote =
-                history.runs().stream()
-                        .filter(run -> run.node().equals(node) && run.firstMicros() < noticed)
-                        .mapToLong(History.Run::lastMicros)
-                        .max()
-                        .orElse(Long.MIN_VALUE);
-        Long lastSign = signs.getOrDefault(node, new TreeSet<>()).floor(noticed);
+    private long end(Event event, long lastNote) {
+        long noticed = event.micros();
+        Long lastSign = signs.getOrDefault(event.node(), new TreeSet<>()).floor(noticed);
         long alive = Math.max(lastNote, lastSign == null ? Long.MIN_VALUE : lastSign);
-        Long doubt = doubts.getOrDefault(node, new TreeSet<>()).higher(alive);
+        Long doubt = doubts.getOrDefault(event.node(), new TreeSet<>()).higher(alive);
         return Math.max(alive + 1, doubt == null ? noticed : Math.min(noticed, doubt));
     }
 }

@@ -107,9 +107,13 @@ final class Sentences {
         return switch (state) {
             case STARTING -> before == null ? "starts" : "starts again";
             case UP ->
-                    before == Past.State.PAUSED
-                            ? "continues"
-                            : before == null ? "is up" : "is up again";
+                    switch (before) {
+                        case null -> "is up";
+                        case PAUSED -> "continues";
+                        case SILENT -> "answers again";
+                        default -> "is up again";
+                    };
+            case SILENT -> "no longer answers";
             case PAUSED -> "is paused";
             case KILLED -> "is killed";
             case CRASHED -> "crashes";

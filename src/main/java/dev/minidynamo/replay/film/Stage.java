@@ -50,7 +50,7 @@ final class Stage {
                 case STARTING -> "starting";
                 case UP -> "up";
                 case PAUSED -> "paused";
-                case KILLED, CRASHED, STOPPED -> member ? "down" : "absent";
+                case KILLED, CRASHED, STOPPED, SILENT -> member ? "down" : "absent";
             };
         }
 

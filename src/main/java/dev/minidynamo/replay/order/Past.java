@@ -29,6 +29,8 @@ public record Past(List<Notes> processes, List<Event> events) {
         PAUSED,
         KILLED,
         CRASHED,
-        STOPPED
+        STOPPED,
+        /** The node does not answer, and no agent says why, for example if its machine is down. */
+        SILENT
     }
 }

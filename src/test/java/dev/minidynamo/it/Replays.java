@@ -1,0 +1,26 @@
+package dev.minidynamo.it;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import java.util.List;
+
+/** Reads the replays of a dashboard, as its player does. */
+final class Replays {
+
+    private Replays() {}
+
+    /** Has the dashboard make a replay, and returns the sentences of its steps. */
+    static List<String> steps(RealCluster cluster, String query) {
+        String url = cluster.dashboardUrl();
+        String to =
+                cluster.send("GET", url + "/replay" + query, null)
+                        .headers()
+                        .firstValue("Location")
+                        .orElseThrow();
+        String number = to.replaceAll(".*replay=(\\d+).*", "$1");
+        String told = cluster.send("GET", url + "/simulate/replay?replay=" + number, null).body();
+        JsonNode steps = JsonMapper.shared().readTree(told).path("recording").path("steps");
+        return steps.valueStream().map(step -> step.path("text").asString()).toList();
+    }
+}
