@@ -14,10 +14,8 @@ import org.springframework.web.servlet.DispatcherServlet;
 import java.io.IOException;
 
 /**
- * Serves {@code /actuator} with a servlet that has its own Spring context.
- *
- * <p>The context is created at the first request, not at the start of the node: creating it takes
- * half as long as starting everything else.
+ * Serves {@code /actuator} with a servlet that has its own Spring context, because Actuator needs
+ * other message converters than the controllers of a node.
  */
 @Configuration(proxyBeanMethods = false)
 public class ActuatorServlet {
