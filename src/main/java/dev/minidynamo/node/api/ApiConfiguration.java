@@ -90,8 +90,22 @@ class ApiConfiguration {
         return bean;
     }
 
+    /** Is asked first, because Spring compares a path that has a key with every route it knows. */
     @Bean
-    RequestMappingHandlerMapping handlerMapping() {
+    RequestMappingHandlerMapping frequentRoutes() {
+        RequestMappingHandlerMapping routes =
+                new RequestMappingHandlerMapping() {
+                    @Override
+                    protected boolean isHandler(Class<?> type) {
+                        return type == KeyController.class || type == BatchController.class;
+                    }
+                };
+        routes.setOrder(0);
+        return routes;
+    }
+
+    @Bean
+    RequestMappingHandlerMapping allRoutes() {
         return new RequestMappingHandlerMapping();
     }
 

@@ -32,7 +32,6 @@ import org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConf
 import org.springframework.boot.micrometer.metrics.autoconfigure.MetricsEndpointAutoConfiguration;
 import org.springframework.boot.micrometer.metrics.autoconfigure.export.prometheus.PrometheusMetricsExportAutoConfiguration;
 import org.springframework.boot.micrometer.metrics.autoconfigure.jvm.JvmMetricsAutoConfiguration;
-import org.springframework.boot.micrometer.metrics.autoconfigure.logging.logback.LogbackMetricsAutoConfiguration;
 import org.springframework.boot.micrometer.metrics.autoconfigure.system.SystemMetricsAutoConfiguration;
 import org.springframework.boot.webmvc.actuate.endpoint.web.WebMvcEndpointHandlerMapping;
 import org.springframework.context.annotation.Bean;
@@ -62,7 +61,6 @@ import java.util.Map;
     InfoEndpointAutoConfiguration.class,
     CompositeMeterRegistryAutoConfiguration.class,
     JvmMetricsAutoConfiguration.class,
-    LogbackMetricsAutoConfiguration.class,
     MetricsAutoConfiguration.class,
     MetricsEndpointAutoConfiguration.class,
     PrometheusMetricsExportAutoConfiguration.class,
@@ -108,6 +106,11 @@ class ObserveConfiguration {
                                 transport.otherRings(),
                                 context.isLetIn()),
                 System::nanoTime);
+    }
+
+    @Bean
+    MeterBinder logEvents() {
+        return LogEvents::register;
     }
 
     @Bean
