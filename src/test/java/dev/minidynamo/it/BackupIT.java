@@ -3,6 +3,7 @@ package dev.minidynamo.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -17,6 +18,7 @@ import java.util.function.BooleanSupplier;
 
 /** A cluster is copied while clients write, and set back to the copies, as the manual says. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the manual's commands are a shell's")
+@Tag("thorough")
 class BackupIT {
 
     private static final int CLIENTS = 8;

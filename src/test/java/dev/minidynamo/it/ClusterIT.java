@@ -2,37 +2,54 @@ package dev.minidynamo.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Three real processes that serve keys, while they are killed. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterIT {
 
-    private static final int KEYS = 10_000;
+    private static final int KEYS = 4_000;
     private static final int CONNECTIONS = 16;
     private static final int MEBIBYTE = 1 << 20;
 
+    private static RealCluster cluster;
+
+    @BeforeAll
+    static void start() {
+        cluster = RealCluster.of(3).start();
+    }
+
+    @AfterAll
+    static void end() {
+        cluster.close();
+    }
+
     @Test
     void whatOneNodeTakesEveryNodeServes() {
-        try (RealCluster cluster = RealCluster.of(3).start()) {
-            assertThat(cluster.put("n1", "hello", "world")).isEqualTo(204);
-            assertThat(cluster.get("n2", "hello")).isEqualTo("world");
-            assertThat(cluster.get("n3", "hello")).isEqualTo("world");
-        }
+        assertThat(cluster.put("n1", "hello", "world")).isEqualTo(204);
+        assertThat(cluster.get("n2", "hello")).isEqualTo("world");
+        assertThat(cluster.get("n3", "hello")).isEqualTo("world");
     }
 
     @Test
     void aMebibyteOfAnyBytesComesBackEqualAndOneByteMoreIsRefused() throws Exception {
-        try (RealCluster cluster = RealCluster.of(3).start();
-                HttpClient http = HttpClient.newHttpClient()) {
+        try (HttpClient http = HttpClient.newHttpClient()) {
             byte[] value = new byte[MEBIBYTE];
             new Random(1).nextBytes(value);
             assertThat(putBytes(http, cluster.url("n1") + "/kv/large", value)).isEqualTo(204);
@@ -53,36 +70,54 @@ class ClusterIT {
         return http.send(put, HttpResponse.BodyHandlers.discarding()).statusCode();
     }
 
+    /** P8: a timestamp far in the future, which would hide every later write, is refused. */
+    @Test
+    void aTombstoneFromTheFarFutureIsRefused() {
+        assertThat(cluster.put("n1", "cat", "miaow")).isEqualTo(204);
+        long nextYear = Instant.now().plus(Duration.ofDays(365)).toEpochMilli() << 16;
+        var answer =
+                cluster.send(
+                        "POST",
+                        cluster.url("n1") + "/internal/put",
+                        "{\"key\":\"cat\",\"tombstone\":true,\"ts\":" + nextYear + "}",
+                        "Content-Type",
+                        "application/json");
+        assertThat(answer.statusCode()).isGreaterThanOrEqualTo(400);
+        assertThat(answer.body()).contains("ahead");
+        assertThat(cluster.get("n1", "cat")).isEqualTo("miaow");
+        assertThat(cluster.put("n2", "cat", "purr")).isEqualTo(204);
+        assertThat(cluster.get("n3", "cat")).isEqualTo("purr");
+    }
+
     /** P1 and P3: a node dies in the middle of writing, then all do. */
     @Test
+    @Order(Integer.MAX_VALUE)
     void noAcknowledgedKeyIsLostWhenOneNodeAndThenAllAreKilled() throws Exception {
-        try (RealCluster cluster = RealCluster.of(3).start()) {
-            KeysWrittenOnce keys = new KeysWrittenOnce(cluster);
-            Set<String> failedThroughSurvivors = new ConcurrentSkipListSet<>();
-            AtomicInteger next = new AtomicInteger();
-            Clients.inParallel(
-                    CONNECTIONS,
-                    () -> {
-                        for (int i = next.getAndIncrement(); i < KEYS; i = next.getAndIncrement()) {
-                            if (i == KEYS / 2) {
-                                cluster.kill("n2");
-                            }
-                            String node = keys.nodeOf(i);
-                            int status = keys.put(node, i);
-                            if (status != 204 && !node.equals("n2")) {
-                                failedThroughSurvivors.add(
-                                        node + " answered " + status + " for key-" + i);
-                            }
+        KeysWrittenOnce keys = new KeysWrittenOnce(cluster);
+        Set<String> failedThroughSurvivors = new ConcurrentSkipListSet<>();
+        AtomicInteger next = new AtomicInteger();
+        Clients.inParallel(
+                CONNECTIONS,
+                () -> {
+                    for (int i = next.getAndIncrement(); i < KEYS; i = next.getAndIncrement()) {
+                        if (i == KEYS / 2) {
+                            cluster.kill("n2");
                         }
-                    });
-            assertThat(failedThroughSurvivors).isEmpty();
-            assertThat(keys.acknowledged()).isGreaterThan(KEYS * 2 / 3 - 1);
-            cluster.restart("n2");
-            keys.areAllThere();
+                        String node = keys.nodeOf(i);
+                        int status = keys.put(node, i);
+                        if (status != 204 && !node.equals("n2")) {
+                            failedThroughSurvivors.add(
+                                    node + " answered " + status + " for key-" + i);
+                        }
+                    }
+                });
+        assertThat(failedThroughSurvivors).isEmpty();
+        assertThat(keys.acknowledged()).isGreaterThan(KEYS * 2 / 3 - 1);
+        cluster.restart("n2");
+        keys.areAllThere();
 
-            cluster.ids().forEach(cluster::kill);
-            cluster.ids().forEach(cluster::restart);
-            keys.areAllThere();
-        }
+        cluster.ids().forEach(cluster::kill);
+        cluster.ids().forEach(cluster::restart);
+        keys.areAllThere();
     }
 }

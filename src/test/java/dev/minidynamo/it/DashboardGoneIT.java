@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.microsoft.playwright.Page;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** An open page whose program ends, and one that comes back with another ring. No node is there. */
+@Tag("thorough")
 class DashboardGoneIT {
 
     private final RealFolder folder = RealFolder.create();

@@ -2,6 +2,7 @@ package dev.minidynamo.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.UncheckedIOException;
@@ -11,6 +12,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** P9 and P12: what a node does when its heap has no room for more. */
+@Tag("thorough")
 class HeapIT {
 
     private static final int CLIENTS = 16;

@@ -3,6 +3,7 @@ package dev.minidynamo.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 
 /** More clients that keep idle connections than a process may have files open. */
+@Tag("thorough")
 class IdleClientsIT {
 
     private static final int FILES = 300;

@@ -18,6 +18,7 @@ import dev.minidynamo.simulator.timemachine.TimeMachine;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +40,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -58,8 +58,6 @@ class LessonsFolderIT {
 
     private static final BlockingQueue<String> TOLD = new LinkedBlockingQueue<>();
     private static final List<String> LIVES = lives();
-    private static final FutureTask<List<String>> HASHES =
-            new FutureTask<>(LessonsFolderIT::hashes);
     private static HttpServer server;
     private static String url;
 
@@ -76,7 +74,7 @@ class LessonsFolderIT {
         server.createContext("/lives", request -> answer(request, String.join("\n", LIVES)));
         server.createContext("/told", LessonsFolderIT::hear);
         server.start();
-        Thread.ofPlatform().daemon().start(HASHES);
+
         url = "http://127.0.0.1:" + server.getAddress().getPort() + "/";
     }
 
@@ -114,11 +112,19 @@ class LessonsFolderIT {
     }
 
     @ParameterizedTest
-    @CsvSource({CHROMIUM + ", 60", FIREFOX + ", 20"})
+    @CsvSource({CHROMIUM + ", 20", FIREFOX + ", 10"})
     void aBrowserRecordsWhatTheJvmRecords(String command, int most, @TempDir Path profile)
             throws Exception {
         List<String> told = whatAPageTells(command, profile, "compare.html?most=" + most);
-        assertThat(told).isEqualTo(HASHES.get().stream().limit(most).toList());
+        assertThat(told).isEqualTo(hashes(most));
+    }
+
+    @Tag("thorough")
+    @ParameterizedTest
+    @CsvSource({CHROMIUM + ", 60", FIREFOX + ", 20"})
+    void aBrowserRecordsMoreLivesAsTheJvmDoes(String command, int most, @TempDir Path profile)
+            throws Exception {
+        aBrowserRecordsWhatTheJvmRecords(command, most, profile);
     }
 
     @ParameterizedTest
@@ -130,6 +136,7 @@ class LessonsFolderIT {
                 .allMatch(line -> line.matches(".*: Run [123] of 200 fails\\. [A-Z#n].+\\."));
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @CsvSource({CHROMIUM, FIREFOX})
     void anErrorInARuleNamesItsLineAndAnEndlessRuleEnds(String command, @TempDir Path profile)
@@ -178,11 +185,11 @@ class LessonsFolderIT {
         }
     }
 
-    /** What the JVM records of each life, in short. */
-    private static List<String> hashes() throws NoSuchAlgorithmException {
+    /** What the JVM records of the first lives, in short. */
+    private static List<String> hashes(int most) throws NoSuchAlgorithmException {
         MessageDigest digest = MessageDigest.getInstance("SHA-256");
         List<String> hashes = new ArrayList<>();
-        for (String life : LIVES) {
+        for (String life : LIVES.subList(0, most)) {
             var query = UriComponentsBuilder.fromUriString("?" + life).build().getQueryParams();
             byte[] json = JsonMapper.shared().writeValueAsBytes(TimeMachine.recording(query));
             hashes.add(life + " " + HexFormat.of().formatHex(digest.digest(json)));
@@ -209,6 +216,7 @@ class LessonsFolderIT {
         }
     }
 
+    @Tag("thorough")
     @Test
     void aRuleIsCorrectedByKeyboardAndARuleInALinkWaitsForRun() {
         try (Chromium chromium = new Chromium()) {

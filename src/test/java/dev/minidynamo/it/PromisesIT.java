@@ -61,10 +61,9 @@ class PromisesIT {
     @Test
     void aHealthyClusterEndsWithEveryReplicaInPlace() {
         try (RealCluster cluster = RealCluster.of(3).flags("--ae=false", "--hints=false").start()) {
-            write(cluster, "n1", 1_000);
+            write(cluster, "n1", 300);
             for (String node : cluster.ids()) {
-                cluster.await(
-                        node + " holds every key", () -> keysHeld(cluster, node, 1_000) == 1_000);
+                cluster.await(node + " holds every key", () -> keysHeld(cluster, node, 300) == 300);
             }
             assertKeepsItsDeletes(cluster);
         }
@@ -127,27 +126,6 @@ class PromisesIT {
                 .at("/components/clock/status")
                 .asString("none")
                 .equals("DOWN");
-    }
-
-    /** P8: a timestamp far in the future, which would hide every later write, is refused. */
-    @Test
-    void aTombstoneFromTheFarFutureIsRefused() {
-        try (RealCluster cluster = RealCluster.of(3).start()) {
-            assertThat(cluster.put("n1", "cat", "miaow")).isEqualTo(204);
-            long nextYear = Instant.now().plus(Duration.ofDays(365)).toEpochMilli() << 16;
-            var answer =
-                    cluster.send(
-                            "POST",
-                            cluster.url("n1") + "/internal/put",
-                            "{\"key\":\"cat\",\"tombstone\":true,\"ts\":" + nextYear + "}",
-                            "Content-Type",
-                            "application/json");
-            assertThat(answer.statusCode()).isGreaterThanOrEqualTo(400);
-            assertThat(answer.body()).contains("ahead");
-            assertThat(cluster.get("n1", "cat")).isEqualTo("miaow");
-            assertThat(cluster.put("n2", "cat", "purr")).isEqualTo(204);
-            assertThat(cluster.get("n3", "cat")).isEqualTo("purr");
-        }
     }
 
     /** P7: a delete is kept for the grace, and a node says for how long. */

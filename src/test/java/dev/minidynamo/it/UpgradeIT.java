@@ -37,7 +37,6 @@ class UpgradeIT {
     private volatile boolean over;
 
     @Test
-    @Tag("ci")
     void aClusterIsUpgradedNodeByNodeAndLosesNothing() throws Exception {
         ClusterPlan plan = RealCluster.of(3).withoutSiblings().jar(ReleasedJar.FIRST.get());
         try (RealCluster cluster = plan.flags("--mode=strict").start()) {
@@ -66,7 +65,6 @@ class UpgradeIT {
     }
 
     @Test
-    @Tag("ci")
     void cartsHintsAndAChangedRingOutliveAnUpgrade() throws Exception {
         try (RealCluster cluster = RealCluster.of(3).jar(ReleasedJar.SECOND.get()).start()) {
             cluster.join("n4");

@@ -45,6 +45,7 @@ class CampaignTest {
         return report;
     }
 
+    @Tag("thorough")
     @Test
     void aFailureTellsOneCommandAndASmallScenario() {
         Matcher report =
