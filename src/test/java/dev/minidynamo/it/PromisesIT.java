@@ -61,9 +61,10 @@ class PromisesIT {
     @Test
     void aHealthyClusterEndsWithEveryReplicaInPlace() {
         try (RealCluster cluster = RealCluster.of(3).flags("--ae=false", "--hints=false").start()) {
-            write(cluster, "n1", 300);
+            write(cluster, "n1", 1_000);
             for (String node : cluster.ids()) {
-                cluster.await(node + " holds every key", () -> keysHeld(cluster, node, 300) == 300);
+                cluster.await(
+                        node + " holds every key", () -> keysHeld(cluster, node, 1_000) == 1_000);
             }
             assertKeepsItsDeletes(cluster);
         }
