@@ -121,10 +121,7 @@ public final class Ring {
         return Bytes.hash(bytes, 0, bytes.length);
     }
 
-    /**
-     * Describes everything that determines the ring, for the error message when two nodes have
-     * different rings.
-     */
+    /** Returns the members and settings as text, for the error about different rings. */
     public String describe() {
         return describe(now.members);
     }

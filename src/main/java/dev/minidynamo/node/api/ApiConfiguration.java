@@ -90,7 +90,10 @@ class ApiConfiguration {
         return bean;
     }
 
-    /** Is asked first, because Spring compares a path that has a key with every route it knows. */
+    /**
+     * Maps {@code /kv} and {@code /internal/batch} before all other routes. Spring matches a path
+     * pattern against every route of a mapping, so a small mapping is faster.
+     */
     @Bean
     RequestMappingHandlerMapping frequentRoutes() {
         RequestMappingHandlerMapping routes =

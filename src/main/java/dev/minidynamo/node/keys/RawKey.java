@@ -51,6 +51,7 @@ public final class RawKey {
 
     /** Whether a raw path has a segment {@code .} or {@code ..}, in any encoding. */
     public static boolean hasDotSegment(String uri) {
+        // Most paths have no dot; they skip the slower regular expression.
         return (uri.contains(".") || uri.contains("%2")) && DOT_SEGMENT.matcher(uri).find();
     }
 

@@ -41,7 +41,7 @@ final class Copies {
     /** The time at which each node is first known to have stored a version. */
     private final Map<Version, Map<NodeId, Long>> stored = new HashMap<>();
 
-    /** The time at which a hint or a repair for a version first shows that a node lacks it. */
+    /** For each version and node: the time of the first hint or repair for that node. */
     private final Map<Version, Map<NodeId, Long>> missed = new HashMap<>();
 
     /** The versions that clients wrote within the history. */
@@ -95,7 +95,7 @@ final class Copies {
         times.computeIfAbsent(version, _ -> new TreeMap<>()).merge(node, micros, Math::min);
     }
 
-    /** Returns the nodes that a write itself reached before its answer, or soon after. */
+    /** Returns the nodes that stored a write in time, without a hint or repair. */
     List<String> storedInTime(Version write, long answeredMicros) {
         long late = answeredMicros + LATE_MICROS;
         Map<NodeId, Long> lacking = missed.getOrDefault(write, Map.of());
