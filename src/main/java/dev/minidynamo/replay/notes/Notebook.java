@@ -80,9 +80,14 @@ public final class Notebook {
         }
     }
 
+    /**
+     * Changes which keys are noted. The counting of notes begins again, because the rest of a
+     * second would look like a quiet second.
+     */
     private void thin(int bits) {
         zeroBits = Math.min(bits, MOST_BITS);
         recent = 0;
+        recentSince = nowMicros();
         put(new Note.Thinned(zeroBits));
     }
 

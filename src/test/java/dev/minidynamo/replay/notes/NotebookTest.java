@@ -6,6 +6,8 @@ import dev.minidynamo.model.Key;
 import dev.minidynamo.model.ports.Clock;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 import java.util.stream.IntStream;
@@ -58,6 +60,25 @@ class NotebookTest {
         notebook.relax();
         assertThat(keys).allMatch(notebook::isNoted);
         assertThat(notebook.page(7, 0).entries().getLast().note()).isEqualTo(new Note.Thinned(0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {520, 600, 800, 1_100, 5_000})
+    void underAnEvenLoadANodeKeepsToTheKeysThatItHasChosen(int notesASecond) {
+        List<Key> keys = keys(20 * notesASecond);
+        for (Key key : keys) {
+            nanos += 1_000_000_000L / notesASecond;
+            note(key);
+            notebook.relax();
+        }
+        List<Integer> choices =
+                notebook.page(7, 0).entries().stream()
+                        .map(NotePage.Entry::note)
+                        .filter(Note.Thinned.class::isInstance)
+                        .map(note -> ((Note.Thinned) note).zeroBits())
+                        .toList();
+        assertThat(choices).isSorted().doesNotHaveDuplicates();
+        assertThat(keys).anyMatch(key -> !notebook.isNoted(key));
     }
 
     @Test
