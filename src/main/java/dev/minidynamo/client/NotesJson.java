@@ -33,7 +33,7 @@ public final class NotesJson {
     }
 
     /** Reads a page; throws {@code JacksonException} if it is not valid. */
-    public static NotePage read(String json) {
+    public static NotePage read(byte[] json) {
         return MAPPER.readValue(json, NotePage.class);
     }
 

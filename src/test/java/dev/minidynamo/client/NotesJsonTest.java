@@ -18,6 +18,7 @@ import dev.minidynamo.simulator.recording.Answer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 class NotesJsonTest {
@@ -58,6 +59,7 @@ class NotesJsonTest {
     @MethodSource("notes")
     void aNoteIsReadAsItWasWritten(Note note) {
         NotePage page = new NotePage(1, 2, List.of(new NotePage.Entry(3, 4, note)));
-        assertThat(NotesJson.read(NotesJson.write(page))).isEqualTo(page);
+        assertThat(NotesJson.read(NotesJson.write(page).getBytes(StandardCharsets.UTF_8)))
+                .isEqualTo(page);
     }
 }

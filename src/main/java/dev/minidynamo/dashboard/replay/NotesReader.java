@@ -49,6 +49,7 @@ public final class NotesReader {
 
     private final Fleet fleet;
     private final NodeHttp http;
+    private final TaskScheduler timer;
     private final Archive archive = new Archive();
     private final Map<NodeId, Object> locks = new ConcurrentHashMap<>();
     private final Map<NodeId, Long> withoutNotes = new ConcurrentHashMap<>();
@@ -62,6 +63,7 @@ public final class NotesReader {
     NotesReader(Fleet fleet, NodeHttp http, TaskScheduler timer) {
         this.fleet = fleet;
         this.http = http;
+        this.timer = timer;
         fleet.onEvent(this::add);
         fleet.beforeEnd(this::read);
         var _ = timer.scheduleWithFixedDelay(this::readSoon, INTERVAL);
@@ -91,8 +93,14 @@ public final class NotesReader {
         return fleet.views().stream().anyMatch(node -> !withoutNotes.containsKey(node.id()));
     }
 
+    /** Spreads the reads over the interval, so that they do not take all processors at once. */
     private void readSoon() {
-        fleet.views().forEach(node -> threads.execute(() -> read(node)));
+        List<NodeProcessView> nodes = fleet.views();
+        for (int i = 0; i < nodes.size(); i++) {
+            NodeProcessView node = nodes.get(i);
+            Instant turn = Instant.now().plus(INTERVAL.multipliedBy(i).dividedBy(nodes.size()));
+            var _ = timer.schedule(() -> threads.execute(() -> read(node)), turn);
+        }
     }
 
     /** Reads the latest notes of all nodes, and returns everything that is known. */
@@ -121,7 +129,7 @@ public final class NotesReader {
                 Answer answer = http.send("GET", node.address(), path, null, TIMEOUT);
                 long answered = nowMicros();
                 if (answer.ok()) {
-                    NotePage page = NotesJson.read(answer.text());
+                    NotePage page = NotesJson.read(answer.bytes());
                     Past.Reading reading = new Past.Reading(asked, page.nowMicros(), answered);
                     archive.add(node.id(), page, reading);
                     withoutNotes.remove(node.id());

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.regex.Pattern;
 
 /** Shortens values, so that notes need little memory and a replay can show them. */
 final class Brief {
@@ -18,6 +19,7 @@ final class Brief {
     private static final int MOST_BYTES_READ = 4 * VersionBook.LONGEST_IN_TEXT;
     private static final int NOTE_BYTES = 200;
     private static final int VERSION_BYTES = 60;
+    private static final Pattern SPACES = Pattern.compile("\\s+");
 
     private Brief() {}
 
@@ -28,8 +30,8 @@ final class Brief {
         }
         boolean cut = value.length > MOST_BYTES_READ;
         byte[] read = cut ? Arrays.copyOf(value, MOST_BYTES_READ) : value;
-        String text = new String(read, StandardCharsets.UTF_8).replaceAll("\\s+", " ");
-        String whole = cut ? text.replaceFirst("\uFFFD$", "") : text;
+        String text = SPACES.matcher(new String(read, StandardCharsets.UTF_8)).replaceAll(" ");
+        String whole = cut && text.endsWith("\uFFFD") ? text.substring(0, text.length() - 1) : text;
         if (whole.chars().anyMatch(c -> Character.isISOControl(c) || c == 0xFFFD)) {
             return value.length + " bytes";
         }

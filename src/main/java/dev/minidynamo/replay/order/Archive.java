@@ -27,6 +27,9 @@ public final class Archive {
     private static final long KEPT_MICROS = 180_000_000;
     private static final int MOST_NOTES = 20_000;
 
+    /** The number of new notes after which old ones are removed, which goes through all notes. */
+    private static final int TRIM_STEP = 5_000;
+
     /** The maximum number of keys of a process whose old copies are remembered. */
     static final int MOST_OLD_COPIES = 1_000;
 
@@ -43,8 +46,17 @@ public final class Archive {
         private final List<Reading> readings = new ArrayList<>();
         private long last;
 
+        /** The number of entries from which on the old ones are removed. */
+        private int trimAt = TRIM_STEP;
+
         Shelf(long process) {
             this.process = process;
+        }
+
+        List<Entry> trim() {
+            entries = trimmed(entries, readings.getLast().nodeMicros() - KEPT_MICROS);
+            trimAt = entries.size() + TRIM_STEP;
+            return entries;
         }
     }
 
@@ -75,7 +87,9 @@ public final class Archive {
                 shelf.last = entry.sequence();
             }
         }
-        shelf.entries = trimmed(shelf.entries, page.nowMicros() - KEPT_MICROS);
+        if (shelf.entries.size() >= shelf.trimAt) {
+            shelf.trim();
+        }
         long oldest = reading.answeredMicros() - KEPT_MICROS;
         shelves.removeIf(old -> old != shelf && old.readings.getLast().answeredMicros() < oldest);
     }
@@ -141,7 +155,7 @@ public final class Archive {
                                 new Past.Notes(
                                         node,
                                         shelf.process,
-                                        List.copyOf(shelf.entries),
+                                        List.copyOf(shelf.trim()),
                                         List.copyOf(shelf.readings)))));
         return new Past(processes, List.copyOf(events));
     }

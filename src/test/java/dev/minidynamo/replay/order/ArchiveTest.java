@@ -50,6 +50,18 @@ class ArchiveTest {
     }
 
     @Test
+    void thePastHasTheNotesOfThreeMinutes() {
+        for (long second = 1; second <= 600; second++) {
+            long now = second * 1_000_000;
+            NotePage page = new NotePage(7, now, List.of(asked(second, now)));
+            archive.add(N1, page, new Past.Reading(now, now, now));
+        }
+        assertThat(archive.past().processes().getFirst().entries())
+                .hasSize(181)
+                .endsWith(asked(600, 600_000_000));
+    }
+
+    @Test
     void theOldCopiesOfOnlySoManyKeysRemain() {
         List<Entry> entries = new ArrayList<>();
         entries.add(new Entry(1, 1, new Note.Links(List.of())));
