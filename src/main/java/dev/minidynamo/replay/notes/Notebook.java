@@ -24,6 +24,12 @@ public final class Notebook {
     /** The number of notes in a second from which on the node notes fewer keys. */
     static final int BUSY = 500;
 
+    /**
+     * The limit of notes in a second while only some keys are noted. A replay shows few keys, so a
+     * small sample is enough, and the dashboard can keep it for all of its three minutes.
+     */
+    static final int SAMPLE = 100;
+
     private static final long SECOND = 1_000_000;
     private static final int MOST_BITS = 30;
 
@@ -66,7 +72,7 @@ public final class Notebook {
     }
 
     void add(Note note) {
-        if (note.key() != null && ++recent > BUSY) {
+        if (note.key() != null && ++recent > (zeroBits == 0 ? BUSY : SAMPLE)) {
             thin(zeroBits + 1);
         }
         put(note);
@@ -91,18 +97,15 @@ public final class Notebook {
         put(new Note.Thinned(zeroBits));
     }
 
-    /** Notes more keys again if the last second was quiet. Called several times a second. */
+    /** Notes all keys again if the last second was quiet. Called several times a second. */
     void relax() {
         long now = nowMicros();
         if (now - recentSince < SECOND) {
             return;
         }
-        int bits = zeroBits;
-        for (int expected = Math.max(1, recent); bits > 0 && expected < BUSY / 4; expected *= 2) {
-            bits--;
-        }
-        if (bits < zeroBits) {
-            thin(bits);
+        long ofAllKeys = (long) recent << zeroBits;
+        if (zeroBits > 0 && ofAllKeys < BUSY / 4) {
+            thin(0);
         }
         recent = 0;
         recentSince = now;

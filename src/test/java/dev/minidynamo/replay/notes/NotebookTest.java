@@ -52,7 +52,7 @@ class NotebookTest {
         List<Key> keys = keys(20_000);
         keys.forEach(this::note);
         long noted = keys.stream().filter(notebook::isNoted).count();
-        assertThat(noted).isBetween(100L, 5_000L);
+        assertThat(noted).isBetween(10L, 500L);
         assertThat(notebook.page(7, 0).entries().size()).isLessThan(Notebook.MOST_NOTES);
         nanos = 1_100_000_000L;
         notebook.relax();
@@ -78,7 +78,8 @@ class NotebookTest {
                         .map(note -> ((Note.Thinned) note).zeroBits())
                         .toList();
         assertThat(choices).isSorted().doesNotHaveDuplicates();
-        assertThat(keys).anyMatch(key -> !notebook.isNoted(key));
+        assertThat(keys.stream().filter(notebook::isNoted).count() / 20)
+                .isBetween(Notebook.SAMPLE / 4L, (long) Notebook.SAMPLE);
     }
 
     @Test
