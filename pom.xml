@@ -251,6 +251,8 @@
             <plugin>
                 <artifactId>maven-failsafe-plugin</artifactId>
                 <configuration>
+                    <!-- These tests mostly wait for other processes, which need the processors more than the optimising compiler does. -->
+                    <argLine>${argLine} -XX:TieredStopAtLevel=1</argLine>
                     <systemPropertyVariables>
                         <dynamo.jar>${project.build.directory}/${project.build.finalName}.jar</dynamo.jar>
                     </systemPropertyVariables>
@@ -456,24 +458,40 @@
                 </dependency>
             </dependencies>
             <build>
-                <directory>${project.basedir}/target/figures</directory>
                 <plugins>
                     <plugin>
                         <artifactId>maven-compiler-plugin</artifactId>
                         <executions>
                             <execution>
-                                <id>default-testCompile</id>
+                                <!-- Into a folder of their own, so that other builds do not run them as tests. -->
+                                <id>figures</id>
+                                <phase>process-test-classes</phase>
+                                <goals>
+                                    <goal>testCompile</goal>
+                                </goals>
                                 <configuration>
                                     <compileSourceRoots>
-                                        <root>src/test/java</root>
                                         <root>src/figures/java</root>
                                     </compileSourceRoots>
+                                    <outputDirectory>${project.build.directory}/figures</outputDirectory>
+                                    <generatedTestSourcesDirectory>${project.build.directory}/figures-sources</generatedTestSourcesDirectory>
                                     <proc>full</proc>
                                     <compilerArgs combine.self="override"/>
                                     <annotationProcessorPaths combine.self="override"/>
                                 </configuration>
                             </execution>
                         </executions>
+                    </plugin>
+                    <plugin>
+                        <artifactId>maven-failsafe-plugin</artifactId>
+                        <configuration>
+                            <!-- Measurements need the optimising compiler. -->
+                            <argLine>${argLine}</argLine>
+                            <testClassesDirectory>${project.build.directory}/figures</testClassesDirectory>
+                            <additionalClasspathElements>
+                                <element>${project.build.testOutputDirectory}</element>
+                            </additionalClasspathElements>
+                        </configuration>
                     </plugin>
                 </plugins>
             </build>

@@ -28,8 +28,11 @@ import java.util.function.Consumer;
 final class Chromium implements AutoCloseable {
 
     private static final double PATIENCE_MILLIS = 45_000;
+
+    /** The first one that is installed is used. The shell needs half the processor time. */
     private static final List<String> NAMES =
-            List.of("chromium", "chromium-browser", "google-chrome");
+            List.of("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome");
+
     private static final Map<String, String> NO_DOWNLOAD =
             Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1");
 
@@ -55,8 +58,8 @@ final class Chromium implements AutoCloseable {
     }
 
     private static Path installed() {
-        for (String folder : System.getenv("PATH").split(":")) {
-            for (String name : NAMES) {
+        for (String name : NAMES) {
+            for (String folder : System.getenv("PATH").split(":")) {
                 Path program = Path.of(folder, name);
                 if (Files.isExecutable(program)) {
                     return program;

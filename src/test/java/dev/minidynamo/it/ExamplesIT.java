@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Runs what the documentation shows against a real cluster. */
 class ExamplesIT {
@@ -48,7 +49,7 @@ class ExamplesIT {
 
     @Test
     void theClientInJavaRuns() throws Exception {
-        shows(RealProcess.java(), "examples/Example.java");
+        shows(RealProcess.java(), "-XX:TieredStopAtLevel=1", "examples/Example.java");
     }
 
     @Test
@@ -106,13 +107,15 @@ class ExamplesIT {
         assertThat(blocks).isPositive();
     }
 
-    private static void shows(String program, String file) throws Exception {
+    private static void shows(String... command) throws Exception {
+        String program = command[0];
         assumeThat(new ProcessBuilder("/bin/sh", "-c", "command -v " + program).start().waitFor())
                 .as(program + " is installed")
                 .isZero();
         for (String key : KEYS) {
             String url = cluster.url("n1").replace("127.0.0.1", "localhost");
-            List<String> lines = run(List.of(program, file, url, key), PROXY).lines().toList();
+            List<String> words = Stream.concat(Stream.of(command), Stream.of(url, key)).toList();
+            List<String> lines = run(words, PROXY).lines().toList();
             assertThat(lines).as(key).hasSize(OUTPUT.size());
             for (int i = 0; i < OUTPUT.size(); i++) {
                 assertThat(lines.get(i)).startsWith(OUTPUT.get(i));

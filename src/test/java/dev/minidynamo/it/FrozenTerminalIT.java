@@ -24,6 +24,7 @@ class FrozenTerminalIT {
         Process program =
                 new ProcessBuilder(
                                 RealProcess.java(),
+                                "-XX:TieredStopAtLevel=1",
                                 "-jar",
                                 RealProcess.jar().toString(),
                                 "--nodes=1",

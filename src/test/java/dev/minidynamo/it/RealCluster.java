@@ -35,7 +35,7 @@ import java.util.function.BooleanSupplier;
 public final class RealCluster implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final long LOOK_AGAIN_MILLIS = 10;
+    private static final long LOOK_AGAIN_MILLIS = 50;
 
     private final ClusterPlan plan;
     private final RealFolder folder;

@@ -101,7 +101,7 @@ class PlainLocaleTest {
     private static String main(String arguments) throws IOException, InterruptedException {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         String script =
-                "exec \"$0\" -Duser.language=de -cp \"$1\" "
+                "exec \"$0\" -XX:TieredStopAtLevel=1 -Duser.language=de -cp \"$1\" "
                         + MiniDynamoApplication.class.getName()
                         + " "
                         + arguments;

@@ -2,6 +2,8 @@ package dev.minidynamo.it;
 
 import static dev.minidynamo.it.Chromium.seen;
 import static dev.minidynamo.it.Chromium.violations;
+import static dev.minidynamo.it.DashboardCluster.chromium;
+import static dev.minidynamo.it.DashboardCluster.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 
 /** The dashboard as somebody finds it who has never seen it, and in unusual surroundings. */
-class FirstStepsIT extends DashboardCluster {
+abstract class FirstSteps {
 
     private static final int MOST_CONTROLS = 20;
 

@@ -2,6 +2,10 @@ package dev.minidynamo.it;
 
 import static dev.minidynamo.it.Chromium.seen;
 import static dev.minidynamo.it.Chromium.violations;
+import static dev.minidynamo.it.DashboardCluster.chromium;
+import static dev.minidynamo.it.DashboardCluster.cluster;
+import static dev.minidynamo.it.DashboardCluster.live;
+import static dev.minidynamo.it.DashboardCluster.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,7 +19,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** The dashboard without a mouse, a script, colours, motion or room. */
-class DashboardAccessIT extends DashboardCluster {
+abstract class DashboardAccess {
 
     private static final int NARROW = 360;
 
