@@ -50,8 +50,9 @@ USER 10001:10001
 VOLUME /data
 ENV DYNAMO_CONFIG=/app/nodes.json
 # The heap is small because agents and dashboards need little. An agent starts its node with a larger heap (--heap) and the same
-# cache. ActiveProcessorCount=2 makes it choose the garbage collector for which the cache was created.
-ENTRYPOINT ["java", "-XX:ActiveProcessorCount=2", "-XX:AOTCache=/app/start.aot", "-Xmx96m", "-XX:+UseSerialGC", "-XX:+UseCompactObjectHeaders", "-XX:-UsePerfData", "-XX:+ExitOnOutOfMemoryError", "--enable-native-access=ALL-UNNAMED", "-jar", "/app/mini-dynamo.jar"]
+# cache. ActiveProcessorCount=2 makes it choose the garbage collector for which the cache was created. Only the node uses Java's
+# optimising compiler, which would double the work of starting an agent or a dashboard.
+ENTRYPOINT ["java", "-XX:ActiveProcessorCount=2", "-XX:CompilationMode=quick-only", "-XX:AOTCache=/app/start.aot", "-Xmx96m", "-XX:+UseSerialGC", "-XX:+UseCompactObjectHeaders", "-XX:-UsePerfData", "-XX:+ExitOnOutOfMemoryError", "--enable-native-access=ALL-UNNAMED", "-jar", "/app/mini-dynamo.jar"]
 # Without arguments, the container runs three nodes and the dashboard: docker run -p 127.0.0.1:8080:8080 mini-dynamo
 # --insecure: nobody reaches the dashboard unless its port is published.
 CMD ["--config=/app/one-container.json", "--data-dir=/data", "--listen=0.0.0.0:8080", "--insecure"]

@@ -223,6 +223,7 @@
                         <phase>process-test-classes</phase>
                         <configuration>
                             <compilerArgs combine.children="append">
+                                <arg>-J-XX:TieredStopAtLevel=1</arg>
                                 <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF</arg>
                             </compilerArgs>
                         </configuration>
@@ -614,6 +615,7 @@
                                     </testIncludes>
                                     <outputDirectory>${project.build.directory}/browser-classes</outputDirectory>
                                     <compilerArgs combine.self="override">
+                                        <arg>-J-XX:TieredStopAtLevel=1</arg>
                                         <arg>-Xprefer:source</arg>
                                     </compilerArgs>
                                     <annotationProcessorPaths combine.self="override"/>
