@@ -2,6 +2,7 @@ package dev.minidynamo.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import tools.jackson.databind.JsonNode;
@@ -37,6 +38,7 @@ class PromisesIT {
 
     /** P4: what neither hints nor anti-entropy bring, reads do. */
     @Test
+    @Tag("thorough")
     void readsBringWhatADeadReplicaMissed() {
         try (RealCluster cluster = RealCluster.of(3).flags("--hints=false", "--ae=false").start()) {
             assertThat(cluster.put("n2", "earlier", "so that n2 is not blank")).isEqualTo(204);
@@ -72,6 +74,7 @@ class PromisesIT {
 
     /** P3: fallbacks stand in for two dead primaries, for writes and for reads. */
     @Test
+    @Tag("thorough")
     void withTwoPrimariesDeadWritesAndReadsGoOnAndAgree() {
         try (RealCluster cluster = RealCluster.of(5).quorum(3, 2, 2).start()) {
             JsonNode place = json(cluster, "n1", "/debug/explain/cat");
@@ -94,6 +97,7 @@ class PromisesIT {
 
     /** P8: a clock that is an hour slow does not make its node's writes lose. */
     @Test
+    @Tag("thorough")
     void writesOfANodeWhoseClockIsAnHourSlowWinOverWhatWasBefore() {
         try (RealCluster cluster =
                 RealCluster.of(3).flags("--mode=strict").clockOff("n2", -3600).start()) {
