@@ -390,7 +390,7 @@
 
     <profiles>
         <profile>
-            <!-- All tests that a change must pass; without it a contributor has an answer in a few minutes. -->
+            <!-- Also the tests that take long; without it a contributor has an answer in a few minutes. -->
             <id>thorough</id>
             <properties>
                 <excludedGroups>soak</excludedGroups>
@@ -404,6 +404,14 @@
                                 <!-- Not dynamo.seeds: a program under test would refuse that as an unknown setting. -->
                                 <thorough.seeds>250</thorough.seeds>
                                 <thorough.siblings.seeds>100</thorough.siblings.seeds>
+                            </systemPropertyVariables>
+                        </configuration>
+                    </plugin>
+                    <plugin>
+                        <artifactId>maven-failsafe-plugin</artifactId>
+                        <configuration>
+                            <systemPropertyVariables>
+                                <thorough.keys>10000</thorough.keys>
                             </systemPropertyVariables>
                         </configuration>
                     </plugin>

@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterIT {
 
-    private static final int KEYS = 10_000;
+    private static final int KEYS = Integer.getInteger("thorough.keys", 2_000);
     private static final int CONNECTIONS = 16;
     private static final int MEBIBYTE = 1 << 20;
 

@@ -3,6 +3,7 @@ package dev.minidynamo.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.BufferedReader;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** The buttons of the dashboard work while nobody reads what the program prints. */
+@Tag("thorough")
 class FrozenTerminalIT {
 
     /** Fills the pipe that the program prints into, and keeps it full. */

@@ -61,6 +61,7 @@ class PromisesIT {
 
     /** Replica writes run on after the answer at W, and are never cancelled. */
     @Test
+    @Tag("thorough")
     void aHealthyClusterEndsWithEveryReplicaInPlace() {
         try (RealCluster cluster = RealCluster.of(3).flags("--ae=false", "--hints=false").start()) {
             write(cluster, "n1", 1_000);

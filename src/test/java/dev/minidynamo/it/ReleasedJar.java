@@ -47,7 +47,14 @@ enum ReleasedJar {
         Path source = Files.createTempDirectory(FOLDER, "source-");
         must("git", "clone", "--quiet", "--shared", "--no-checkout", ".", source.toString());
         must("git", "-C", source.toString(), "checkout", "--quiet", commit);
-        must("./mvnw", "-B", option, "-Dmaven.test.skip=true", "-f", source + "", "package");
+        must(
+                "./mvnw",
+                "--batch-mode",
+                option,
+                "-Dmaven.test.skip=true",
+                "-Dcyclonedx.skip=true",
+                "--file=" + source,
+                "package");
         Path made = source.resolve(built).resolve("mini-dynamo.jar");
         return Files.move(made, jar, StandardCopyOption.ATOMIC_MOVE);
     }

@@ -2,11 +2,13 @@ package dev.minidynamo.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
 /** A cluster on a machine where environment variables are set for other programs. */
+@Tag("thorough")
 class VariablesIT {
 
     @Test

@@ -119,7 +119,6 @@ class MutantTest {
         return found != null && Simulation.run(scenario).violation() == null ? found : null;
     }
 
-    @Tag("ci")
     @ParameterizedTest
     @MethodSource("mutants")
     void isCaught(Mutants.Mutant mutant) {
