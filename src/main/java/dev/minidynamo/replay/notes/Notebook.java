@@ -97,7 +97,7 @@ public final class Notebook {
         put(new Note.Thinned(zeroBits));
     }
 
-    /** Notes all keys again if the last second was quiet. Called several times a second. */
+    /** Notes more keys again if the last second was quiet. Called several times a second. */
     void relax() {
         long now = nowMicros();
         if (now - recentSince < SECOND) {
@@ -106,6 +106,8 @@ public final class Notebook {
         long ofAllKeys = (long) recent << zeroBits;
         if (zeroBits > 0 && ofAllKeys < BUSY / 4) {
             thin(0);
+        } else if (zeroBits > 0 && recent < SAMPLE / 8) {
+            thin(zeroBits - 1); // one key in a small sample can look like a high load
         }
         recent = 0;
         recentSince = now;

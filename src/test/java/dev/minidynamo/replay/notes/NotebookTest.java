@@ -83,6 +83,19 @@ class NotebookTest {
     }
 
     @Test
+    void aFewRequestsForOneKeyOfTheSampleDoNotKeepTheOtherKeysOut() {
+        List<Key> keys = keys(20_000);
+        keys.forEach(this::note);
+        Key sampled = keys.stream().filter(notebook::isNoted).findFirst().orElseThrow();
+        for (int i = 0; i < 50; i++) {
+            nanos += 200_000_000L;
+            note(sampled);
+            notebook.relax();
+        }
+        assertThat(keys).allMatch(notebook::isNoted);
+    }
+
+    @Test
     void theBufferIsBounded() {
         for (int second = 1; second <= 30; second++) {
             keys(Notebook.BUSY).forEach(this::note);
