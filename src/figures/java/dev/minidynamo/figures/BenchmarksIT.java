@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
 
-/** Runs JMH with the arguments of {@code -Djmh}, such as {@code "Ring -f 1"}. */
+/** Runs JMH with the arguments of {@code -Djmh}, such as {@code "ring -f 1"}. */
 @Tag("figures")
 class BenchmarksIT {
 
