@@ -91,4 +91,9 @@ record DashboardPage(Page page) {
                         + " hidden}); document.dispatchEvent(new Event('visibilitychange')); }",
                 hidden);
     }
+
+    /** Returns how many requests of the traffic have succeeded. */
+    int succeededRequests() {
+        return Integer.parseInt(find(".traffic span").textContent().split(" ")[0]);
+    }
 }

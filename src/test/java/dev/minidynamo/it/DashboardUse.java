@@ -235,8 +235,8 @@ abstract class DashboardUse {
         seen(page.find("#traffic")).hasAttribute("aria-checked", "true");
         page.labelled("Kill n2").click();
         page.isIn("n2", "down");
-        int before = succeeded(page);
-        cluster.await("requests succeed", () -> succeeded(page) > before + 20);
+        int before = page.succeededRequests();
+        cluster.await("requests succeed", () -> page.succeededRequests() > before + 20);
         seen(page.find(".traffic span")).containsText("succeeded, 0 failed");
 
         page.find("#traffic").click();
@@ -245,10 +245,6 @@ abstract class DashboardUse {
         cluster.await(
                 "the keys are gone",
                 () -> cluster.send("GET", keys, null).body().startsWith("{\"keys\":[]"));
-    }
-
-    private static int succeeded(DashboardPage page) {
-        return Integer.parseInt(page.find(".traffic span").textContent().split(" ")[0]);
     }
 
     /** Asks ps, which knows nothing of the agent. */
