@@ -252,7 +252,7 @@
             <plugin>
                 <artifactId>maven-failsafe-plugin</artifactId>
                 <configuration>
-                    <!-- These tests mostly wait for other processes, which need the processors more than the optimising compiler does. -->
+                    <!-- These tests mostly wait. Without the optimising compiler, more processor time remains for the nodes. -->
                     <argLine>${argLine} -XX:TieredStopAtLevel=1</argLine>
                     <systemPropertyVariables>
                         <dynamo.jar>${project.build.directory}/${project.build.finalName}.jar</dynamo.jar>

@@ -87,8 +87,8 @@ public final class Notebook {
     }
 
     /**
-     * Changes which keys are noted. The counting of notes begins again, because the rest of a
-     * second would look like a quiet second.
+     * Changes which keys are noted, and starts a new second of counting. Otherwise, {@link #relax}
+     * would take the few notes in the rest of this second for a low load.
      */
     private void thin(int bits) {
         zeroBits = Math.min(bits, MOST_BITS);

@@ -27,7 +27,7 @@ public final class Archive {
     private static final long KEPT_MICROS = 180_000_000;
     private static final int MOST_NOTES = 20_000;
 
-    /** The number of new notes after which old ones are removed, which goes through all notes. */
+    /** Old notes are removed once in this many new notes, because removing scans all notes. */
     private static final int TRIM_STEP = 5_000;
 
     /** The maximum number of keys of a process whose old copies are remembered. */
@@ -46,7 +46,7 @@ public final class Archive {
         private final List<Reading> readings = new ArrayList<>();
         private long last;
 
-        /** The number of entries from which on the old ones are removed. */
+        /** The number of entries at which old ones are removed next. */
         private int trimAt = TRIM_STEP;
 
         Shelf(long process) {
