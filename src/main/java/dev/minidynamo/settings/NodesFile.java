@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
@@ -47,7 +48,7 @@ public final class NodesFile {
     record Node(
             @Nullable String id,
             @Nullable HostPort addr,
-            @DefaultValue("") String zone,
+            @Nullable String zone,
             @Nullable HostPort agent) {}
 
     /**
@@ -79,7 +80,7 @@ public final class NodesFile {
                         new ClusterConfig.Member(
                                 new NodeId(given(at + "id", node.id())),
                                 reachable(at + "addr", given(at + "addr", node.addr())),
-                                node.zone(),
+                                Objects.requireNonNullElse(node.zone(), ""),
                                 node.agent() == null
                                         ? null
                                         : reachable(at + "agent", node.agent())));

@@ -61,16 +61,16 @@ import java.util.stream.Stream;
  */
 @ConfigurationProperties(SettingsBinder.PREFIX)
 public record Settings(
-        @DefaultValue("") String id,
-        @DefaultValue("") String node,
+        String id,
+        String node,
         @DefaultValue("nodes.json") String config,
         @Nullable Integer clusterSize,
         @Nullable Integer firstPort,
         boolean supervised,
         @Nullable HostPort listen,
-        @DefaultValue("") String join,
+        String join,
         @Nullable HostPort addr,
-        @DefaultValue("") String zone,
+        String zone,
         @Nullable HostPort agent,
         @Nullable String dataDir,
         @Nullable String kvwal,
@@ -92,7 +92,7 @@ public record Settings(
         @Nullable String apiToken,
         @Nullable String tls,
         @DefaultValue("none") String tlsClientAuth,
-        @DefaultValue("") String hosts,
+        String hosts,
         boolean insecure) {
 
     private static final int AE_MAX = 20_000;
@@ -100,6 +100,12 @@ public record Settings(
     private static final Duration SHORTEST = Duration.ofMillis(10);
 
     public Settings {
+        // The binder treats an empty text as not set, so it cannot serve as a default value.
+        id = Objects.requireNonNullElse(id, "");
+        node = Objects.requireNonNullElse(node, "");
+        join = Objects.requireNonNullElse(join, "");
+        zone = Objects.requireNonNullElse(zone, "");
+        hosts = Objects.requireNonNullElse(hosts, "");
         if (heap != null) {
             require(heap.matches("[1-9]\\d*[kKmMgG]"), "heap", heap, "a size such as 256m or 1g");
         }
