@@ -16,6 +16,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** All Java files have one format; with {@code -Dformat=write} this gives it to them. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -28,12 +29,16 @@ class FormatTest {
     void everyJavaFileIsFormatted() throws IOException {
         boolean write = "write".equals(System.getProperty("format"));
         List<Path> files;
-        try (var all = Files.walk(Path.of("src"))) {
+        try (var all = Stream.concat(walk("src"), walk("course"))) {
             files = all.filter(file -> file.toString().endsWith(".java")).toList();
         }
         assertThat(files.parallelStream().filter(file -> !isFormatted(file, write)))
                 .as("not formatted; ./mvnw test -Dtest=FormatTest -Dformat=write does it")
                 .isEmpty();
+    }
+
+    private static Stream<Path> walk(String folder) throws IOException {
+        return Files.isDirectory(Path.of(folder)) ? Files.walk(Path.of(folder)) : Stream.of();
     }
 
     /** Whether the file is formatted, or is so from now on. */
