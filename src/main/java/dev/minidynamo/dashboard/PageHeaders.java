@@ -1,5 +1,7 @@
 package dev.minidynamo.dashboard;
 
+import dev.minidynamo.processes.ControlGuard;
+
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -53,9 +55,7 @@ public final class PageHeaders extends OncePerRequestFilter {
     protected void doFilterInternal(
             HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
-        String path = UrlPathHelper.defaultInstance.getPathWithinApplication(request);
-        response.setHeader(
-                "Content-Security-Policy", path.equals(SANDBOX) ? SANDBOX_POLICY : POLICY);
+        response.setHeader("Content-Security-Policy", policyFor(request));
         response.setHeader("X-Content-Type-Options", "nosniff");
         response.setHeader("X-Accel-Buffering", "no"); // or nginx would hold the event stream back
         response.setHeader("Referrer-Policy", "same-origin");
@@ -74,6 +74,14 @@ public final class PageHeaders extends OncePerRequestFilter {
         if (response.getStatus() == HttpServletResponse.SC_NOT_MODIFIED) {
             response.flushBuffer(); // otherwise Jetty adds a wrong "Content-Length: 0"
         }
+    }
+
+    private static String policyFor(HttpServletRequest request) {
+        if (ControlGuard.isForKeys(request)) {
+            return "sandbox"; // a stored page must not act with the origin of the dashboard
+        }
+        String path = UrlPathHelper.defaultInstance.getPathWithinApplication(request);
+        return path.equals(SANDBOX) ? SANDBOX_POLICY : POLICY;
     }
 
     /**

@@ -2,12 +2,15 @@ package dev.minidynamo.processes;
 
 import dev.minidynamo.node.guard.Credentials;
 import dev.minidynamo.node.guard.KnownHosts;
+import dev.minidynamo.node.keys.RawKey;
+import dev.minidynamo.node.keys.RawRequest;
 
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
+import org.eclipse.jetty.http.HttpHeader;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.filter.OncePerRequestFilter;
 
@@ -27,8 +30,10 @@ import java.util.Set;
  * their bearer token pass without these checks. With the secret as the password, any host is
  * accepted.
  *
- * <p>The checks depend on the kind of this process, not on the path. A path can be written in many
- * ways, and a filter that interprets it differently from the server would leave gaps.
+ * <p>A dashboard passes requests for {@code /kv} on to a node, which checks their token and origin.
+ * So only their host is checked here. All other checks depend on the kind of this process, not on
+ * the path. A path can be written in many ways, and a filter that interprets it differently from
+ * the server would leave gaps.
  */
 public final class ControlGuard extends OncePerRequestFilter {
 
@@ -46,6 +51,10 @@ public final class ControlGuard extends OncePerRequestFilter {
     }
 
     private static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS");
+
+    private static final String UNKNOWN_HOST =
+            "The Host header has an unknown name. It must be localhost, an IP address, a host of"
+                    + " the cluster, or a name in DYNAMO_HOSTS or --hosts.";
 
     private final Guarded guarded;
     private final List<String> secrets;
@@ -71,6 +80,12 @@ public final class ControlGuard extends OncePerRequestFilter {
         boolean locked = !secrets.isEmpty() && guarded != Guarded.OPEN_DASHBOARD;
         if (Credentials.match(secrets, credentials(request, "Bearer"))) {
             chain.doFilter(request, response);
+        } else if (!agent && isForKeys(request)) {
+            if (hasKnownHost(request)) {
+                chain.doFilter(request, response);
+            } else {
+                refuse(response, HttpServletResponse.SC_FORBIDDEN, UNKNOWN_HOST);
+            }
         } else if (locked && !hasPassword(request)) {
             response.setHeader(
                     "WWW-Authenticate",
@@ -81,12 +96,8 @@ public final class ControlGuard extends OncePerRequestFilter {
                     agent
                             ? "Send the secret as a bearer token."
                             : "Send the secret as the password or as a bearer token.");
-        } else if (!locked && !hosts.has(request.getServerName())) {
-            refuse(
-                    response,
-                    HttpServletResponse.SC_FORBIDDEN,
-                    "The Host header has an unknown name. It must be localhost, an IP address, a"
-                            + " host of the cluster, or a name in DYNAMO_HOSTS or --hosts.");
+        } else if (!locked && !hasKnownHost(request)) {
+            refuse(response, HttpServletResponse.SC_FORBIDDEN, UNKNOWN_HOST);
         } else if (!SAFE.contains(request.getMethod()) && !sameOrigin(request)) {
             refuse(
                     response,
@@ -96,6 +107,21 @@ public final class ControlGuard extends OncePerRequestFilter {
         } else {
             chain.doFilter(request, response);
         }
+    }
+
+    /** Whether a request is for {@code /kv} or below, by the path that Spring MVC maps. */
+    public static boolean isForKeys(HttpServletRequest request) {
+        String path = request.getRequestURI();
+        String root = request.getContextPath();
+        return path.startsWith(root) && RawKey.isKeyRoute(path.substring(root.length()));
+    }
+
+    /** Checks the header that was sent. A page of another site could set X-Forwarded-Host. */
+    private boolean hasKnownHost(HttpServletRequest request) {
+        return hosts.allows(
+                request.getAttribute(RawRequest.ATTRIBUTE) instanceof RawRequest sent
+                        ? sent.headers().get(HttpHeader.HOST)
+                        : request.getServerName());
     }
 
     private static void refuse(HttpServletResponse to, int status, String why) throws IOException {

@@ -1,5 +1,8 @@
 package dev.minidynamo.node.api;
 
+import dev.minidynamo.node.gate.PageGate;
+
+import org.eclipse.jetty.ee11.servlet.ServletContextHandler;
 import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.LowResourceMonitor;
 import org.eclipse.jetty.server.Server;
@@ -7,8 +10,8 @@ import org.springframework.boot.jetty.servlet.JettyServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 
 /**
- * Configures the web server of a dashboard or agent. It closes idle connections when there are too
- * many, and lets clients read an answer that was sent before the end of their request.
+ * Configures the web server of a dashboard or agent. It puts a {@link PageGate} before the
+ * servlets, and closes idle connections when there are too many.
  */
 public final class PageServer implements WebServerFactoryCustomizer<JettyServletWebServerFactory> {
 
@@ -20,7 +23,7 @@ public final class PageServer implements WebServerFactoryCustomizer<JettyServlet
     }
 
     private static void prepare(Server server) {
-        server.setHandler(new LingeringHandler(server.getHandler()));
+        new PageGate(server.getDescendant(ServletContextHandler.class)).guard(server);
         LowResourceMonitor monitor = new LowResourceMonitor(server);
         monitor.addLowResourceCheck(new Clients(server, Connections.most()));
         monitor.setLowResourcesIdleTimeout(REST_MILLIS);

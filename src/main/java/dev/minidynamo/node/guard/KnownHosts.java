@@ -21,9 +21,24 @@ public final class KnownHosts {
 
     private final Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
+    /** Saves the regular expressions for most requests. */
+    private volatile String lastAllowed = "localhost";
+
     public KnownHosts(Collection<String> names) {
         this.names.addAll(names);
         this.names.add("localhost");
+    }
+
+    /** Whether a request with this {@code Host} header is allowed. Browsers always send one. */
+    public boolean allows(@Nullable String header) {
+        if (header == null || header.equals(lastAllowed)) {
+            return true;
+        }
+        boolean allowed = has(header.replaceFirst(":\\d+$", ""));
+        if (allowed) {
+            lastAllowed = header;
+        }
+        return allowed;
     }
 
     /**

@@ -45,6 +45,16 @@ public final class Problem extends RuntimeException {
         return new Problem(500, "the request failed because of a bug; see the node's log");
     }
 
+    /** Returns a refusal that tells the client to try again. */
+    public static Problem retryLater(String detail) {
+        return new Problem(503, detail).header(Answers.RETRY_AFTER, "1");
+    }
+
+    public static Problem tooLarge(int maxBytes) {
+        return new Problem(413, "the body is too large; the limit is " + maxBytes + " bytes")
+                .with("maxValueBytes", maxBytes);
+    }
+
     int status() {
         return status;
     }

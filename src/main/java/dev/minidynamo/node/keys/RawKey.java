@@ -27,6 +27,26 @@ public final class RawKey {
 
     private RawKey() {}
 
+    /** Whether a raw path is {@code /kv} or lies below it. */
+    public static boolean isKeyRoute(String path) {
+        return path.startsWith(KeyRequest.PATH) || path.equals(KeyRequest.PARAMETER_PATH);
+    }
+
+    /** Throws 400 if a raw path cannot name a key. */
+    public static void checkPath(String path) {
+        if (hasDotSegment(path)) {
+            throw dotSegment();
+        }
+        checkEncoding(path);
+    }
+
+    /** Throws 400 if the percent-encoding of a part of a URL is wrong. */
+    public static void checkEncoding(String raw) {
+        if (raw.indexOf('%') >= 0) {
+            byte[] _ = decode(raw);
+        }
+    }
+
     /** Returns the key after {@code prefix} in a raw URI. */
     public static Key fromPath(String uri, String prefix) {
         return of(decode(uri.substring(prefix.length())));

@@ -9,13 +9,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /** Sends bytes as they are and reads the answer, so that no client rewrites a path under test. */
-final class RawHttp {
+public final class RawHttp {
 
     private static final int PATIENCE_MILLIS = 20_000;
 
-    record Answer(int status, String head, byte[] body) {
+    public record Answer(int status, String head, byte[] body) {
 
-        String header(String name) {
+        public String header(String name) {
             for (String line : head.split("\r\n")) {
                 if (line.toLowerCase(Locale.ROOT).startsWith(name.toLowerCase(Locale.ROOT) + ":")) {
                     return line.substring(name.length() + 1).strip();
@@ -24,7 +24,7 @@ final class RawHttp {
             return "";
         }
 
-        String text() {
+        public String text() {
             return new String(body, StandardCharsets.UTF_8);
         }
     }
@@ -32,29 +32,29 @@ final class RawHttp {
     private RawHttp() {}
 
     /** A connection that is kept for several requests. */
-    static final class Kept implements AutoCloseable {
+    public static final class Kept implements AutoCloseable {
 
         private final Socket socket;
 
-        Kept(int port) throws IOException {
+        public Kept(int port) throws IOException {
             socket = new Socket("127.0.0.1", port);
             socket.setTcpNoDelay(true);
             socket.setSoTimeout(PATIENCE_MILLIS);
         }
 
-        void send(String bytes) throws IOException {
+        public void send(String bytes) throws IOException {
             socket.getOutputStream().write(bytes.getBytes(StandardCharsets.ISO_8859_1));
         }
 
         /** Reads one answer, whose length its head gives. */
-        Answer answer() throws IOException {
+        public Answer answer() throws IOException {
             return answer(false);
         }
 
         /**
          * @param headAlone whether it has no body, whatever length is given
          */
-        Answer answer(boolean headAlone) throws IOException {
+        public Answer answer(boolean headAlone) throws IOException {
             ByteArrayOutputStream head = new ByteArrayOutputStream();
             while (!head.toString(StandardCharsets.ISO_8859_1).endsWith("\r\n\r\n")) {
                 int read = socket.getInputStream().read();
@@ -74,7 +74,7 @@ final class RawHttp {
         }
 
         /** Whether the other side has closed the connection. */
-        boolean ended() throws IOException {
+        public boolean ended() throws IOException {
             socket.setSoTimeout(100);
             try {
                 return socket.getInputStream().read() < 0;
@@ -91,7 +91,7 @@ final class RawHttp {
         }
     }
 
-    static Answer send(int port, String method, String target, String headers, byte[] body)
+    public static Answer send(int port, String method, String target, String headers, byte[] body)
             throws IOException {
         ByteArrayOutputStream message = new ByteArrayOutputStream();
         message.writeBytes(
@@ -111,7 +111,7 @@ final class RawHttp {
         return exchange(port, message.toByteArray());
     }
 
-    static Answer exchange(int port, byte[] message) throws IOException {
+    public static Answer exchange(int port, byte[] message) throws IOException {
         try (Socket socket = new Socket("127.0.0.1", port)) {
             socket.setSoTimeout(PATIENCE_MILLIS);
             socket.getOutputStream().write(message);
