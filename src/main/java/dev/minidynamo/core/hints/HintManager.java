@@ -282,6 +282,13 @@ public final class HintManager {
         return found;
     }
 
+    /** Returns the log of each target. Callers only read from them. */
+    public Map<NodeId, CellLog> logs() {
+        Map<NodeId, CellLog> logs = new TreeMap<>();
+        targets.forEach((target, hints) -> logs.put(target, hints.cells));
+        return logs;
+    }
+
     public List<CellsForOthers> all() {
         return List.copyOf(targets.values());
     }

@@ -21,6 +21,7 @@ import dev.minidynamo.model.version.HybridLogicalClock;
 import dev.minidynamo.storage.store.WalStore;
 
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * A node with all its parts. It starts and stops them, and passes the requests of the peers to
@@ -78,6 +79,11 @@ public record Node(
     /** Returns the handler for the requests of the peers and of this node itself. */
     public RequestHandler handler() {
         return transport.handler();
+    }
+
+    /** Puts another handler in front of {@link #handler}, for example to observe the requests. */
+    public void intercept(UnaryOperator<RequestHandler> interceptor) {
+        transport.intercept(interceptor);
     }
 
     /**

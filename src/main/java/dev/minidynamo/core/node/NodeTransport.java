@@ -13,6 +13,7 @@ import dev.minidynamo.model.protocol.RequestHandler;
 import dev.minidynamo.model.protocol.Transport;
 
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * The transport for all parts of a node. Requests to this node itself go to its handler, on the
@@ -59,7 +60,11 @@ final class NodeTransport implements Transport {
     }
 
     RequestHandler handler() {
-        return parts.handler;
+        return (from, request, onReply) -> parts.handler.handle(from, request, onReply);
+    }
+
+    void intercept(UnaryOperator<RequestHandler> interceptor) {
+        parts = new Parts(interceptor.apply(parts.handler), parts.failureDetector, parts.rings);
     }
 
     /** A pending request. It is answered exactly once, at the latest when it times out. */

@@ -168,6 +168,11 @@ public final class WalStore {
 
     // ---- cells
 
+    /** Returns the log with its index. Callers only read from it. */
+    public CellLog cells() {
+        return cells;
+    }
+
     /** Reads the stored cell of a key, even if it is a tombstone or has expired. */
     public Reply read(Key key) {
         int leaf = KeyIndex.leafOf(key.token());
