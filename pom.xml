@@ -257,6 +257,10 @@
                     <systemPropertyVariables>
                         <dynamo.jar>${project.build.directory}/${project.build.finalName}.jar</dynamo.jar>
                     </systemPropertyVariables>
+                    <environmentVariables>
+                        <!-- Keeps the unpacked program out of the user's home folder. -->
+                        <XDG_CACHE_HOME>${project.build.directory}/cache</XDG_CACHE_HOME>
+                    </environmentVariables>
                     <additionalClasspathDependencies>
                         <additionalClasspathDependency>
                             <groupId>com.microsoft.playwright</groupId>
@@ -267,7 +271,7 @@
                 </configuration>
             </plugin>
             <plugin>
-                <!-- runtime.FullDisk calls the C library. -->
+                <!-- FullDisk calls the C library. -->
                 <artifactId>maven-jar-plugin</artifactId>
                 <configuration>
                     <archive>
@@ -296,69 +300,6 @@
                         <run-by-maven>true</run-by-maven>
                     </systemPropertyVariables>
                 </configuration>
-            </plugin>
-            <plugin>
-                <!-- Nodes may run from the unpacked program of the last build. Java cannot bear that open files are overwritten, so they are deleted. -->
-                <artifactId>maven-clean-plugin</artifactId>
-                <executions>
-                    <execution>
-                        <id>unpacked</id>
-                        <phase>package</phase>
-                        <goals>
-                            <goal>clean</goal>
-                        </goals>
-                        <configuration>
-                            <excludeDefaultDirectories>true</excludeDefaultDirectories>
-                            <filesets>
-                                <fileset>
-                                    <directory>${project.build.directory}/${project.build.finalName}</directory>
-                                </fileset>
-                            </filesets>
-                        </configuration>
-                    </execution>
-                </executions>
-            </plugin>
-            <plugin>
-                <!-- Unpacked, with Java's cache of the classes that a node loads, the program starts in half the time. -->
-                <groupId>org.codehaus.mojo</groupId>
-                <artifactId>exec-maven-plugin</artifactId>
-                <version>3.6.4</version>
-                <executions>
-                    <execution>
-                        <id>unpack</id>
-                        <phase>package</phase>
-                        <goals>
-                            <goal>exec</goal>
-                        </goals>
-                        <configuration>
-                            <executable>java</executable>
-                            <workingDirectory>${project.build.directory}</workingDirectory>
-                            <commandlineArgs>-Djarmode=tools -jar ${project.build.finalName}.jar extract --force</commandlineArgs>
-                        </configuration>
-                    </execution>
-                    <execution>
-                        <id>start-cache</id>
-                        <phase>package</phase>
-                        <goals>
-                            <goal>exec</goal>
-                        </goals>
-                        <configuration>
-                            <executable>java</executable>
-                            <workingDirectory>${project.build.directory}/${project.build.finalName}</workingDirectory>
-                            <arguments>
-                                <argument>@${project.basedir}/src/build/start-cache.options</argument>
-                                <!-- By its whole path, or Java does not know later where its classes are from. -->
-                                <argument>-jar</argument>
-                                <argument>${project.build.directory}/${project.build.finalName}/${project.build.finalName}.jar</argument>
-                                <argument>--id=n1</argument>
-                                <argument>--listen=127.0.0.1:29001</argument>
-                                <argument>--data-dir=../start-cache-data</argument>
-                            </arguments>
-                            <!-- Where that port is taken the cache holds less, and nodes start a little later. -->
-                            <successCodes>0,1</successCodes>
-                        </configuration>
-                    </execution>
-                </executions>
             </plugin>
             <plugin>
                 <!-- The exercises on the dashboard: the program for browsers, which the profile browser-program makes just before. -->

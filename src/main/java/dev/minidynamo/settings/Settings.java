@@ -107,7 +107,11 @@ public record Settings(
         zone = Objects.requireNonNullElse(zone, "");
         hosts = Objects.requireNonNullElse(hosts, "");
         if (heap != null) {
-            require(heap.matches("[1-9]\\d*[kKmMgG]"), "heap", heap, "a size such as 256m or 1g");
+            require(
+                    heap.matches("[1-9]\\d{0,8}[kKmMgG]"),
+                    "heap",
+                    heap,
+                    "a size such as 256m or 1g");
         }
         snapInterval = snapInterval == null || snapInterval.isZero() ? null : snapInterval;
         requireLong("snap-interval", snapInterval == null ? SHORTEST : snapInterval);

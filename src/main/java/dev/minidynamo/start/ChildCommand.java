@@ -3,18 +3,15 @@ package dev.minidynamo.start;
 import com.sun.management.OperatingSystemMXBean;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.unit.DataSize;
 
 import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
-import java.net.URI;
-import java.net.URL;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * Builds the command that runs this program as a child process.
@@ -27,23 +24,48 @@ final class ChildCommand {
 
     private static final int MANY_PROCESSORS = 8;
 
-    /** Java options that a child inherits from this process; spring-boot:run sets them. */
-    private static final List<String> PASSED_ON =
-            List.of("-XX:AOTCache=", "-XX:TieredStopAtLevel=");
+    /**
+     * The limit of the part of the heap for new objects. Java would let it grow to a third of the
+     * heap, and a busy node would use all of it.
+     */
+    private static final DataSize MAX_YOUNG_HEAP = DataSize.ofMegabytes(48);
+
+    /**
+     * Twenty times Java's usual thresholds for its optimising compiler. It then leaves out the code
+     * that runs only during the start, which would take a third of the processor time.
+     */
+    private static final List<String> LATE_OPTIMISATION =
+            List.of(
+                    "-XX:Tier4InvocationThreshold=100000",
+                    "-XX:Tier4MinInvocationThreshold=12000",
+                    "-XX:Tier4CompileThreshold=300000",
+                    "-XX:Tier4BackEdgeThreshold=800000");
+
+    /** Options that a child inherits; the container image and spring-boot:run set them. */
+    private static final Pattern INHERITED = Pattern.compile("-XX:(AOTCache|TieredStopAtLevel)=");
+
+    private static final List<String> OPTIONS =
+            ManagementFactory.getRuntimeMXBean().getInputArguments();
+    private static final InheritedProperties PROPERTIES = new InheritedProperties(OPTIONS);
 
     private ChildCommand() {}
 
     static List<String> ofThisProgram(@Nullable String givenHeap, List<String> arguments) {
         String heap = givenHeap == null ? heapOn(machineBytes()) : givenHeap;
         List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(java());
+        command.addAll(PROPERTIES.arguments());
         command.addAll(jvmFlags(heap, Runtime.getRuntime().availableProcessors()));
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(flag -> PASSED_ON.stream().anyMatch(flag::startsWith))
+        OPTIONS.stream()
+                .filter(option -> INHERITED.matcher(option).lookingAt())
                 .forEach(command::add);
-        command.addAll(program(ProgramCopy.originalClassPath()));
+        command.addAll(program(ServerLoader.originalClassPath(), ServerLoader.classPath()));
         command.addAll(arguments);
         return command;
+    }
+
+    static String java() {
+        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
     /**
@@ -61,54 +83,47 @@ final class ChildCommand {
     }
 
     /**
-     * Returns the options that make Java run the program: from its unpacked files if there are any,
-     * with the cache of loaded classes that the build has made for them.
+     * Returns the options that run the program which is on the class path {@code original} now; it
+     * may have been replaced by a new version. If that cannot be unpacked, they run the program on
+     * the class path {@code own}.
      */
-    static List<String> program(String classPath) {
-        boolean jar = classPath.endsWith(".jar") && !classPath.contains(File.pathSeparator);
-        if (!jar) {
-            return List.of("@" + argumentFile(classPath), ProgramCopy.class.getName());
+    static List<String> program(String original, String own) {
+        Path jar = ProgramFolders.unpackedJar(original);
+        if (jar == null) {
+            return own.endsWith(".jar") && !own.contains(File.pathSeparator)
+                    ? List.of("-jar", own)
+                    : List.of("-cp", own, Launcher.class.getName());
         }
-        Path program = UnpackedProgram.of(Path.of(classPath), ownFile()).orElse(Path.of(classPath));
-        Path cache = program.resolveSibling("start.aot");
-        List<String> run = List.of("-jar", program.toString());
-        return Files.exists(cache)
-                ? Stream.concat(Stream.of("-XX:AOTCache=" + cache), run.stream()).toList()
-                : run;
+        ProgramFolders.keep(jar);
+        List<String> options = new ArrayList<>(new StartCache(jar).options());
+        options.addAll(List.of("-jar", jar.toString()));
+        return options;
     }
 
-    /** Returns the file or folder from which this process has loaded its classes. */
-    private static Path ownFile() {
-        URL file = ChildCommand.class.getProtectionDomain().getCodeSource().getLocation();
-        return Path.of(URI.create(file.toString()));
-    }
-
-    /**
-     * Returns the Java options of a node. With few processors, the serial collector is cheapest.
-     */
+    /** Returns the Java options of a node. */
     static List<String> jvmFlags(String heap, int processors) {
-        return List.of(
-                "-Xmx" + heap,
-                "-Xms32m",
-                processors < MANY_PROCESSORS ? "-XX:+UseSerialGC" : "-XX:+UseG1GC",
-                "-XX:+UseCompactObjectHeaders",
-                "-XX:MetaspaceSize=64m", // avoids a full collection during the start
-                "-XX:+ExitOnOutOfMemoryError",
-                "-XX:-UsePerfData",
-                "-Dstdout.encoding=UTF-8", // the parent process reads UTF-8
-                "-Dstderr.encoding=UTF-8",
-                "--enable-native-access=ALL-UNNAMED");
+        long third = DataSize.parse(heap.toUpperCase(Locale.ROOT) + "B").toBytes() / 3;
+        List<String> flags =
+                new ArrayList<>(
+                        List.of(
+                                "-Xmx" + heap,
+                                "-Xms32m",
+                                "-XX:MaxNewSize=" + Math.min(third, MAX_YOUNG_HEAP.toBytes()),
+                                collector(processors),
+                                "-XX:+UseCompactObjectHeaders",
+                                "-XX:MetaspaceSize=64m", // avoids a full collection during the
+                                                         // start
+                                "-XX:+ExitOnOutOfMemoryError",
+                                "-XX:-UsePerfData",
+                                "-Dstdout.encoding=UTF-8", // the parent process reads UTF-8
+                                "-Dstderr.encoding=UTF-8",
+                                "--enable-native-access=ALL-UNNAMED"));
+        flags.addAll(LATE_OPTIMISATION);
+        return flags;
     }
 
-    /** Writes the class path to a file, because it can exceed the length limit of command lines. */
-    private static Path argumentFile(String classPath) {
-        try {
-            Path file = Files.createTempFile("mini-dynamo-", ".args");
-            file.toFile().deleteOnExit();
-            String quoted = classPath.replace("\\", "\\\\").replace("\"", "\\\"");
-            return Files.writeString(file, "-cp \"" + quoted + "\"\n");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    /** Returns the garbage collector. With few processors, the serial one is cheapest. */
+    static String collector(int processors) {
+        return processors < MANY_PROCESSORS ? "-XX:+UseSerialGC" : "-XX:+UseG1GC";
     }
 }

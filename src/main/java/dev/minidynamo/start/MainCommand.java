@@ -67,7 +67,7 @@ final class MainCommand extends ServerCommand {
 
     /** Runs a command and returns its exit status, or {@link #RUNNING} if it is a server. */
     static int execute(String... args) {
-        if (ProgramCopy.startsServer(args)) {
+        if (ServerLoader.startsServer(args)) {
             TerminalOutput.install();
             // Without this, Java calls a restarted container at its old address for 30 seconds.
             Security.setProperty("networkaddress.cache.ttl", "1");

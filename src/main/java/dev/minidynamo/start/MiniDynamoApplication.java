@@ -28,7 +28,7 @@ public class MiniDynamoApplication {
         if (status != ServerCommand.RUNNING) {
             System.exit(status);
         } else if (Boolean.getBoolean("ends-when-up")) {
-            // The build sets this property. When the program exits, Java writes its AOT cache.
+            // StartCache and the Dockerfile set this. At the exit, Java lists the loaded classes.
             System.exit(0);
         }
     }

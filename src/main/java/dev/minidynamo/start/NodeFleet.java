@@ -129,8 +129,8 @@ final class NodeFleet {
     }
 
     /**
-     * Waits until all nodes are up. Every half minute, prints the states of all nodes. Fails if the
-     * start of a node was refused.
+     * Waits until all nodes are up, and then prepares faster starts. Every half minute, prints the
+     * states of all nodes. Fails if the start of a node was refused.
      */
     void awaitUp() {
         Fleet started = Objects.requireNonNull(fleet);
@@ -142,6 +142,10 @@ final class NodeFleet {
                 tell("Still waiting: " + states(started.views()));
                 toldNanos = System.nanoTime();
             }
+        }
+        Path jar = ProgramFolders.unpackedJar(ServerLoader.originalClassPath());
+        if (jar != null) {
+            new StartCache(jar).createLater();
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.minidynamo.it;
 
+import dev.minidynamo.start.CachedProgram;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -46,9 +48,7 @@ public final class RealProcess {
 
     /** The program unpacked, with Java's cache of its classes, as a dashboard starts its nodes. */
     static List<String> unpacked() {
-        Path folder = Path.of(jar().toString().replaceFirst("[.]jar$", ""));
-        Path program = folder.resolve(jar().getFileName());
-        return List.of("-XX:AOTCache=" + folder.resolve("start.aot"), "-jar", program.toString());
+        return CachedProgram.options();
     }
 
     /** Starts the program in half the time that the jar takes. */

@@ -24,6 +24,9 @@ class ReplacedJarIT {
             assertThat(status(cluster, cluster.url("n1") + "/actuator/prometheus")).isEqualTo(200);
             assertThat(status(cluster, cluster.dashboardUrl() + "/simulate")).isEqualTo(200);
 
+            cluster.restart("n1"); // from the program that runs, since the jar is none
+            assertThat(cluster.get("n1", "hello")).isEqualTo("world");
+
             try (OutputStream overwritten = Files.newOutputStream(jar)) {
                 Files.copy(RealProcess.jar(), overwritten);
             }

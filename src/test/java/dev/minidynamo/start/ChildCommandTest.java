@@ -8,46 +8,23 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
 
 class ChildCommandTest {
 
     @Test
-    void aClassPathGoesThroughAFileBecauseItMayBeLong() throws IOException {
-        List<String> command = ChildCommand.program("/a b/classes:/lib/x.jar");
-        assertThat(command).hasSize(2).last().isEqualTo("dev.minidynamo.start.ProgramCopy");
-        Path file = Path.of(command.getFirst().substring(1));
-        assertThat(command.getFirst()).startsWith("@");
-        assertThat(Files.readString(file)).isEqualTo("-cp \"/a b/classes:/lib/x.jar\"\n");
+    void aProgramThatCannotBeUnpackedLeavesTheOneThatRuns(@TempDir Path folder) throws IOException {
+        String halfCopied = Files.write(folder.resolve("x.jar"), new byte[100]).toString();
+        assertThat(ChildCommand.program(halfCopied, "own.jar")).containsExactly("-jar", "own.jar");
+        assertThat(ChildCommand.program(halfCopied, "classes"))
+                .containsExactly("-cp", "classes", Launcher.class.getName());
     }
 
-    @Test
-    void aNodeStartsFromTheUnpackedProgramUnlessTheJarHasBeenReplaced(@TempDir Path folder)
-            throws IOException {
-        Path jar = jar(folder.resolve("x.jar"), "BOOT-INF/classes/A.class", "new");
-        assertThat(ChildCommand.program(jar + "")).containsExactly("-jar", jar + "");
-        Path unpacked = Files.createDirectory(folder.resolve("x"));
-        Path program = jar(unpacked.resolve("x.jar"), "A.class", "new");
-        assertThat(ChildCommand.program(jar + "")).containsExactly("-jar", program + "");
-        Files.createFile(unpacked.resolve("start.aot"));
-        assertThat(ChildCommand.program(jar + ""))
-                .containsExactly(
-                        "-XX:AOTCache=" + unpacked.resolve("start.aot"), "-jar", program + "");
-        jar(jar, "BOOT-INF/classes/A.class", "newer");
-        assertThat(ChildCommand.program(jar + "")).containsExactly("-jar", jar + "");
-    }
-
-    private static Path jar(Path file, String entry, String content) throws IOException {
-        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(file))) {
-            out.putNextEntry(new JarEntry(entry));
-            out.write(content.getBytes(StandardCharsets.UTF_8));
-        }
-        return file;
+    @ParameterizedTest
+    @CsvSource({"96m, 32", "2G, 48", "300000k, 48"})
+    void newObjectsTakeAtMostAThirdOfTheHeapAnd48Mebibytes(String heap, long mebibytes) {
+        assertThat(ChildCommand.jvmFlags(heap, 2)).contains("-XX:MaxNewSize=" + (mebibytes << 20));
     }
 
     @Test

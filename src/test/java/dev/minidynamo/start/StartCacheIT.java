@@ -11,24 +11,27 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The unpacked program and the cache of its classes, which the build makes beside the jar. */
 class StartCacheIT {
 
     @Test
-    void aNodeStartsWithItFromAnyFolder(@TempDir Path elsewhere) throws IOException {
-        String jar = System.getProperty("dynamo.jar");
-        assertThat(ChildCommand.program(jar).getFirst()).startsWith("-XX:AOTCache=");
+    void aNodeLoadsItsClassesFromTheCacheInAnyFolderAndWithAnotherHeap(@TempDir Path elsewhere)
+            throws IOException {
         List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(ChildCommand.jvmFlags("256m", 2));
-        command.addAll(ChildCommand.program(jar));
+        command.add(ChildCommand.java());
+        command.addAll(ChildCommand.jvmFlags("1g", Runtime.getRuntime().availableProcessors()));
+        command.add("-Xlog:class+load");
+        command.addAll(CachedProgram.options());
         command.add("--version");
         Process program =
                 new ProcessBuilder(command)
                         .directory(elsewhere.toFile())
                         .redirectErrorStream(true)
                         .start();
-        assertThat(new String(program.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-                .startsWith("Mini Dynamo ");
+
+        String output = new String(program.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(output.lines())
+                .anyMatch(line -> line.startsWith("Mini Dynamo "))
+                .anyMatch(line -> line.endsWith("picocli.CommandLine source: shared objects file"));
     }
 }

@@ -6,29 +6,29 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ProgramCopyTest {
+class ServerLoaderTest {
 
     @Test
     void exactlyTheCommandsThatStartServersRunFromACopy() {
         MainCommand.commandLine()
                 .getSubcommands()
                 .forEach((name, command) ->
-                        assertThat(ProgramCopy.startsServer(name, "--json"))
+                        assertThat(ServerLoader.startsServer(name, "--json"))
                                 .as(name)
                                 .isEqualTo(command.getCommand() instanceof ServerCommand));
     }
 
     @Test
     void soDoesAClusterOrANode() {
-        assertThat(ProgramCopy.startsServer()).isTrue();
-        assertThat(ProgramCopy.startsServer("--id=n1")).isTrue();
-        assertThat(ProgramCopy.startsServer("-id", "n1")).isTrue();
+        assertThat(ServerLoader.startsServer()).isTrue();
+        assertThat(ServerLoader.startsServer("--id=n1")).isTrue();
+        assertThat(ServerLoader.startsServer("-id", "n1")).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"-h", "--help", "-V", "--version"})
     void anAnswerNeedsNoCopy(String flag) {
-        assertThat(ProgramCopy.startsServer(flag)).isFalse();
-        assertThat(ProgramCopy.startsServer("agent", flag)).isFalse();
+        assertThat(ServerLoader.startsServer(flag)).isFalse();
+        assertThat(ServerLoader.startsServer("agent", flag)).isFalse();
     }
 }
