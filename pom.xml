@@ -12,14 +12,21 @@
 
     <groupId>dev.minidynamo</groupId>
     <artifactId>mini-dynamo</artifactId>
-    <version>1.0.0</version>
+    <version>${revision}</version>
     <name>Mini Dynamo</name>
     <description>A replicated key-value store after the Dynamo paper, with its simulator and dashboard</description>
 
     <properties>
+        <!-- A release sets the version of its tag: -Drevision=1.2.3 -->
+        <revision>1.0.0</revision>
         <java.version>25</java.version>
         <start-class>dev.minidynamo.start.Launcher</start-class>
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
+
+        <!-- The lessons as a folder for any web server. The jar gets their program for browsers too. -->
+        <lessons.folder>${project.build.directory}/lessons</lessons.folder>
+        <lessons.phase>prepare-package</lessons.phase>
+        <teavm.version>0.16.0</teavm.version>
 
         <!-- Of the tests: their JVM, and the tags of those that an ordinary build leaves out. -->
         <argLine>@src/build/tests.options</argLine>
@@ -250,6 +257,24 @@
                 </executions>
             </plugin>
             <plugin>
+                <!-- Shows the folder of the course to IDEs. The phase is late, so that a student's unfinished class breaks no build. -->
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>build-helper-maven-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <phase>install</phase>
+                        <goals>
+                            <goal>add-test-source</goal>
+                        </goals>
+                        <configuration>
+                            <sources>
+                                <source>course</source>
+                            </sources>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
                 <artifactId>maven-failsafe-plugin</artifactId>
                 <configuration>
                     <!-- These tests mostly wait. Without the optimising compiler, more processor time remains for the nodes. -->
@@ -302,26 +327,123 @@
                 </configuration>
             </plugin>
             <plugin>
-                <!-- The exercises on the dashboard: the program for browsers, which the profile browser-program makes just before. -->
                 <artifactId>maven-resources-plugin</artifactId>
                 <executions>
                     <execution>
-                        <id>browser-program</id>
-                        <phase>prepare-package</phase>
+                        <!-- The page of lessons links to these two texts. -->
+                        <id>course</id>
+                        <phase>process-resources</phase>
                         <goals>
                             <goal>copy-resources</goal>
                         </goals>
                         <configuration>
-                            <outputDirectory>${project.build.outputDirectory}/static/js/simulate</outputDirectory>
+                            <outputDirectory>${project.build.outputDirectory}/course</outputDirectory>
                             <resources>
                                 <resource>
-                                    <directory>${project.build.directory}/lessons/js/simulate</directory>
+                                    <directory>course</directory>
                                     <includes>
-                                        <include>program.wasm</include>
-                                        <include>runtime.js</include>
+                                        <include>Dynamo.java</include>
+                                    </includes>
+                                </resource>
+                                <resource>
+                                    <directory>docs</directory>
+                                    <includes>
+                                        <include>course.md</include>
                                     </includes>
                                 </resource>
                             </resources>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <id>lessons</id>
+                        <phase>${lessons.phase}</phase>
+                        <goals>
+                            <goal>copy-resources</goal>
+                        </goals>
+                        <configuration>
+                            <outputDirectory>${lessons.folder}</outputDirectory>
+                            <resources>
+                                <resource>
+                                    <directory>src/main/resources/static</directory>
+                                    <includes>
+                                        <include>js/theme*.js</include>
+                                        <include>js/bus.js</include>
+                                        <include>js/key-names.js</include>
+                                        <include>js/storage.js</include>
+                                        <include>js/simulate/**</include>
+                                        <include>css/base.css</include>
+                                        <include>css/simulate/**</include>
+                                        <include>img/**</include>
+                                        <include>vendor/inter/**</include>
+                                    </includes>
+                                    <excludes>
+                                        <exclude>js/simulate/recordings.js</exclude>
+                                    </excludes>
+                                </resource>
+                                <resource>
+                                    <directory>src/browser/static</directory>
+                                </resource>
+                                <resource>
+                                    <directory>${project.build.outputDirectory}/course</directory>
+                                    <targetPath>course</targetPath>
+                                </resource>
+                            </resources>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>exec-maven-plugin</artifactId>
+                <version>3.6.4</version>
+                <dependencies>
+                    <dependency>
+                        <groupId>org.teavm</groupId>
+                        <artifactId>teavm-classlib</artifactId>
+                        <version>${teavm.version}</version>
+                    </dependency>
+                    <dependency>
+                        <groupId>org.teavm</groupId>
+                        <artifactId>teavm-tooling</artifactId>
+                        <version>${teavm.version}</version>
+                    </dependency>
+                </dependencies>
+                <executions>
+                    <execution>
+                        <id>browser-program</id>
+                        <phase>${lessons.phase}</phase>
+                        <goals>
+                            <goal>exec</goal>
+                        </goals>
+                        <configuration>
+                            <executable>java</executable>
+                            <includePluginDependencies>true</includePluginDependencies>
+                            <arguments>
+                                <argument>-XX:TieredStopAtLevel=1</argument>
+                                <argument>-classpath</argument>
+                                <classpath/>
+                                <argument>src/build/BrowserProgram.java</argument>
+                                <argument>${lessons.folder}/js/simulate</argument>
+                                <argument>${project.build.outputDirectory}/static/js/simulate</argument>
+                            </arguments>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <id>lessons</id>
+                        <phase>${lessons.phase}</phase>
+                        <goals>
+                            <goal>exec</goal>
+                        </goals>
+                        <configuration>
+                            <executable>java</executable>
+                            <arguments>
+                                <argument>-XX:TieredStopAtLevel=1</argument>
+                                <argument>-classpath</argument>
+                                <classpath/>
+                                <argument>src/build/LessonsPage.java</argument>
+                                <argument>${lessons.folder}</argument>
+                                <argument>${home}</argument>
+                            </arguments>
                         </configuration>
                     </execution>
                 </executions>
@@ -370,17 +492,17 @@
                     <plugin>
                         <groupId>org.codehaus.mojo</groupId>
                         <artifactId>exec-maven-plugin</artifactId>
-                        <version>3.6.4</version>
-                        <configuration>
-                            <executable>java</executable>
-                            <commandlineArgs>src/build/Dist.java ${project.version}</commandlineArgs>
-                        </configuration>
                         <executions>
                             <execution>
+                                <id>dist</id>
                                 <phase>package</phase>
                                 <goals>
                                     <goal>exec</goal>
                                 </goals>
+                                <configuration>
+                                    <executable>java</executable>
+                                    <commandlineArgs>src/build/Dist.java ${project.version}</commandlineArgs>
+                                </configuration>
                             </execution>
                         </executions>
                     </plugin>
@@ -447,180 +569,11 @@
             </build>
         </profile>
         <profile>
-            <!--
-                Runs the profile "lessons" before the first jar is made. A Maven of its own does this, because its 20 MB of
-                libraries would otherwise be fetched for spring-boot:run too.
-            -->
-            <id>browser-program</id>
-            <activation>
-                <file>
-                    <missing>${basedir}/target/lessons/js/simulate/program.wasm</missing>
-                </file>
-            </activation>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>org.codehaus.mojo</groupId>
-                        <artifactId>exec-maven-plugin</artifactId>
-                        <version>3.6.4</version>
-                        <executions>
-                            <execution>
-                                <id>browser-program</id>
-                                <phase>prepare-package</phase>
-                                <goals>
-                                    <goal>exec</goal>
-                                </goals>
-                                <configuration>
-                                    <executable>java</executable>
-                                    <arguments>
-                                        <argument>-classpath</argument>
-                                        <argument>${maven.home}/boot/*</argument>
-                                        <argument>-Dmaven.home=${maven.home}</argument>
-                                        <argument>-Dclassworlds.conf=${maven.home}/bin/m2.conf</argument>
-                                        <argument>-Dmaven.multiModuleProjectDirectory=${project.basedir}</argument>
-                                        <argument>org.codehaus.plexus.classworlds.launcher.Launcher</argument>
-                                        <argument>--quiet</argument>
-                                        <argument>--batch-mode</argument>
-                                        <argument>-Plessons</argument>
-                                        <argument>-Dmaven.main.skip=true</argument>
-                                        <argument>compile</argument>
-                                    </arguments>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-        <profile>
-            <!-- target/lessons: the lessons as a folder for any web server, with their program for browsers. -->
+            <!-- Makes target/lessons without running tests: ./mvnw -Plessons compile -->
             <id>lessons</id>
             <properties>
-                <folder>${project.build.directory}/lessons</folder>
-                <teavm.version>0.16.0</teavm.version>
+                <lessons.phase>compile</lessons.phase>
             </properties>
-            <dependencies>
-                <dependency>
-                    <groupId>org.teavm</groupId>
-                    <artifactId>teavm-classlib</artifactId>
-                    <version>${teavm.version}</version>
-                    <scope>provided</scope>
-                </dependency>
-                <dependency>
-                    <groupId>org.teavm</groupId>
-                    <artifactId>teavm-jso</artifactId>
-                    <version>${teavm.version}</version>
-                    <scope>provided</scope>
-                </dependency>
-            </dependencies>
-            <build>
-                <!-- In place of the product's, which a folder does not need. -->
-                <resources>
-                    <resource>
-                        <directory>src/main/resources/static</directory>
-                        <targetPath>${folder}</targetPath>
-                        <includes>
-                            <include>js/theme*.js</include>
-                            <include>js/bus.js</include>
-                            <include>js/key-names.js</include>
-                            <include>js/storage.js</include>
-                            <include>js/simulate/**</include>
-                            <include>css/base.css</include>
-                            <include>css/simulate/**</include>
-                            <include>img/**</include>
-                            <include>vendor/inter/**</include>
-                        </includes>
-                        <excludes>
-                            <exclude>js/simulate/recordings.js</exclude>
-                        </excludes>
-                    </resource>
-                    <resource>
-                        <directory>src/browser/static</directory>
-                        <targetPath>${folder}</targetPath>
-                    </resource>
-                    <resource>
-                        <directory>src/browser/resources</directory>
-                        <targetPath>${project.build.directory}/browser-classes</targetPath>
-                    </resource>
-                </resources>
-                <plugins>
-                    <plugin>
-                        <artifactId>maven-compiler-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <!-- Of the product only what the lessons need, which is found by its sources. -->
-                                <id>browser</id>
-                                <phase>compile</phase>
-                                <goals>
-                                    <goal>testCompile</goal>
-                                </goals>
-                                <configuration>
-                                    <compileSourceRoots>
-                                        <root>src/browser/java</root>
-                                        <root>src/main/java</root>
-                                    </compileSourceRoots>
-                                    <testIncludes>
-                                        <include>dev/minidynamo/browser/**</include>
-                                    </testIncludes>
-                                    <outputDirectory>${project.build.directory}/browser-classes</outputDirectory>
-                                    <compilerArgs combine.self="override">
-                                        <arg>-J-XX:TieredStopAtLevel=1</arg>
-                                        <arg>-Xprefer:source</arg>
-                                    </compilerArgs>
-                                    <annotationProcessorPaths combine.self="override"/>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
-                    <plugin>
-                        <groupId>org.teavm</groupId>
-                        <artifactId>teavm-maven-plugin</artifactId>
-                        <version>${teavm.version}</version>
-                        <executions>
-                            <execution>
-                                <phase>compile</phase>
-                                <goals>
-                                    <goal>compile</goal>
-                                    <goal>copy-webassembly-gc-runtime</goal>
-                                </goals>
-                                <configuration>
-                                    <classFiles>${project.build.directory}/browser-classes</classFiles>
-                                    <mainClass>dev.minidynamo.browser.Program</mainClass>
-                                    <targetType>WEBASSEMBLY_GC</targetType>
-                                    <targetDirectory>${folder}/js/simulate</targetDirectory>
-                                    <targetFileName>program.wasm</targetFileName>
-                                    <runtimeFileName>runtime.js</runtimeFileName>
-                                    <modular>true</modular>
-                                    <optimizationLevel>ADVANCED</optimizationLevel>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
-                    <plugin>
-                        <groupId>org.codehaus.mojo</groupId>
-                        <artifactId>exec-maven-plugin</artifactId>
-                        <version>3.6.4</version>
-                        <executions>
-                            <execution>
-                                <phase>compile</phase>
-                                <goals>
-                                    <goal>exec</goal>
-                                </goals>
-                                <configuration>
-                                    <executable>java</executable>
-                                    <arguments>
-                                        <argument>-classpath</argument>
-                                        <classpath/>
-                                        <argument>src/build/LessonsPage.java</argument>
-                                        <argument>${folder}</argument>
-                                        <argument>${home}</argument>
-                                    </arguments>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
         </profile>
     </profiles>
 </project>

@@ -92,7 +92,7 @@ final class ChildCommand {
         if (jar == null) {
             return own.endsWith(".jar") && !own.contains(File.pathSeparator)
                     ? List.of("-jar", own)
-                    : List.of("-cp", own, Launcher.class.getName());
+                    : List.of("-cp", own, ServerLoader.class.getName());
         }
         ProgramFolders.keep(jar);
         List<String> options = new ArrayList<>(new StartCache(jar).options());
@@ -112,7 +112,7 @@ final class ChildCommand {
                                 collector(processors),
                                 "-XX:+UseCompactObjectHeaders",
                                 "-XX:MetaspaceSize=64m", // avoids a full collection during the
-                                                         // start
+                                // start
                                 "-XX:+ExitOnOutOfMemoryError",
                                 "-XX:-UsePerfData",
                                 "-Dstdout.encoding=UTF-8", // the parent process reads UTF-8

@@ -113,6 +113,21 @@ public final class Launcher {
         watch.start();
     }
 
+    /**
+     * Returns the folder of a Java that is new enough and has a compiler. {@code course/Grade.java}
+     * calls this method by its name.
+     *
+     * @throws IllegalStateException with a message for the user, if there is none
+     */
+    public static Path jdk() {
+        return firstNewEnough(installations().filter(Launcher::hasCompiler))
+                .orElseThrow(() -> new IllegalStateException(noSuitableJava()));
+    }
+
+    private static boolean hasCompiler(Path home) {
+        return Stream.of("bin/javac", "bin/javac.exe").map(home::resolve).anyMatch(Files::exists);
+    }
+
     static String noSuitableJava() {
         return "Mini Dynamo needs Java %d or newer, but this is Java %d (%s). No newer Java was found in %s, %s. Set JAVA_HOME to a newer Java."
                 .formatted(

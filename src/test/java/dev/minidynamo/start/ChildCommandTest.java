@@ -18,7 +18,7 @@ class ChildCommandTest {
         String halfCopied = Files.write(folder.resolve("x.jar"), new byte[100]).toString();
         assertThat(ChildCommand.program(halfCopied, "own.jar")).containsExactly("-jar", "own.jar");
         assertThat(ChildCommand.program(halfCopied, "classes"))
-                .containsExactly("-cp", "classes", Launcher.class.getName());
+                .containsExactly("-cp", "classes", ServerLoader.class.getName());
     }
 
     @ParameterizedTest
