@@ -114,7 +114,8 @@ public final class AntiEntropyScheduler {
 
     public void start() {
         running = true;
-        timer = node.scheduler().every(node.options().intervalMillis(), this::takeTurn);
+        long period = node.options().intervalMillis();
+        timer = node.scheduler().every("anti-entropy", period, this::takeTurn);
         catchUp.start();
     }
 

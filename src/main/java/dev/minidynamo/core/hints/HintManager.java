@@ -161,7 +161,7 @@ public final class HintManager {
                         hints.delivery.targetUp();
                     }
                 });
-        timer = node.scheduler().every(HOUSEKEEPING_MILLIS, this::keepHouse);
+        timer = node.scheduler().every("hints", HOUSEKEEPING_MILLIS, this::keepHouse);
     }
 
     private void keepHouse() {

@@ -18,6 +18,11 @@ public interface Scheduler {
     /** Runs a task repeatedly, for the first time after one period. Missed runs are skipped. */
     Timer every(long periodMillis, Runnable task);
 
+    /** Like {@link #every(long, Runnable)}; a real node lists the task by name for operators. */
+    default Timer every(String name, long periodMillis, Runnable task) {
+        return every(periodMillis, task);
+    }
+
     /**
      * Immediately runs a task for a client's request or a peer's message. An exception in the task
      * is a bug: a real event loop logs it and returns false, so that only this request fails. An
