@@ -112,6 +112,11 @@ public record ClusterConfig(
                 : this;
     }
 
+    /** Whether both configurations have the same {@code r} and {@code w}. */
+    public boolean hasQuorumsOf(ClusterConfig other) {
+        return r == other.r && w == other.w;
+    }
+
     private static void requireDistinct(List<Member> nodes) {
         Set<NodeId> ids = new TreeSet<>();
         Map<String, String> addresses = new TreeMap<>();

@@ -95,6 +95,11 @@ public record Membership(
         return config.ids().contains(node);
     }
 
+    /** Whether this ring has a member that an earlier one lacks. */
+    public boolean hasNewMembers(Membership before) {
+        return !before.config.ids().containsAll(config.ids());
+    }
+
     /** Returns the members that own data: all except the one that is leaving. */
     public List<NodeId> staying() {
         return config.ids().stream().filter(node -> !node.equals(leaving)).toList();

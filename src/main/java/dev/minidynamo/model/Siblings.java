@@ -1,7 +1,5 @@
 package dev.minidynamo.model;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -29,9 +27,6 @@ public record Siblings(Version floor, List<Version> seen, List<Cell.Live> values
 
     /** The context of a client that has seen no write. */
     public static final Siblings NONE = new Siblings(NOTHING, List.of(), List.of());
-
-    private static final int MOST_VALUES = 100;
-    private static final int MOST_BYTES = 1 << 20;
 
     public Siblings {
         seen = List.copyOf(seen);
@@ -117,25 +112,37 @@ public record Siblings(Version floor, List<Version> seen, List<Cell.Live> values
     }
 
     /**
-     * Returns the reason to refuse a client's write that turns the copy {@code before} into this
-     * one; null if the write is accepted. A write that makes a copy smaller is always accepted, so
-     * that clients can merge the values.
+     * Returns these siblings without each value of which they hold a later write that lives at
+     * least as long.
      */
-    public @Nullable String refusalAfter(Siblings before) {
-        int bytes = valueBytes();
-        boolean tooMany = values.size() > MOST_VALUES && values.size() > before.values.size();
-        boolean tooLarge = bytes > MOST_BYTES && bytes > before.valueBytes();
-        if (!tooMany && !tooLarge) {
-            return null;
-        }
-        return values.size() == 1
-                ? "a value of this key has at most " + MOST_BYTES + " bytes"
-                : "the key has "
-                        + before.values.size()
-                        + " values of together "
-                        + before.valueBytes()
-                        + " bytes that nobody has merged; read and merge them first, and write the"
-                        + " result with the Dynamo-Context of that read";
+    Siblings withoutDuplicates() {
+        return new Siblings(
+                floor, seen, values.stream().filter(value -> !isRepeated(value)).toList());
+    }
+
+    private boolean isRepeated(Cell.Live value) {
+        return values.stream()
+                .filter(later -> later.version().isNewerThan(value.version()))
+                .anyMatch(later -> later.saysTheSame(value) && !value.livesLongerThan(later));
+    }
+
+    /**
+     * Returns these siblings with a higher floor, which replaces the entries up to it. This copy
+     * must have seen all writes up to that version, or they are lost.
+     */
+    public Siblings prunedUpTo(Version higher) {
+        return higher.isNewerThan(floor)
+                ? new Siblings(higher, latest(higher, seen, List.of()), values)
+                : this;
+    }
+
+    /**
+     * Whether an entry of {@link #seen} is the one that includes the write of one of the values.
+     */
+    public boolean isEntryOfAValue(Version entry) {
+        return values.stream()
+                .map(Cell.Live::version)
+                .anyMatch(write -> entry.isOfSameWriter(write) || entry.equals(markOf(write)));
     }
 
     /** Returns these siblings without the values that have expired by {@code wallMillis}. */

@@ -30,7 +30,7 @@ import java.util.function.Supplier;
  * <p>Rounds with different peers do not wait for each other, so a slow peer delays only its own
  * rounds.
  */
-public final class AntiEntropyScheduler {
+public class AntiEntropyScheduler {
 
     /** The minimum pause after a round that has reached its limit of keys. */
     private static final long PAUSE_MILLIS = 10;
@@ -147,6 +147,11 @@ public final class AntiEntropyScheduler {
      */
     public void onceReadable(Key key, Runnable action) {
         catchUp.onceCopied(Ring.partitionOf(key.token()), action);
+    }
+
+    /** Whether the last change of the ring may be unfinished, on this node or on others. */
+    public boolean isRingChanging() {
+        return catchUp.partitions.isChanging();
     }
 
     /** Returns the partitions that this node owns and for which it may not answer yet. */

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -19,7 +20,8 @@ import java.util.function.Predicate;
  *
  * <p>This is necessary after every event that may leave the replica without an acknowledged write
  * or with a deleted value. {@link MayAnswer} lists these events. {@link OtherOwners} decides with
- * which owners the replica has to be compared.
+ * which owners the replica has to be compared. After a change of the ring, {@link
+ * PartitionTransfer} copies from the earlier owners.
  */
 final class CatchUp {
 
@@ -36,6 +38,7 @@ final class CatchUp {
         CONCLUDING
     }
 
+    private final PartitionTransfer transfer;
     private final CopyOnRead copyOnRead;
     private final DeletedElsewhere deleted;
     private final OwnNode node;
@@ -72,6 +75,7 @@ final class CatchUp {
         this.otherOwners = new OtherOwners(node, start);
         this.otherMembers = new OtherMembers(node);
         this.comparison = new Comparison(node, tree, Map.of());
+        this.transfer = new PartitionTransfer(node, tree, partitions, this::proceed);
         this.copyOnRead = new CopyOnRead(node, tree, partitions);
         this.forgetful = !node.isMember(node.self());
         if (start.mayHoldDeleted()) {
@@ -99,6 +103,7 @@ final class CatchUp {
     }
 
     private void stopComparing() {
+        transfer.cancel();
         if (phase == Phase.COMPARING) {
             comparison.rounds.forEach(Round::cancel);
             phase = Phase.WAITING;
@@ -179,11 +184,13 @@ final class CatchUp {
         otherOwners.noteWhoIsBehind();
         partitions.noteLosses(this::proceed);
         hearPeers();
-        if (phase == Phase.WAITING
-                && start.mayAnswer() != MayAnswer.UNCHECKED
-                && partitions.isNoted()) {
+        if (start.mayAnswer() == MayAnswer.UNCHECKED || !partitions.isNoted()) {
+            return;
+        }
+        transfer.proceed();
+        if (phase == Phase.WAITING) {
             hearOtherMembers();
-            if (!start.isPassed() || partitions.isAnyToDo()) {
+            if (!start.isPassed() || !partitions.toCompare.isEmpty()) {
                 compareNext();
             }
         }
@@ -220,7 +227,7 @@ final class CatchUp {
      * be asked.
      */
     private void compareNext() {
-        Map<NodeId, BitSet> toAsk = partitions.earlier.sources(partitions.toCopy);
+        Map<NodeId, BitSet> toAsk = new TreeMap<>();
         BitSet all = new BitSet();
         for (BitSet these : byOwners(partitions.toCompare, List.of())) {
             List<NodeId> others = otherOwners.of(these.nextSetBit(0));
@@ -268,8 +275,6 @@ final class CatchUp {
         } else if (progress || rounds.stream().anyMatch(round -> round.more)) {
             long pause = rounds.stream().mapToLong(Round::pauseMillis).sum();
             node.scheduler().after(pause, this::compareMore);
-        } else if (compared.isEmpty() && !rounds.isEmpty()) { // the earlier owners lack too much
-            node.scheduler().after(RETRY_MILLIS, this::compareMore);
         } else {
             rest();
         }

@@ -8,9 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Compares this node's copies of some partitions with those of their other owners, on the current
- * ring or on an earlier one. The peers are compared one after the other, so that nothing is fetched
- * twice.
+ * Compares this node's copies of some partitions with those of their other owners. The peers are
+ * compared one after the other, so that nothing is fetched twice.
  */
 final class Comparison {
 
@@ -18,10 +17,8 @@ final class Comparison {
 
     /** Prepares one round with each peer, about the given partitions. */
     Comparison(OwnNode node, MerkleTree tree, Map<NodeId, BitSet> partitions) {
-        partitions.forEach((peer, these) -> {
-            MerkleWalk walk = new MerkleWalk(tree, peer, node.store()::leaf, these);
-            rounds.add(new Round(node, peer, walk, _ -> true));
-        });
+        partitions.forEach(
+                (peer, these) -> rounds.add(Round.ofAllEntries(node, tree, peer, these)));
     }
 
     /** Starts the first round; {@code done} runs after the last one, unless they are cancelled. */

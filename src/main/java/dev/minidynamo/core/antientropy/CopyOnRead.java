@@ -35,7 +35,8 @@ final class CopyOnRead {
     }
 
     /**
-     * Copies a partition from its earlier owners.
+     * Copies a partition from its earlier owners. Asks them all at once, and waits only until their
+     * copies suffice.
      *
      * @param done runs afterwards, even if the copy fails; runs at once if too many partitions are
      *     being copied
@@ -46,19 +47,41 @@ final class CopyOnRead {
             others.add(done);
         } else if (waiting.size() < AT_ONCE) {
             waiting.put(partition, new ArrayList<>(List.of(done)));
-            BitSet one = Partitions.range(partition, partition + 1);
-            long changes = partitions.changes;
-            Comparison copy = new Comparison(node, tree, partitions.earlier.sources(one));
-            copy.start(() -> {
-                if (changes == partitions.changes) {
-                    partitions.noteCopied(copy.rounds, one);
-                }
-                List<Runnable> actions = waiting.getOrDefault(partition, List.of());
-                waiting.remove(partition);
-                actions.forEach(Runnable::run);
-            });
+            begin(partition);
         } else {
             done.run();
         }
+    }
+
+    private void begin(int partition) {
+        BitSet one = Partitions.range(partition, partition + 1);
+        long changes = partitions.changes;
+        List<Round> open = new ArrayList<>();
+        partitions
+                .earlier
+                .sources(one)
+                .keySet()
+                .forEach(peer -> open.add(Round.ofAllEntries(node, tree, peer, one)));
+        if (open.isEmpty()) {
+            end(partition);
+        }
+        for (Round round : List.copyOf(open)) {
+            round.start(() -> {
+                open.remove(round);
+                if (changes == partitions.changes) {
+                    partitions.noteCopied(List.of(round), one);
+                }
+                if (open.isEmpty() || !partitions.isToCopy(partition)) {
+                    open.forEach(Round::cancel);
+                    end(partition);
+                }
+            });
+        }
+    }
+
+    private void end(int partition) {
+        List<Runnable> actions = waiting.getOrDefault(partition, List.of());
+        waiting.remove(partition);
+        actions.forEach(Runnable::run);
     }
 }

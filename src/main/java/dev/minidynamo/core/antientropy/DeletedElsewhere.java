@@ -3,8 +3,9 @@ package dev.minidynamo.core.antientropy;
 import dev.minidynamo.core.hints.CellsForOthers;
 import dev.minidynamo.core.ring.Ring;
 import dev.minidynamo.model.Cell;
+import dev.minidynamo.model.ClusterConfig;
+import dev.minidynamo.model.Key;
 import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.Siblings;
 import dev.minidynamo.model.Version;
 import dev.minidynamo.model.ports.Scheduler;
 import dev.minidynamo.model.protocol.Reply;
@@ -34,16 +35,17 @@ import java.util.function.Supplier;
  * the deleted value would come back.
  *
  * <p>A value was deleted if it is older than the grace period, N-W+1 owners that may answer for the
- * key do not hold the key, and no other node holds it either. An acknowledged write was stored on W
- * nodes, so at least one of them would still hold it if it had not been deleted.
+ * key do not hold the key, and all other nodes say that they have neither a copy nor a hint of it.
+ * An acknowledged write was stored on W nodes, so at least one of them would still hold it if it
+ * had not been deleted. A refusal or a timeout is never evidence of a delete.
  */
 final class DeletedElsewhere {
 
     private static final int AT_ONCE = 128;
 
     /**
-     * The time for which this node waits for peers that refuse to answer. Afterwards, it decides
-     * about the cells without the data of these peers.
+     * The time for which this node waits for owners that refuse reads. Afterwards, it keeps the
+     * cell, because these owners may be waiting for this node to catch up.
      */
     private static final long REFUSED_MILLIS = 10_000;
 
@@ -170,83 +172,77 @@ final class DeletedElsewhere {
             end.run();
             return;
         }
-        askAll(
-                cell,
-                replies -> {
-                    switch (verdict(cell, cells.target(), replies)) {
+        Consumer<Verdict> decide =
+                verdict -> {
+                    switch (verdict) {
                         case KEPT -> judged.accept(true);
                         case UNKNOWN -> judged.accept(false);
                         case DELETED -> cells.drop(cell, judged);
                     }
+                };
+        survey(cell.key(), cells.target(), decide);
+    }
+
+    /**
+     * Asks all other nodes whether they hold anything of a key. They answer this even while they
+     * catch up. The target of a hint may be down: it fills the same place as the hint, so a third
+     * node has a copy of an acknowledged write.
+     */
+    private void survey(Key key, @Nullable NodeId target, Consumer<Verdict> done) {
+        List<NodeId> up = node.peers().stream().filter(node.failureDetector()::isUp).toList();
+        boolean all =
+                node.peers().stream().allMatch(peer -> up.contains(peer) || peer.equals(target));
+        new ClusterSurvey(
+                        node,
+                        up,
+                        new Request.Inspect(key),
+                        (_, reply) -> all && holdsNothing(reply))
+                .run((replies, complete) -> {
+                    if (replies.stream()
+                            .anyMatch(
+                                    reply -> reply instanceof Inspected && !holdsNothing(reply))) {
+                        done.accept(Verdict.KEPT);
+                    } else if (!all || !complete) {
+                        done.accept(Verdict.UNKNOWN);
+                    } else if (target == null && node.isOwner(key)) {
+                        done.accept(
+                                Verdict.DELETED); // Comparisons have shown that enough owners lack
+                        // it.
+                    } else {
+                        askOwners(key, up, done);
+                    }
                 });
     }
 
-    /**
-     * Asks the owners whether they may answer for the key and hold it. Asks all other nodes which
-     * copy and which hints they hold for it.
-     */
-    private void askAll(StoredMeta cell, Consumer<Map<NodeId, Reply>> done) {
-        List<NodeId> owners = node.owners(cell.key());
-        Request read = new Request.Read(cell.key(), cell.version(), false);
-        Request inspect = new Request.Inspect(cell.key());
-        List<NodeId> up = new ArrayList<>(node.peers());
-        up.removeIf(peer -> !node.failureDetector().isUp(peer));
-        node.askAll(up, peer -> owners.contains(peer) ? read : inspect, done);
+    private static boolean holdsNothing(Reply reply) {
+        return reply instanceof Inspected held && held.own() == null && held.hints().isEmpty();
     }
 
-    private Verdict verdict(StoredMeta cell, @Nullable NodeId target, Map<NodeId, Reply> replies) {
-        if (replies.values().stream().anyMatch(reply -> isHeld(cell, reply))) {
-            return Verdict.KEPT;
-        }
-        List<NodeId> owners = node.owners(cell.key());
+    /** Finds out whether N-W+1 owners lack a key although they have lost nothing. */
+    private void askOwners(Key key, List<NodeId> up, Consumer<Verdict> done) {
+        List<NodeId> owners = node.owners(key).stream().filter(up::contains).toList();
+        node.askAll(
+                owners,
+                _ -> new Request.Read(key, null, false),
+                replies -> done.accept(verdict(replies)));
+    }
+
+    private Verdict verdict(Map<NodeId, Reply> ofOwners) {
+        ClusterConfig config = node.ring().members().config();
         long lacking =
-                owners.stream()
-                        .filter(owner -> lacks(replies.get(owner)))
+                ofOwners.keySet().stream()
+                        .filter(owner -> ofOwners.get(owner) instanceof Reply.Missing)
                         .filter(owner -> !node.failureDetector().peer(owner).wasBlank())
                         .count();
-        boolean own = target == null && owners.contains(node.self());
-        boolean all =
-                node.peers().stream()
-                        .filter(peer -> !peer.equals(target))
-                        .filter(peer -> !own || !owners.contains(peer))
-                        .allMatch(peer -> isAnswer(replies.get(peer), own));
-        if (!all) {
-            return Verdict.UNKNOWN;
+        if (lacking > config.n() - config.w()) {
+            return Verdict.DELETED;
         }
-        int needed = owners.size() + 1 - node.ring().members().config().w();
-        // That enough owners lack a copy of this owner is known from comparisons.
-        return own || lacking >= needed ? Verdict.DELETED : Verdict.KEPT;
-    }
-
-    /** Whether an owner lacks the cell. A cart that it has instead was started after the delete. */
-    private static boolean lacks(@Nullable Reply reply) {
-        return reply instanceof Reply.Missing || reply instanceof Reply.Found;
-    }
-
-    private boolean isAnswer(@Nullable Reply reply, boolean own) {
-        return lacks(reply)
-                || reply instanceof Inspected
-                || (reply instanceof Reply.Refused
-                        && !own
-                        && node.monotonicMillis() - firstMillis >= REFUSED_MILLIS);
-    }
-
-    /**
-     * Whether a reply shows that a node still holds the key. If the cell has siblings, the other
-     * copy must have seen its newest write. Otherwise the copy may belong to a shopping cart that
-     * was started after the delete. A node that is no owner returns only its newest version, which
-     * must not be newer.
-     */
-    private static boolean isHeld(StoredMeta cell, Reply reply) {
-        long newest = cell.siblings() ? cell.version().timestamp() : Long.MAX_VALUE;
-        return switch (reply) {
-            case Reply.Same() -> true;
-            case Reply.Found(var found) ->
-                    !cell.siblings() || Siblings.of(found).hasSeen(cell.version());
-            case Inspected(var own, _, var held) ->
-                    (own != null && own.version().timestamp() <= newest)
-                            || held.stream().anyMatch(h -> h.version().timestamp() <= newest);
-            default -> false;
-        };
+        boolean waiting = node.monotonicMillis() - firstMillis < REFUSED_MILLIS;
+        boolean unanswered =
+                ofOwners.values().stream()
+                        .anyMatch(reply ->
+                                reply instanceof Reply.Failed
+                                        || (waiting && reply instanceof Reply.Refused));
+        return unanswered ? Verdict.UNKNOWN : Verdict.KEPT;
     }
 }

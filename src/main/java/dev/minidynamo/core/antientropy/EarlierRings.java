@@ -21,8 +21,8 @@ import java.util.TreeMap;
  *
  * <p>A node answers for a partition if, for each of these rings, it owned the partition or has
  * copied it from N-W+1 of its owners; {@link Copies} has the exact rule. Usually there is one such
- * ring, the one before the current one. There are more if a dead member was removed before the
- * change before that had ended.
+ * ring, the one before the current one. There are more if a dead member was removed during a
+ * change. No node joins at such a time, because it would not know the rings before the last one.
  */
 final class EarlierRings {
 

@@ -6,6 +6,7 @@ import dev.minidynamo.core.ring.Ring;
 import dev.minidynamo.model.Cell;
 import dev.minidynamo.model.Key;
 import dev.minidynamo.model.NodeId;
+import dev.minidynamo.model.SiblingLimits;
 import dev.minidynamo.model.Version;
 import dev.minidynamo.model.ports.NodePorts;
 import dev.minidynamo.model.ports.Worker;
@@ -37,7 +38,8 @@ public record OwnNode(
         NodePorts ports,
         Transport transport,
         FailureDetector failureDetector,
-        AntiEntropyOptions options)
+        AntiEntropyOptions options,
+        SiblingLimits siblingLimits)
         implements HintPorts {
 
     @Override

@@ -66,11 +66,6 @@ final class OwnPartitions {
         return all;
     }
 
-    /** Whether a partition has to be compared, or can be copied. */
-    boolean isAnyToDo() {
-        return !toCompare.isEmpty() || !(toCopy.isEmpty() || earlier.isEmpty());
-    }
-
     /** Whether a change of the ring may be unfinished, on this node or on others. */
     boolean isChanging() {
         return !toCopy.isEmpty() || !earlier.isEmpty();

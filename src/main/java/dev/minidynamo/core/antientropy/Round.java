@@ -11,6 +11,8 @@ import dev.minidynamo.model.protocol.Reply.KeyCell;
 import dev.minidynamo.model.protocol.Reply.LeafEntry;
 import dev.minidynamo.model.protocol.Request;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -30,6 +32,9 @@ final class Round {
 
     private static final int FETCH_TOKENS = 512;
 
+    /** The time within which a healthy peer answers a request. */
+    private static final long SLOW_MILLIS = 100;
+
     private final OwnNode node;
     private final Predicate<LeafEntry> wanted;
 
@@ -37,6 +42,11 @@ final class Round {
     private Runnable ended = () -> {};
     private long startedMillis;
     private boolean cancelled;
+
+    /** The time since which this round has been waiting for the peer, or null. */
+    private @Nullable Long askedMillis;
+
+    private boolean wasSlow;
 
     /** The tokens of the cells that are newer on the peer and still have to be fetched. */
     private final Deque<Long> tokens = new ArrayDeque<>();
@@ -52,7 +62,10 @@ final class Round {
     /** The compared partitions of which the peer has lost nothing that it stored as an owner. */
     final BitSet whole = new BitSet();
 
-    /** The tokens of the entries that this node has and the peer lacks. */
+    /**
+     * The tokens of the entries that this node has and the peer lacks. They are kept only if {@link
+     * DeletedElsewhere} needs them, because they can be as many as the keys.
+     */
     final Set<Long> missing = new HashSet<>();
 
     long entriesListed;
@@ -76,6 +89,12 @@ final class Round {
         this.wanted = wanted;
     }
 
+    /** Prepares a round that fetches everything that is newer on the peer, however young it is. */
+    static Round ofAllEntries(OwnNode node, MerkleTree tree, NodeId peer, BitSet partitions) {
+        return new Round(
+                node, peer, new MerkleWalk(tree, peer, node.store()::leaf, partitions), _ -> true);
+    }
+
     /** Starts the round; {@code done} runs once at its end, unless the round is cancelled. */
     void start(Runnable done) {
         ended = done;
@@ -92,6 +111,12 @@ final class Round {
     long pauseMillis() {
         long least = pulled * 1_000 / node.options().maxKeysPerSecond();
         return Math.max(0, least - durationMillis());
+    }
+
+    /** Whether the peer has let this round wait for an answer, now or earlier. */
+    boolean isSlow() {
+        return wasSlow
+                || (askedMillis != null && node.monotonicMillis() - askedMillis > SLOW_MILLIS);
     }
 
     long durationMillis() {
@@ -127,10 +152,13 @@ final class Round {
     }
 
     private void ask(Request request, Consumer<Reply> onReply) {
+        askedMillis = node.monotonicMillis();
         node.send(
                 peer,
                 request,
                 reply -> {
+                    wasSlow = isSlow();
+                    askedMillis = null;
                     if (!cancelled) {
                         bytes += bytesOf(reply);
                         entriesListed +=
@@ -142,7 +170,9 @@ final class Round {
 
     private void repair(Differences found) {
         differing += found.count + found.missing.size();
-        missing.addAll(found.missing);
+        if (!node.mayAnswer() && !node.failureDetector().peer(peer).wasBlank()) {
+            missing.addAll(found.missing);
+        }
         for (LeafEntry entry : found.newer) {
             if (wanted.test(entry) && node.store().hasRoomFor(entry.token())) {
                 tokens.add(entry.token());

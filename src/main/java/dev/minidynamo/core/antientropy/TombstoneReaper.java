@@ -155,14 +155,19 @@ public final class TombstoneReaper {
         }
     }
 
+    /**
+     * Prunes long vectors as soon as possible, and short ones once the key has rested for the
+     * grace.
+     */
     private void pruneVectors() {
         long before = deadBeforeMillis();
         long now = before + node.options().graceMillis();
-        long longBefore = Math.max(before, now - VectorPruning.QUIET_MILLIS);
+        VectorPruning pruning =
+                new VectorPruning(node, Math.max(before, now - VectorPruning.MIN_AGE_MILLIS));
         node.eachPage(
                 0,
-                leaf -> running ? store.siblings(before, longBefore, leaf, BATCH) : EntryPage.NONE,
-                (quiet, next) -> Scheduler.forEach(quiet, new VectorPruning(node)::prune, next),
+                leaf -> running ? store.siblings(before, leaf, BATCH) : EntryPage.NONE,
+                (keys, next) -> Scheduler.forEach(keys, pruning::prune, next),
                 () -> passing = false);
     }
 

@@ -1,58 +1,81 @@
 package dev.minidynamo.core.antientropy;
 
+import dev.minidynamo.model.Cell;
 import dev.minidynamo.model.Key;
 import dev.minidynamo.model.NodeId;
 import dev.minidynamo.model.Siblings;
+import dev.minidynamo.model.Version;
 import dev.minidynamo.model.protocol.Reply;
+import dev.minidynamo.model.protocol.Reply.KeyCell;
 import dev.minidynamo.model.protocol.Request;
+import dev.minidynamo.model.version.CellMerge;
 import dev.minidynamo.storage.store.StoredMeta;
 
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
- * Shortens the version vectors of keys that keep siblings. (Dynamo §4.4 removes the oldest entries
- * instead, which may bring back replaced values.)
+ * Shortens the stored version vectors of keys that keep siblings, even while clients write them.
+ * (Dynamo §4.4 just removes the oldest entries, which may bring back replaced values.)
  *
- * <p>The first owner of a key does this if the key has not been written for the grace period of
- * tombstones, all owners hold the same siblings, and no other node holds anything for the key. Then
- * the owners have seen every write, and one version can represent all writes. A long vector is
- * shortened after {@link #QUIET_MILLIS}, because clients have to send it with their writes.
+ * <p>The first owner of a key merges the copies and hints of all nodes. The result has seen every
+ * write that is too old to be still under way. So one version, the floor, can replace the entries
+ * of all these writes.
+ *
+ * @param beforeMillis the time before which entries are replaced
  */
-record VectorPruning(OwnNode node) {
+record VectorPruning(OwnNode node, long beforeMillis) {
 
     /** Longer than a write can be under way, and than clocks can differ. */
-    static final long QUIET_MILLIS = 600_000;
+    static final long MIN_AGE_MILLIS = 600_000;
 
-    /** Shortens the version vector of a key that was not written lately, if possible. */
-    void prune(StoredMeta quiet, Runnable done) {
-        Key key = quiet.key();
-        if (node.owners(key).getFirst().equals(node.self())
-                && node.store().read(key) instanceof Reply.Found(Siblings held)
-                && !held.seen().isEmpty()) {
-            node.askAll(
-                    node.ring().nodes(),
-                    _ -> new Request.Read(key, null, true),
-                    replies -> pruneIfAllAgree(key, held, replies, done));
-        } else {
+    /** Shortens the version vector of a key, if it has old entries and all nodes answer. */
+    void prune(StoredMeta meta, Runnable done) {
+        Key key = meta.key();
+        if (!node.owners(key).getFirst().equals(node.self())
+                || !(node.store().read(key) instanceof Reply.Found(Siblings held))) {
             done.run();
+            return;
         }
+        Version floor =
+                held.seen().stream()
+                        .filter(entry -> entry.wallMillis() < beforeMillis)
+                        .max(Version::compareTo)
+                        .orElse(null);
+        if (floor == null) {
+            done.run();
+            return;
+        }
+        new ClusterSurvey(
+                        node,
+                        node.ring().nodes(),
+                        new Request.Read(key, null, true),
+                        this::tellsAll)
+                .run((replies, complete) -> {
+                    if (complete) {
+                        store(key, merged(held, replies).prunedUpTo(floor), done);
+                    } else {
+                        done.run();
+                    }
+                });
     }
 
-    private void pruneIfAllAgree(
-            Key key, Siblings held, Map<NodeId, Reply> replies, Runnable done) {
-        Map<NodeId, Reply> agreement = new TreeMap<>();
-        node.ring().nodes().forEach(member -> agreement.put(member, new Reply.Missing()));
-        node.owners(key).forEach(owner -> agreement.put(owner, new Reply.Found(held)));
-        if (replies.equals(agreement)) {
-            node.store()
-                    .apply(
-                            key,
-                            new Siblings(held.version(), List.of(), held.values()),
-                            _ -> done.run());
-        } else {
-            done.run();
+    /** A node that has to catch up may answer with only a part of what it holds. */
+    private boolean tellsAll(NodeId member, Reply reply) {
+        return (reply instanceof Reply.Found || reply instanceof Reply.Missing)
+                && node.failureDetector().mayAnswer(member);
+    }
+
+    private static Siblings merged(Cell held, List<Reply> replies) {
+        Cell all = held;
+        for (Reply reply : replies) {
+            all = reply instanceof Reply.Found(Cell copy) ? CellMerge.join(all, copy) : all;
         }
+        return Siblings.of(all);
+    }
+
+    /** Writes to all owners, because anti-entropy leaves out a key that was just written. */
+    private void store(Key key, Siblings pruned, Runnable done) {
+        node.askAll(
+                node.owners(key), _ -> OwnNode.write(new KeyCell(key, pruned)), _ -> done.run());
     }
 }

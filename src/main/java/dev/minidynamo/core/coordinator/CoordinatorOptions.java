@@ -1,5 +1,7 @@
 package dev.minidynamo.core.coordinator;
 
+import dev.minidynamo.model.SiblingLimits;
+
 /**
  * The limits of the coordinator.
  *
@@ -19,7 +21,8 @@ public record CoordinatorOptions(
         long maxDriftMillis,
         long maxInFlightBytes,
         long youngMillis,
-        long maxOperationMillis) {
+        long maxOperationMillis,
+        SiblingLimits siblingLimits) {
 
     /**
      * Returns the default limits. A client waits for at most a minute. After that, hints and
@@ -27,6 +30,7 @@ public record CoordinatorOptions(
      * minutes.
      */
     public static CoordinatorOptions of(long maxInFlightBytes) {
-        return new CoordinatorOptions(400, 500, maxInFlightBytes, 1_000, 120_000);
+        return new CoordinatorOptions(
+                400, 500, maxInFlightBytes, 1_000, 120_000, SiblingLimits.DEFAULT);
     }
 }

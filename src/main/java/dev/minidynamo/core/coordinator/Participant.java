@@ -27,6 +27,7 @@ final class Participant {
     @Nullable Version version;
 
     @Nullable Reason refusal;
+    Reply.@Nullable Failure failure;
     String detail = "";
     long sentNanos;
     long elapsedNanos;
@@ -93,7 +94,10 @@ final class Participant {
                 refusal = reason;
                 detail = reason + ": " + why;
             }
-            case Reply.Failed(Reply.Failure failure, String why) -> detail = failure + ": " + why;
+            case Reply.Failed(Reply.Failure how, String why) -> {
+                failure = how;
+                detail = how + ": " + why;
+            }
             default -> detail = "unexpected answer " + reply;
         }
     }

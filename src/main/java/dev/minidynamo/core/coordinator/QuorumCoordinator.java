@@ -11,6 +11,7 @@ import dev.minidynamo.model.protocol.Reply;
 import dev.minidynamo.model.protocol.Reply.Reason;
 import dev.minidynamo.model.protocol.Request;
 import dev.minidynamo.model.protocol.Transport.Priority;
+import dev.minidynamo.model.version.ChainMemory;
 
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +49,7 @@ public class QuorumCoordinator {
         this.ports = ports;
         this.options = options;
         this.inFlight = new BytesInFlight(options.maxInFlightBytes());
-        this.chains = new ChainMemory(ports.random());
+        this.chains = new ChainMemory(ports.random(), options.siblingLimits());
     }
 
     public void start() {
@@ -81,7 +82,12 @@ public class QuorumCoordinator {
                     counters.wrote(how.mode(), outcome, nanos);
                     done.accept(outcome);
                 };
-        new Put(this, value, new Operation.Call<>(key, how, quorums, counted)).start(bytes);
+        Operation.Call<WriteOutcome> call = new Operation.Call<>(key, how, quorums, counted);
+        Put put =
+                ring.keepsSiblings(key)
+                        ? new SiblingPut(this, value, call)
+                        : new Put(this, value, call);
+        put.start(bytes);
     }
 
     public void get(Key key, OperationOptions how, Consumer<ReadOutcome> done) {
@@ -140,7 +146,7 @@ public class QuorumCoordinator {
     public Reply answer(Request.Update update) {
         Siblings context = update.change().context();
         if (ports.stamps().isTooFarAhead(context.version())) {
-            return new Reply.Refused(Reason.CONFLICT, Put.FOREIGN_CONTEXT);
+            return new Reply.Refused(Reason.CONFLICT, SiblingPut.FOREIGN_CONTEXT);
         }
         ports.stamps().observe(context.version());
         Version stamp = ports.stamps().next();

@@ -3,7 +3,6 @@ package dev.minidynamo.core.coordinator;
 import dev.minidynamo.core.coordinator.ReplicaAnswer.Answer;
 import dev.minidynamo.model.Cell;
 import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.Siblings;
 import dev.minidynamo.model.Version;
 import dev.minidynamo.model.protocol.Reply;
 import dev.minidynamo.model.protocol.Reply.Reason;
@@ -38,7 +37,7 @@ import java.util.function.Predicate;
  * n3 has just lost its disk. It stores the write, but lacks the writes before it, so it does not
  * count (P5).
  */
-final class StoreRound extends Round {
+sealed class StoreRound extends Round permits SiblingStoreRound {
 
     private static final long HINT_MILLIS = 500;
 
@@ -46,7 +45,6 @@ final class StoreRound extends Round {
     private final @Nullable ReadRound before;
     private final List<NodeId> fallbacks;
     private final List<Participant> hintsBesideCopies = new ArrayList<>();
-    private @Nullable String conflict;
 
     /**
      * @param before the round in which the replicas returned their copies; null if the request is
@@ -72,11 +70,7 @@ final class StoreRound extends Round {
                 ask(owner, write);
             }
         }
-        // If a cart is full, its owners decline the write, and no hint may bring it back. So hints
-        // for a cart wait until an owner has answered.
-        if (isOver() || !(cell() instanceof Siblings)) {
-            replaceFailed();
-        }
+        replaceFailed();
         watch();
     }
 
@@ -92,10 +86,7 @@ final class StoreRound extends Round {
                 from.answer = Answer.SUPERSEDED;
                 from.version = newer;
             }
-            case Reply.Refused(Reason reason, String why) when reason == Reason.CONFLICT -> {
-                from.failed(reply);
-                conflict = why;
-            }
+
             default -> from.failed(reply);
         }
         replaceFailed();
@@ -138,9 +129,11 @@ final class StoreRound extends Round {
         return open && (told == null || !told.hasFailed());
     }
 
-    /** Whether the hint for an owner that is down still waits for the answer of another owner. */
+    /**
+     * Whether the hint for an owner that has failed still waits for the answer of another owner.
+     */
     private boolean mayBeReplaced(Participant owner) {
-        return owner.answer == Answer.DOWN && !owner.replaced && !fallbacks.isEmpty() && !isOver();
+        return !owner.hasDeclined() && !owner.replaced && !fallbacks.isEmpty() && !isOver();
     }
 
     // ---- hints for owners that did not store the write
@@ -170,9 +163,13 @@ final class StoreRound extends Round {
         participants.stream().filter(which).toList().forEach(this::replace);
     }
 
+    /** Decides whether hints may be sent now. It is asked again after each reply. */
+    boolean admitHints() {
+        return write.cause() == Cause.CLIENT;
+    }
+
     private void replace(Participant failed) {
-        boolean full = conflict != null && isDeclined();
-        if (write.cause() != Cause.CLIENT || failed.replaced || full) {
+        if (failed.replaced || !admitHints()) {
             return;
         }
         failed.replaced = true;
@@ -225,9 +222,10 @@ final class StoreRound extends Round {
         return declined;
     }
 
-    /** Returns what the client must do before the key accepts its write, or null if nothing. */
-    @Nullable String conflict() {
-        return conflict;
+    /** Ends a write that all replicas have declined, and returns the outcome for its client. */
+    WriteOutcome refusedByAll(Rounds rounds) {
+        String why = "every replica refused the write's timestamp as too far ahead";
+        return new WriteOutcome.Rejected(why, replicas.live(), needed, rounds);
     }
 
     boolean metFullDisks() {

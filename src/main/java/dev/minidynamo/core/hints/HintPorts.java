@@ -4,6 +4,7 @@ import dev.minidynamo.core.membership.FailureDetector;
 import dev.minidynamo.model.Cell;
 import dev.minidynamo.model.Key;
 import dev.minidynamo.model.NodeId;
+import dev.minidynamo.model.SiblingLimits;
 import dev.minidynamo.model.Version;
 import dev.minidynamo.model.ports.Clock;
 import dev.minidynamo.model.ports.NodePorts;
@@ -21,6 +22,8 @@ public interface HintPorts {
     Transport transport();
 
     FailureDetector failureDetector();
+
+    SiblingLimits siblingLimits();
 
     /** Returns the ports for logs of hints, which share the store's memory and disk reserve. */
     CellLog.Ports logPorts();

@@ -4,6 +4,7 @@ import dev.minidynamo.core.hints.HintManager.Loss;
 import dev.minidynamo.model.Cell;
 import dev.minidynamo.model.Key;
 import dev.minidynamo.model.NodeId;
+import dev.minidynamo.model.SiblingLimits;
 import dev.minidynamo.model.Siblings;
 import dev.minidynamo.model.Version;
 import dev.minidynamo.model.protocol.Reply;
@@ -91,6 +92,21 @@ final class TargetHints implements CellsForOthers {
 
     /** Stores a hint; {@code done} gets the reply once the hint is durable or refused. */
     void store(Key key, Cell cell, Consumer<Reply> done) {
+        Cell held = cell instanceof Siblings ? cells.readNewest(key) : null;
+        if (held == null) {
+            append(key, cell, done);
+            return;
+        }
+        SiblingLimits limits = node.siblingLimits();
+        Siblings merged = limits.makeRoom(Siblings.of(CellMerge.join(held, cell)));
+        if (limits.refusal(Siblings.of(held), merged) == null) {
+            append(key, merged, done);
+        } else {
+            overflowed(key, done);
+        }
+    }
+
+    private void append(Key key, Cell cell, Consumer<Reply> done) {
         StoredMeta held = cells.meta(key);
         boolean siblings = cell instanceof Siblings;
         boolean newer =
@@ -116,13 +132,8 @@ final class TargetHints implements CellsForOthers {
     }
 
     private boolean isFull(Key key, Cell cell, @Nullable StoredMeta replaced) {
-        Cell held = cell instanceof Siblings ? cells.readNewest(key) : null;
-        Cell next = held == null ? cell : CellMerge.join(held, cell);
-        if (held != null && Siblings.of(next).refusalAfter(Siblings.of(held)) != null) {
-            return true;
-        }
         long more =
-                replaced == null ? bytesOf(key, next) : next.valueBytes() - replaced.valueBytes();
+                replaced == null ? bytesOf(key, cell) : cell.valueBytes() - replaced.valueBytes();
         return cells.bytes() + more > options.maxBytesPerTarget()
                 || (replaced == null
                         && (cells.entries() >= options.maxHintsPerTarget()

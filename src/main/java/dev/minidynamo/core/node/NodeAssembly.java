@@ -68,7 +68,8 @@ public class NodeAssembly {
                 ports,
                 transport,
                 failureDetector,
-                options.antiEntropy());
+                options.antiEntropy(),
+                options.coordinator().siblingLimits());
     }
 
     private Node build(NodeTransport transport, OwnNode own, HintManager hints) {
@@ -96,7 +97,8 @@ public class NodeAssembly {
                                 hints,
                                 antiEntropy::mayAnswer,
                                 mayAnswer(antiEntropy),
-                                bound),
+                                bound,
+                                own.siblingLimits()),
                         coordinator(own, bound),
                         new NodeWatch(ports),
                         ports.clock().wallMillis());

@@ -3,6 +3,7 @@ package dev.minidynamo.core.node;
 import dev.minidynamo.core.ring.Ring;
 import dev.minidynamo.model.ClusterConfig;
 import dev.minidynamo.model.Membership;
+import dev.minidynamo.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * and {@code w}.
  *
  * <p>Example for the reason, with N=3: R=W=2 becomes R=1 and W=3. n1 and n2 have stored a write,
- * and n3 has the new file. If n3 read with R=1 at once, it could miss the write.
+ * and n3 has the new file. If n3 read with R=1 at once, it could miss the write. So only sloppy
+ * requests follow the file at once ({@link RingKeeper#sloppyConfig}).
  */
 record NodesFileChange(ClusterConfig file, long fingerprint) {
 
@@ -35,6 +37,21 @@ record NodesFileChange(ClusterConfig file, long fingerprint) {
                 : new Membership(now.changes() + 1, config, null, now.ofFiles());
     }
 
+    /**
+     * Returns the part of a change that only removes members; or the whole change if it adds none,
+     * or if too few members would be left in between.
+     */
+    static Membership removalFirst(Membership now, Membership next) {
+        NodeId[] gone =
+                now.config().ids().stream()
+                        .filter(member -> !next.contains(member))
+                        .toArray(NodeId[]::new);
+        boolean enoughLeft = now.config().nodes().size() - gone.length >= now.config().n();
+        return gone.length > 0 && next.hasNewMembers(now) && enoughLeft
+                ? now.without(gone).ofFiles(now.ofFiles())
+                : next;
+    }
+
     /** Whether the file of another member leads to the same next ring. */
     boolean agreesWith(Membership ofFile, Membership now) {
         Membership next = next(now);
@@ -42,8 +59,7 @@ record NodesFileChange(ClusterConfig file, long fingerprint) {
         return next != null
                 && theirs != null
                 && Ring.fingerprintOf(next) == Ring.fingerprintOf(theirs)
-                && next.config().r() == theirs.config().r()
-                && next.config().w() == theirs.config().w();
+                && next.config().hasQuorumsOf(theirs.config());
     }
 
     private boolean differs(Membership now) {
@@ -63,7 +79,10 @@ record NodesFileChange(ClusterConfig file, long fingerprint) {
                 + ", and the cluster has "
                 + describe(now.config())
                 + ". This node goes on with the cluster's ring; to change that, restart every node"
-                + " with the same file.";
+                + " with the same file."
+                + (now.config().hasQuorumsOf(now.config().withQuorumsOf(file))
+                        ? ""
+                        : " Until then, only sloppy requests use the r and w of nodes.json.");
     }
 
     private static String describe(ClusterConfig config) {

@@ -85,7 +85,7 @@ public final class RingAgreement {
                 && millis - promise.millis < PROMISE_MILLIS) {
             return "another change of the ring is under way";
         }
-        String why = removal ? "" : whatIsUnfinished(now);
+        String why = removal ? objectionToRemoval(now, next) : whatIsUnfinished(now);
         if (why.isEmpty()) {
             promise = new Promise(leader, next, millis);
             if (!leader.equals(self)) {
@@ -93,6 +93,17 @@ public final class RingAgreement {
             }
         }
         return why;
+    }
+
+    /**
+     * Lets dead members be removed at any time, but no node join while this node still copies.
+     * Example: n4 and n5 still copy from n1, n2 and n3. If n6 joined now, it would copy from n4 and
+     * n5, and then answer without the data (P5).
+     */
+    private String objectionToRemoval(Membership now, Membership next) {
+        return next.hasNewMembers(now) && keeper.isChanging() && keeper.pending() > 0
+                ? self + " has yet to copy " + keeper.pending() + " partitions"
+                : "";
     }
 
     private String whatIsUnfinished(Membership now) {

@@ -152,7 +152,7 @@ public final class RingChanges {
             return;
         }
         ordering = true;
-        if (!now.config().ids().containsAll(next.config().ids())) {
+        if (next.hasNewMembers(now)) {
             keeper.reach(next); // so that requests can be sent to new members
         }
         TreeSet<NodeId> asked = new TreeSet<>(next.config().ids());
@@ -285,6 +285,9 @@ public final class RingChanges {
     /**
      * Changes to the ring of {@code nodes.json} if all members that stay have the same file.
      * Members that joined without a file have no say in {@code r} and {@code w}.
+     *
+     * <p>New members wait until the previous change has ended. It may never end while a dead member
+     * is part of the ring, so the members that the file lacks are then removed first.
      */
     private void followFiles(Membership now) {
         NodesFileChange file = keeper.nodesFile;
@@ -298,7 +301,11 @@ public final class RingChanges {
                 now.staying().stream().filter(file.file().ids()::contains).toList(),
                 replies -> {
                     if (replies.values().stream().allMatch(sameFile) && members().equals(now)) {
-                        order(next, lacksAMember(next), _ -> {});
+                        Membership step =
+                                keeper.isChanging()
+                                        ? NodesFileChange.removalFirst(now, next)
+                                        : next;
+                        order(step, lacksAMember(step), _ -> {});
                     }
                 });
     }

@@ -57,6 +57,12 @@ public final class RingKeeper {
     private boolean writing;
 
     /**
+     * Whether the members have agreed on another {@code r} or {@code w} since this node read its
+     * file.
+     */
+    private volatile boolean quorumsChanged;
+
+    /**
      * Whether the disk is taking too long to write a ring. Until the write ends, the node adopts no
      * other ring, and {@link #learn} runs its callback at once.
      */
@@ -116,6 +122,17 @@ public final class RingKeeper {
         if (ring.members().epoch() >= 0 && !keepsQuorums(own.ports().disk())) {
             write(ring.members());
         }
+    }
+
+    /**
+     * Returns the configuration with the default {@code r} and {@code w} of sloppy requests. These
+     * follow {@code nodes.json} at once, so that an operator can lower them while most nodes are
+     * lost. Strict requests keep those of the ring until all members agree (P5). May be called on
+     * any thread.
+     */
+    public ClusterConfig sloppyConfig() {
+        ClusterConfig agreed = ring.members().config();
+        return quorumsChanged ? agreed : agreed.withQuorumsOf(nodesFile.file());
     }
 
     public RingChanges changes() {
@@ -213,9 +230,8 @@ public final class RingKeeper {
     }
 
     private boolean differsInQuorums(Membership other) {
-        ClusterConfig now = ring.members().config();
         return Ring.fingerprintOf(other) == ring.fingerprint()
-                && (other.config().r() != now.r() || other.config().w() != now.w());
+                && !other.config().hasQuorumsOf(ring.members().config());
     }
 
     private void write(Membership next) {
@@ -258,6 +274,10 @@ public final class RingKeeper {
     private void become(Membership next) {
         boolean leaves = self.equals(ring.members().leaving()) && !next.contains(self);
         Ring before = new Ring(ring);
+        if (before.members().epoch() >= 0
+                && !next.config().hasQuorumsOf(before.members().config())) {
+            quorumsChanged = true;
+        }
         ring.become(maker.apply(next));
         reach(next);
         if (ring.fingerprint() != before.fingerprint()) {
@@ -298,6 +318,10 @@ public final class RingKeeper {
     private Reply shared() {
         return new Reply.SharedRing(
                 ring.members(), pending(), toHandOver(), nodesFile.fingerprint());
+    }
+
+    boolean isChanging() {
+        return antiEntropy.isRingChanging();
     }
 
     int pending() {

@@ -3,6 +3,7 @@ package dev.minidynamo.core.replica;
 import dev.minidynamo.core.hints.HintManager;
 import dev.minidynamo.model.Cell;
 import dev.minidynamo.model.Key;
+import dev.minidynamo.model.SiblingLimits;
 import dev.minidynamo.model.Siblings;
 import dev.minidynamo.model.Version;
 import dev.minidynamo.model.protocol.Reply;
@@ -32,7 +33,8 @@ public record Replica(
         HintManager hints,
         Supplier<MayAnswer> mayList,
         Function<Key, MayAnswer> mayAnswer,
-        Stamps stamps) {
+        Stamps stamps,
+        SiblingLimits siblingLimits) {
 
     static final Reply DISK_HANGS =
             new Reply.Refused(Reason.OVERLOADED, "the disk does not answer");
@@ -64,8 +66,8 @@ public record Replica(
 
     /**
      * Adds a client's write to the siblings of a key, and removes expired values. Refuses the write
-     * if the key has too many values. Writes for other reasons are never refused, because their
-     * values have been accepted before.
+     * if the key is full. Writes for other reasons are never refused, because their values have
+     * been accepted before.
      */
     private void add(Request.Write write, Siblings sent, Consumer<Reply> onReply) {
         Reply stored = store.readNewest(write.key());
@@ -74,8 +76,8 @@ public record Replica(
         if (stamps.knowsMajority()) { // Otherwise, this node's clock may be far ahead.
             held = held.withoutExpired(stamps.nowMillis());
         }
-        Siblings merged = Siblings.of(CellMerge.join(held, sent));
-        String refusal = merged.refusalAfter(held);
+        Siblings merged = siblingLimits.makeRoom(Siblings.of(CellMerge.join(held, sent)));
+        String refusal = siblingLimits.refusal(held, merged);
         if (refusal == null) {
             apply(new Request.Write(write.key(), merged, write.cause(), null), onReply);
         } else {

@@ -75,6 +75,18 @@ final class WireReader {
         return bytes.getLong();
     }
 
+    long signedVarint() {
+        long bits = 0;
+        for (int shift = 0; shift < Long.SIZE; shift += 7) {
+            int next = u8();
+            bits |= (long) (next & 0x7f) << shift;
+            if (next < 0x80) {
+                return bits >>> 1 ^ -(bits & 1);
+            }
+        }
+        throw new IllegalArgumentException("a number has more than 64 bits");
+    }
+
     boolean flag() {
         int value = u8();
         if (value > 1) {

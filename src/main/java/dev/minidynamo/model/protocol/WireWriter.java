@@ -68,6 +68,18 @@ final class WireWriter {
         return this;
     }
 
+    /**
+     * Writes the sign in the lowest bit, and seven bits in each byte, so that small numbers are
+     * short.
+     */
+    WireWriter signedVarint(long value) {
+        long rest = value << 1 ^ value >> 63;
+        for (; rest >>> 7 != 0; rest >>>= 7) {
+            u8((int) rest | 0x80);
+        }
+        return u8((int) rest);
+    }
+
     private WireWriter raw(byte[] value) {
         room(value.length).put(value);
         return this;

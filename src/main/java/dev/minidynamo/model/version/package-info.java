@@ -1,4 +1,7 @@
-/** The hybrid logical clock, and the rules by which two cells of a key are merged. */
+/**
+ * The hybrid logical clock, the versions of concurrent writes, and the rules by which two cells of
+ * a key are merged.
+ */
 @NullMarked
 package dev.minidynamo.model.version;
 

@@ -107,6 +107,7 @@ public final class SimOptions {
                 usual.maxDriftMillis(),
                 usual.maxInFlightBytes(),
                 YOUNG_MILLIS,
-                maxOperationMillis);
+                maxOperationMillis,
+                usual.siblingLimits());
     }
 }

@@ -32,8 +32,9 @@ import java.util.function.Consumer;
  */
 final class Applier {
 
+    /** The sender keeps its copy or hint, and succeeds after a client has merged the values. */
     private static final Reply TOO_LARGE =
-            new Reply.Refused(Reason.UNSUPPORTED, "the values of the key are too large to merge");
+            new Reply.Refused(Reason.OVERLOADED, "the values of the key are too large to merge");
 
     private final CellLog cells;
     private final Map<Key, QueuedCell> queued = new HashMap<>();

@@ -256,10 +256,10 @@ final class Bucket {
         }
 
         /** See {@link WalStore#siblings}. */
-        boolean isQuietSince(long beforeMillis, long longBeforeMillis) {
+        boolean isWorthPruning(long beforeMillis) {
             int vectorBytes = frameBytes() - valueBytes();
             boolean isLong = vectorBytes > 50 * SiblingsCodec.LEAST_VERSION_BYTES;
-            return siblings() && wallMillis() < (isLong ? longBeforeMillis : beforeMillis);
+            return siblings() && (isLong || wallMillis() < beforeMillis);
         }
 
         private boolean has(int flag) {

@@ -309,11 +309,10 @@ public final class WalStore {
 
     /**
      * Returns a page of cells with siblings whose last write was before {@code beforeMillis}, or
-     * before {@code longBeforeMillis} if the version vector may have more than 50 entries.
+     * whose version vector may have more than 50 entries.
      */
-    public EntryPage siblings(long beforeMillis, long longBeforeMillis, int fromLeaf, int limit) {
-        return index.page(
-                slot -> slot.isQuietSince(beforeMillis, longBeforeMillis), fromLeaf, limit);
+    public EntryPage siblings(long beforeMillis, int fromLeaf, int limit) {
+        return index.page(slot -> slot.isWorthPruning(beforeMillis), fromLeaf, limit);
     }
 
     /** Returns a page of all cells whose last write was before {@code millis}. */

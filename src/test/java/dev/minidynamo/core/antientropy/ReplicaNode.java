@@ -5,6 +5,7 @@ import dev.minidynamo.core.replica.MayAnswer;
 import dev.minidynamo.model.Cell;
 import dev.minidynamo.model.Key;
 import dev.minidynamo.model.NodeId;
+import dev.minidynamo.model.SiblingLimits;
 import dev.minidynamo.model.Version;
 import dev.minidynamo.model.ports.NodePorts;
 import dev.minidynamo.model.protocol.BatchAnswer;
@@ -20,6 +21,7 @@ import dev.minidynamo.simulator.sim.SimDisk;
 import dev.minidynamo.simulator.sim.SimLife;
 import dev.minidynamo.simulator.sim.SimPorts;
 import dev.minidynamo.storage.store.StoreOptions;
+import dev.minidynamo.storage.store.StoredMeta;
 import dev.minidynamo.storage.store.WalStore;
 
 import org.jspecify.annotations.Nullable;
@@ -93,7 +95,16 @@ final class ReplicaNode implements Transport {
     private void opened(WalStore opened, NodePorts ports) {
         store = opened;
         failureDetector = new FailureDetector(id, net.ids, ports.clock(), ports.scheduler(), this);
-        OwnNode node = new OwnNode(id, net.ring, store, ports, this, failureDetector, net.options);
+        OwnNode node =
+                new OwnNode(
+                        id,
+                        net.ring,
+                        store,
+                        ports,
+                        this,
+                        failureDetector,
+                        net.options,
+                        SiblingLimits.DEFAULT);
         antiEntropy = new AntiEntropyScheduler(node, List::of);
         reaper = new TombstoneReaper(node, this::holdsOlderHint);
         alive = true;
@@ -292,6 +303,14 @@ final class ReplicaNode implements Transport {
                     onReply.accept(
                             new Reply.SharedRing(
                                     net.ring.members(), 0, antiEntropy.status().strays(), 0));
+            case Request.Inspect(Key key) -> {
+                StoredMeta held = store.meta(key);
+                onReply.accept(
+                        new Reply.Inspected(
+                                held == null ? null : held.entry(held.deadSinceMillis()),
+                                held != null && held.tombstone(),
+                                List.of()));
+            }
             default -> throw new AssertionError("not part of this test: " + request);
         }
     }

@@ -11,6 +11,7 @@ import dev.minidynamo.model.NodeId;
 import dev.minidynamo.model.Siblings;
 import dev.minidynamo.model.Version;
 import dev.minidynamo.model.version.CellMerge;
+import dev.minidynamo.model.version.Chains;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;

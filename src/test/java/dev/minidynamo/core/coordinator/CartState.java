@@ -2,6 +2,7 @@ package dev.minidynamo.core.coordinator;
 
 import dev.minidynamo.core.coordinator.CartCheck.Copy;
 import dev.minidynamo.model.Version;
+import dev.minidynamo.model.version.Chains;
 
 import java.util.List;
 

@@ -7,6 +7,7 @@ import dev.minidynamo.core.membership.FailureDetector;
 import dev.minidynamo.model.Cell;
 import dev.minidynamo.model.Key;
 import dev.minidynamo.model.NodeId;
+import dev.minidynamo.model.SiblingLimits;
 import dev.minidynamo.model.Version;
 import dev.minidynamo.model.ports.Clock;
 import dev.minidynamo.model.ports.NodePorts;
@@ -105,6 +106,12 @@ final class HintWorld implements Clock, Transport {
 
     /** The store of the node that holds the hints. */
     final class OwnStore implements HintPorts {
+
+        @Override
+        public SiblingLimits siblingLimits() {
+            return SiblingLimits.DEFAULT;
+        }
+
         final Map<Key, Cell> held = new TreeMap<>();
         boolean full;
         boolean atOnce;

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 @DisplayName("Shopping carts on full or damaged disks, and while nodes join (P2, P11, P12, P14)")
 @Execution(ExecutionMode.CONCURRENT)
@@ -145,13 +145,19 @@ class CartFaultsTest {
             isWritten(0, "thing " + i, null);
             contexts[i] = held(0).context();
         }
-        String large = "x".repeat(MEGABYTE);
         List<WriteOutcome> outcomes =
-                Stream.of(contexts).map(context -> script.write(0, cart, large, context)).toList();
+                IntStream.range(0, contexts.length)
+                        .mapToObj(i ->
+                                script.write(
+                                        0,
+                                        cart,
+                                        Character.toString('a' + i).repeat(MEGABYTE),
+                                        contexts[i]))
+                        .toList();
         assertThat(outcomes.getFirst()).isInstanceOf(WriteOutcome.Written.class);
         assertThat(outcomes.subList(1, 11))
                 .allMatch(outcome -> outcome instanceof WriteOutcome.Conflict);
-        isWritten(1, large, held(1).context());
+        isWritten(1, "x".repeat(MEGABYTE), held(1).context());
         assertThat(held(2).valueBytes()).isEqualTo(MEGABYTE);
         String[] compacted = {""};
         script.node(0).node().store().compact(outcome -> compacted[0] = outcome);

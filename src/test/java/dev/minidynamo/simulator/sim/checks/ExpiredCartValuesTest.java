@@ -38,7 +38,8 @@ class ExpiredCartValuesTest {
                         real.hints(),
                         real.mayList(),
                         real.mayAnswer(),
-                        inADay(real.stamps(), knowsMajority));
+                        inADay(real.stamps(), knowsMajority),
+                        real.siblingLimits());
         Key cart = Key.utf8(Shape.SIBLINGS + "ann");
         long expiresAtMillis = real.stamps().nowMillis() + 3_600_000;
         for (int chain = 0; chain < 2; chain++) {

@@ -31,7 +31,13 @@ class NewOwnerTest {
         script.run(1_000);
         Replica real = script.node(order.get(3)).node().replica();
         Replica replica =
-                new Replica(real.store(), real.hints(), real.mayList(), _ -> may, real.stamps());
+                new Replica(
+                        real.store(),
+                        real.hints(),
+                        real.mayList(),
+                        _ -> may,
+                        real.stamps(),
+                        real.siblingLimits());
         Reply[] reply = {null};
         replica.read(new Request.Read(key, null, true), r -> reply[0] = r);
         assertThat(script.runUntil(() -> reply[0] != null, 1_000)).isTrue();

@@ -97,7 +97,8 @@ final class ClockMutants {
                         Long.MAX_VALUE >>> 20,
                         c.maxInFlightBytes(),
                         c.youngMillis(),
-                        c.maxOperationMillis()));
+                        c.maxOperationMillis(),
+                        c.siblingLimits()));
     }
 
     private static final class ForgetfulClock extends Blueprint.Production {

@@ -221,7 +221,8 @@ final class RepairMutants {
                             own.ports(),
                             own.transport(),
                             own.failureDetector(),
-                            own.options()),
+                            own.options(),
+                            own.siblingLimits()),
                     hints);
         }
     }

@@ -221,7 +221,8 @@ final class WriteMutants {
                         c.maxDriftMillis(),
                         inFlightBytes,
                         c.youngMillis(),
-                        c.maxOperationMillis()));
+                        c.maxOperationMillis(),
+                        c.siblingLimits()));
     }
 
     private static Blueprint askingFew() {

@@ -1,7 +1,10 @@
-package dev.minidynamo.core.coordinator;
+package dev.minidynamo.model.version;
 
+import dev.minidynamo.model.SiblingLimits;
 import dev.minidynamo.model.Siblings;
 import dev.minidynamo.model.Version;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -24,20 +27,19 @@ import java.util.List;
  * @param begun how many chains have been begun, including forgotten ones
  * @param all the chains that may be continued later, the oldest first
  */
-record Chains(int firstNumber, int begun, List<Chain> all) {
-
-    /** The number of chains above which the coordinator reads the key to find one to continue. */
-    private static final int MANY = 16;
-
-    /** A chain that is forgotten is never continued. A key rarely has more values than this. */
-    private static final int MOST = 128;
+public record Chains(int firstNumber, int begun, List<Chain> all) {
 
     /**
+     * One chain of writes.
+     *
      * @param last the last write of the chain
      * @param replaced whether W owners are known to have replaced the last write
      * @param replacing whether the last write may be the only one that replaces the write before it
+     * @param hintedBytes the size of the last write if it was sent as hints although no owner had
+     *     accepted it; otherwise null
      */
-    record Chain(Version last, boolean replaced, boolean replacing) {
+    public record Chain(
+            Version last, boolean replaced, boolean replacing, @Nullable Integer hintedBytes) {
 
         private boolean mayContinue(Siblings context) {
             return replaced || context.hasSeen(last);
@@ -45,7 +47,7 @@ record Chains(int firstNumber, int begun, List<Chain> all) {
 
         private Chain learn(List<Siblings> copies, int w) {
             long without = copies.stream().filter(this::isReplacedIn).count();
-            return new Chain(last, replaced || without >= w, replacing);
+            return new Chain(last, replaced || without >= w, replacing, hintedBytes);
         }
 
         /**
@@ -64,17 +66,15 @@ record Chains(int firstNumber, int begun, List<Chain> all) {
      * @param context the writes that the client has read
      * @param stamp a version of this node that is above all versions in the context
      */
-    Chains next(Siblings context, Version stamp) {
+    public Chains next(Siblings context, Version stamp) {
         Chain continued =
                 all.stream().filter(one -> one.mayContinue(context)).findFirst().orElse(null);
         List<Chain> others = new ArrayList<>(all);
         others.remove(continued);
-        if (others.size() == MOST) {
-            others.removeFirst();
-        }
+
         int number = continued == null ? firstNumber + begun : continued.last.incarnation();
         Version write = new Version(stamp.timestamp(), stamp.writer(), number);
-        others.add(new Chain(write, false, continued != null && !continued.replaced));
+        others.add(new Chain(write, false, continued != null && !continued.replaced, null));
         return new Chains(firstNumber, begun + (continued == null ? 1 : 0), List.copyOf(others));
     }
 
@@ -82,27 +82,75 @@ record Chains(int firstNumber, int begun, List<Chain> all) {
      * Notes that no replica has stored a write, so that its chain is free again. If the write was
      * to replace the one before it, the chain is forgotten instead: that one is still there.
      */
-    Chains withdraw(Version write) {
+    public Chains withdraw(Version write) {
         List<Chain> now =
                 all.stream()
                         .filter(one -> !(one.last.equals(write) && one.replacing))
-                        .map(one -> one.last.equals(write) ? new Chain(write, true, false) : one)
+                        .map(one ->
+                                one.last.equals(write) ? new Chain(write, true, false, null) : one)
                         .toList();
         return new Chains(firstNumber, begun, now);
     }
 
     /** Returns the version of the write that was added last. */
-    Version last() {
+    public Version last() {
         return all.getLast().last;
     }
 
+    /**
+     * Forgets the oldest chain if there are too many. A forgotten chain is never continued. Chains
+     * that {@link #hasRoomForHint} counts are kept.
+     */
+    Chains limitedBy(SiblingLimits limits) {
+        if (all.size() <= limits.maxValues() + limits.maxValues() / 3) {
+            return this;
+        }
+        List<Chain> kept = new ArrayList<>(all);
+        all.stream().filter(one -> one.hintedBytes == null).findFirst().ifPresent(kept::remove);
+        return new Chains(firstNumber, begun, List.copyOf(kept));
+    }
+
     /** Whether there are many chains, and the next write could continue none of them. */
-    boolean areTooMany(Siblings context) {
-        return all.size() > MANY && all.stream().noneMatch(chain -> chain.mayContinue(context));
+    public boolean areTooMany(Siblings context, SiblingLimits limits) {
+        return all.size() > limits.maxValues() / 6
+                && all.stream().noneMatch(chain -> chain.mayContinue(context));
+    }
+
+    /**
+     * Whether a write fits into one key together with the values that this coordinator has sent as
+     * hints without an owner's consent, and that nothing is known to have replaced.
+     */
+    public boolean hasRoomForHint(Siblings write, SiblingLimits limits) {
+        int values = write.values().size();
+        long bytes = write.valueBytes();
+        for (Chain one : all) {
+            if (one.hintedBytes != null && !one.mayContinue(write)) {
+                values++;
+                bytes += one.hintedBytes;
+            }
+        }
+        return limits.allow(values, bytes);
+    }
+
+    /** Notes that a write is sent as hints although no owner has accepted it. */
+    public Chains hinted(Siblings write) {
+        Version version = write.version();
+        List<Chain> now =
+                all.stream()
+                        .map(one ->
+                                one.last.equals(version)
+                                        ? new Chain(
+                                                version,
+                                                one.replaced,
+                                                one.replacing,
+                                                write.valueBytes())
+                                        : one)
+                        .toList();
+        return new Chains(firstNumber, begun, now);
     }
 
     /** Finds out which last writes have been replaced on W owners, whose copies are given. */
-    Chains learn(List<Siblings> copies, int w) {
+    public Chains learn(List<Siblings> copies, int w) {
         return new Chains(
                 firstNumber, begun, all.stream().map(chain -> chain.learn(copies, w)).toList());
     }

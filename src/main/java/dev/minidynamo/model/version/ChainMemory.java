@@ -1,6 +1,7 @@
-package dev.minidynamo.core.coordinator;
+package dev.minidynamo.model.version;
 
 import dev.minidynamo.model.Key;
+import dev.minidynamo.model.SiblingLimits;
 import dev.minidynamo.model.Siblings;
 import dev.minidynamo.model.Version;
 
@@ -18,54 +19,61 @@ import java.util.random.RandomGenerator;
  * <p>The numbers are random, but many keys begin with the same one. So the index of the store,
  * which has a table of all numbers, stays small.
  */
-final class ChainMemory {
-
-    /** They take about 10 MB. Most keys have one or two chains. */
-    private static final int MOST_CHAINS = 50_000;
+public final class ChainMemory {
 
     private final RandomGenerator random;
+    private final SiblingLimits limits;
     private final Map<Key, Chains> byKey = new LinkedHashMap<>();
     private int firstNumber;
     private int size;
 
-    ChainMemory(RandomGenerator random) {
+    public ChainMemory(RandomGenerator random, SiblingLimits limits) {
         this.random = random;
+        this.limits = limits;
         this.firstNumber = random.nextInt();
     }
 
-    Chains of(Key key) {
+    public Chains of(Key key) {
         Chains known = byKey.get(key);
         return known == null ? new Chains(firstNumber, 0, List.of()) : known;
     }
 
     /** Changes what is known about the chains of a key, unless they are forgotten. */
-    void update(Key key, UnaryOperator<Chains> change) {
-        byKey.computeIfPresent(key, (_, chains) -> change.apply(chains));
+    public void update(Key key, UnaryOperator<Chains> change) {
+        Chains before = byKey.get(key);
+        if (before != null) {
+            put(key, change.apply(before));
+        }
     }
 
     /**
      * Assigns the version of a write. Returns the context with this write; the write has the newest
      * version in it.
      */
-    Siblings add(Key key, Siblings context, Version stamp) {
+    public Siblings add(Key key, Siblings context, Version stamp) {
         Chains chains = of(key).next(context, stamp);
-        put(key, chains);
+        put(key, chains.limitedBy(limits));
         return context.including(chains.last());
     }
 
     /** Remembers the chains of a key, and forgets the keys that were not written lately. */
     private void put(Key key, Chains chains) {
         Chains before = byKey.remove(key);
-        size += chains.all().size() - (before == null ? 0 : before.all().size());
+        size += sizeOf(chains) - (before == null ? 0 : sizeOf(before));
         byKey.put(key, chains);
-        while (size > MOST_CHAINS) {
+        while (size > limits.maxCachedChains()) {
             Iterator<Chains> oldest = byKey.values().iterator();
             Chains forgotten = oldest.next();
             oldest.remove();
-            size -= forgotten.all().size();
+            size -= sizeOf(forgotten);
             if (forgotten.firstNumber() == firstNumber) {
                 firstNumber = random.nextInt();
             }
         }
+    }
+
+    /** A key whose chains were all withdrawn still takes memory. */
+    private static int sizeOf(Chains chains) {
+        return Math.max(1, chains.all().size());
     }
 }

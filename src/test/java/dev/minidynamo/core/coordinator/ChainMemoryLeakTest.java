@@ -1,0 +1,41 @@
+package dev.minidynamo.core.coordinator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.model.Key;
+import dev.minidynamo.model.NodeId;
+import dev.minidynamo.model.SiblingLimits;
+import dev.minidynamo.model.Siblings;
+import dev.minidynamo.model.Version;
+import dev.minidynamo.model.version.ChainMemory;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.Random;
+
+/** Chains.withdraw drops a chain, but ChainMemory.update does not lower its count. */
+class ChainMemoryLeakTest {
+
+    private final ChainMemory memory = new ChainMemory(new Random(1), SiblingLimits.DEFAULT);
+    private long time = 1;
+
+    private Siblings write(Key key, Siblings context) {
+        return memory.add(key, context, new Version(time++, new NodeId("n1"), 0));
+    }
+
+    @Test
+    void refusedWritesDoNotUseUpTheMemory() {
+        for (int i = 0; i < 50_000; i++) {
+            Key other = Key.utf8("cart/" + i % 10);
+            Version refused = write(other, write(other, Siblings.NONE)).version();
+            memory.update(
+                    other, known -> known.withdraw(refused)); // as Put.failure does after a 409
+        }
+        Key cart = Key.utf8("cart/ann");
+        Siblings context = Siblings.NONE;
+        for (int i = 0; i < 100; i++) {
+            context = write(cart, context);
+        }
+        assertThat(context.seen().size()).as("entries after 100 writes of one client").isOne();
+    }
+}
