@@ -12,9 +12,9 @@ import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ColorScheme;
 
+import dev.minidynamo.ExternalProgram;
+
 import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,10 +29,6 @@ final class Chromium implements AutoCloseable {
 
     private static final double PATIENCE_MILLIS = 45_000;
 
-    /** The first one that is installed is used. The shell needs half the processor time. */
-    private static final List<String> NAMES =
-            List.of("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome");
-
     private static final Map<String, String> NO_DOWNLOAD =
             Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1");
 
@@ -40,15 +36,8 @@ final class Chromium implements AutoCloseable {
     private static final List<String> RULES_ABOUT_COLOURS =
             List.of("color-contrast", "link-in-text-block");
 
-    private final Playwright playwright =
-            Playwright.create(new Playwright.CreateOptions().setEnv(NO_DOWNLOAD));
-    private final Browser browser =
-            playwright
-                    .chromium()
-                    .launch(
-                            new BrowserType.LaunchOptions()
-                                    .setExecutablePath(installed())
-                                    .setChromiumSandbox(false));
+    private Playwright playwright;
+    private Browser browser;
     private final List<String> foreignRequests = new CopyOnWriteArrayList<>();
     private final List<String> scriptErrors = new CopyOnWriteArrayList<>();
     private final List<String> brokenStreams = new CopyOnWriteArrayList<>();
@@ -57,19 +46,19 @@ final class Chromium implements AutoCloseable {
         PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE_MILLIS);
     }
 
-    private static Path installed() {
-        for (String name : NAMES) {
-            for (String folder : System.getenv("PATH").split(":")) {
-                Path program = Path.of(folder, name);
-                if (Files.isExecutable(program)) {
-                    return program;
-                }
-            }
+    /**
+     * Starts the browser for the first page. Without one, only tests that open a page are skipped.
+     */
+    private Browser browser() {
+        if (browser == null) {
+            BrowserType.LaunchOptions options =
+                    new BrowserType.LaunchOptions()
+                            .setExecutablePath(ExternalProgram.BROWSER.require())
+                            .setChromiumSandbox(false);
+            playwright = Playwright.create(new Playwright.CreateOptions().setEnv(NO_DOWNLOAD));
+            browser = playwright.chromium().launch(options);
         }
-        throw new IllegalStateException(
-                "No Chromium is installed; the pages are looked at with one of "
-                        + NAMES
-                        + " from the PATH.");
+        return browser;
     }
 
     /** A page of its own, with nothing kept from any other. */
@@ -83,7 +72,7 @@ final class Chromium implements AutoCloseable {
      * @param prepare gets the page while it is still empty
      */
     Page open(String url, Browser.NewContextOptions options, Consumer<Page> prepare) {
-        BrowserContext context = browser.newContext(options);
+        BrowserContext context = browser().newContext(options);
         context.setDefaultTimeout(PATIENCE_MILLIS);
         Page page = context.newPage();
         String host = URI.create(url).getHost();
@@ -156,12 +145,16 @@ final class Chromium implements AutoCloseable {
 
     /** Closes every page. */
     void closePages() {
-        List.copyOf(browser.contexts()).forEach(BrowserContext::close);
+        if (browser != null) {
+            List.copyOf(browser.contexts()).forEach(BrowserContext::close);
+        }
     }
 
     @Override
     public void close() {
-        browser.close();
-        playwright.close();
+        if (browser != null) {
+            browser.close();
+            playwright.close();
+        }
     }
 }

@@ -247,9 +247,9 @@ abstract class DashboardUse {
                 () -> cluster.send("GET", keys, null).body().startsWith("{\"keys\":[]"));
     }
 
-    /** Asks ps, which knows nothing of the agent. */
-    private static boolean exists(long pid) throws Exception {
-        return new ProcessBuilder("ps", "-p", Long.toString(pid)).start().waitFor() == 0;
+    /** Asks the system, which knows nothing of the agent. */
+    private static boolean exists(long pid) {
+        return ProcessHandle.of(pid).isPresent();
     }
 
     @Test

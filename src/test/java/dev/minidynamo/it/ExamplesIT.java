@@ -1,7 +1,8 @@
 package dev.minidynamo.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+
+import dev.minidynamo.ExternalProgram;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -54,12 +55,12 @@ class ExamplesIT {
 
     @Test
     void theClientInPythonRuns() throws Exception {
-        shows("python3", "examples/example.py");
+        shows(ExternalProgram.PYTHON.require().toString(), "examples/example.py");
     }
 
     @Test
     void theClientInJavaScriptRuns() throws Exception {
-        shows("node", "examples/example.mjs");
+        shows(ExternalProgram.NODE.require().toString(), "examples/example.mjs");
     }
 
     @Test
@@ -87,6 +88,8 @@ class ExamplesIT {
 
     @Test
     void theCurlCommandsOfTheCookbookSucceed() throws Exception {
+        ExternalProgram.SHELL.require();
+        ExternalProgram.CURL.require();
         Matcher block =
                 Pattern.compile("(?s)```sh cookbook\n(.*?)```")
                         .matcher(Files.readString(Path.of("docs/using.md")));
@@ -108,10 +111,6 @@ class ExamplesIT {
     }
 
     private static void shows(String... command) throws Exception {
-        String program = command[0];
-        assumeThat(new ProcessBuilder("/bin/sh", "-c", "command -v " + program).start().waitFor())
-                .as(program + " is installed")
-                .isZero();
         for (String key : KEYS) {
             String url = cluster.url("n1").replace("127.0.0.1", "localhost");
             List<String> words = Stream.concat(Stream.of(command), Stream.of(url, key)).toList();

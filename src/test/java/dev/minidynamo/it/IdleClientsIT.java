@@ -3,6 +3,8 @@ package dev.minidynamo.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.minidynamo.ExternalProgram;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,7 +53,12 @@ class IdleClientsIT {
 
     private Process start(String flag) throws IOException {
         List<String> command = new ArrayList<>();
-        command.addAll(List.of("sh", "-c", "ulimit -n " + FILES + "; exec \"$@\"", "sh"));
+        command.addAll(
+                List.of(
+                        ExternalProgram.SHELL.require().toString(),
+                        "-c",
+                        "ulimit -n " + FILES + "; exec \"$@\"",
+                        "sh"));
         command.add(RealProcess.java());
         command.addAll(ClusterPlan.JVM_FLAGS);
         command.addAll(RealProcess.unpacked());

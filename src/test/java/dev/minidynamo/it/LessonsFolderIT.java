@@ -4,8 +4,6 @@ import static dev.minidynamo.it.Chromium.seen;
 import static dev.minidynamo.it.Chromium.violations;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
@@ -13,6 +11,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.SimpleFileServer;
 
+import dev.minidynamo.ExternalProgram;
 import dev.minidynamo.simulator.timemachine.Lessons;
 import dev.minidynamo.simulator.timemachine.TimeMachine;
 
@@ -29,6 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -53,8 +53,8 @@ class LessonsFolderIT {
     private static final Path PAGES = Path.of("src/test/resources/lessons").toAbsolutePath();
     private static final int SEEDS = 100;
 
-    private static final String CHROMIUM = "'chromium --headless --no-sandbox --user-data-dir='";
-    private static final String FIREFOX = "'firefox-esr --headless --no-remote --profile '";
+    private static final String CHROMIUM = "'BROWSER --headless --no-sandbox --user-data-dir='";
+    private static final String FIREFOX = "'FIREFOX --headless --no-remote --profile '";
 
     private static final BlockingQueue<String> TOLD = new LinkedBlockingQueue<>();
     private static final List<String> LIVES = lives();
@@ -63,9 +63,6 @@ class LessonsFolderIT {
 
     @BeforeAll
     static void serve() {
-        assumeTrue(
-                Files.exists(FOLDER.resolve("index.html")),
-                "./mvnw -Plessons compile makes what is tested here");
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         server =
                 SimpleFileServer.createFileServer(
@@ -160,7 +157,9 @@ class LessonsFolderIT {
      */
     private static List<String> whatAPageTells(String command, Path profile, String page)
             throws InterruptedException {
-        List<String> program = new ArrayList<>(List.of((command + profile).split(" ")));
+        List<String> program = new ArrayList<>(List.of(command.split(" ", -1)));
+        program.set(0, ExternalProgram.valueOf(program.getFirst()).require().toString());
+        program.add(program.removeLast() + profile);
         program.add(url + "test/" + page);
         Process browser = start(program, profile);
         try {
@@ -181,7 +180,7 @@ class LessonsFolderIT {
                     .redirectOutput(profile.resolve("log").toFile())
                     .start();
         } catch (IOException e) {
-            return abort(program.getFirst() + " is not installed");
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -3,7 +3,6 @@ package dev.minidynamo.it;
 import static dev.minidynamo.it.Chromium.seen;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
@@ -21,7 +20,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
@@ -50,9 +48,6 @@ class LessonsTroubleIT {
 
     @BeforeAll
     static void serve() {
-        assumeTrue(
-                Files.exists(FOLDER.resolve("index.html")),
-                "./mvnw -Plessons compile makes what is tested here");
         server =
                 SimpleFileServer.createFileServer(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),

@@ -2,6 +2,8 @@ package dev.minidynamo.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.ExternalProgram;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,6 +28,10 @@ final class Manual {
 
     /** Types it into a shell that knows the Java of the tests. */
     static void type(Path where, String script) throws Exception {
+        ExternalProgram.SHELL.require();
+        if (script.contains("curl ")) {
+            ExternalProgram.CURL.require();
+        }
         ProcessBuilder builder =
                 new ProcessBuilder("/bin/sh", "-ec", script)
                         .directory(where.toFile())

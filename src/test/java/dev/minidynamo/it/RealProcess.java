@@ -1,5 +1,6 @@
 package dev.minidynamo.it;
 
+import dev.minidynamo.ExternalProgram;
 import dev.minidynamo.start.CachedProgram;
 
 import java.io.IOException;
@@ -127,7 +128,10 @@ public final class RealProcess {
     public void signal(String name) {
         try {
             Process shell =
-                    new ProcessBuilder("/bin/sh", "-c", "kill -" + name + " " + process.pid())
+                    new ProcessBuilder(
+                                    ExternalProgram.SHELL.require().toString(),
+                                    "-c",
+                                    "kill -" + name + " " + process.pid())
                             .start();
             if (shell.waitFor() != 0) {
                 throw new IllegalStateException("kill -" + name + " failed");

@@ -1,6 +1,6 @@
 package dev.minidynamo.it;
 
-import org.junit.jupiter.api.Assumptions;
+import dev.minidynamo.ExternalProgram;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 final class WrongClock {
 
     private static final String LIBRARY = "libfaketimeMT.so.1";
+
+    private static final String DESCRIPTION = "libfaketime (apt install libfaketime)";
 
     private WrongClock() {}
 
@@ -34,9 +36,9 @@ final class WrongClock {
         try (Stream<Path> files = Files.find(Path.of("/usr/lib"), 3, WrongClock::isLibrary)) {
             return files.map(Path::toString)
                     .findFirst()
-                    .orElseGet(() -> Assumptions.abort("libfaketime is not installed"));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+                    .orElseGet(() -> ExternalProgram.missing(DESCRIPTION));
+        } catch (IOException | UncheckedIOException e) {
+            return ExternalProgram.missing(DESCRIPTION);
         }
     }
 

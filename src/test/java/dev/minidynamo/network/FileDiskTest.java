@@ -214,9 +214,12 @@ class FileDiskTest {
 
     @Test
     void theSystemIsAskedHowItWordsAnError() {
-        assertThat(FullDisk.words(28)).isEqualTo("No space left on device");
-        assertThat(FullDisk.words(122)).isEqualTo("Disk quota exceeded");
-        assertThat(FullDisk.words(5)).isEqualTo("Input/output error");
+        // The words are in the system's language. Linux gives them for a write to this device.
+        Path full = Path.of("/dev/full");
+        assumeTrue(Files.exists(full));
+        assertThatThrownBy(() -> Files.write(full, new byte[1])).hasMessage(FullDisk.words(28));
+        assertThat(List.of(FullDisk.words(28), FullDisk.words(122), FullDisk.words(5)))
+                .doesNotHaveDuplicates();
     }
 
     private static long ownPid() {

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
+import dev.minidynamo.ExternalProgram;
 import dev.minidynamo.client.NodeHttp;
 import dev.minidynamo.model.ClusterConfig;
 import dev.minidynamo.model.NodeId;
 
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -48,6 +50,11 @@ class FleetTest {
 
     private static List<String> names(Fleet fleet) {
         return fleet.views().stream().map(view -> view.id().value()).toList();
+    }
+
+    @BeforeAll
+    static void findTheShell() {
+        ExternalProgram.SHELL.require();
     }
 
     @Test

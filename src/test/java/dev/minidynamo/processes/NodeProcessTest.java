@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.minidynamo.ExternalProgram;
 import dev.minidynamo.model.NodeId;
 import dev.minidynamo.processes.NodeControl.Action;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +56,11 @@ class NodeProcessTest {
     /** A process that ends at the end of its input. */
     private static LaunchPlan patient() {
         return new LaunchPlan(new NodeId("n2"), "127.0.0.1:1", () -> List.of("cat"));
+    }
+
+    @BeforeAll
+    static void findTheShell() {
+        ExternalProgram.SHELL.require();
     }
 
     @AfterEach

@@ -16,6 +16,7 @@ import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.WireMock;
 import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 
+import dev.minidynamo.ExternalProgram;
 import dev.minidynamo.client.NodeHttp;
 import dev.minidynamo.dashboard.ClusterWatch;
 import dev.minidynamo.dashboard.ControlService;
@@ -28,6 +29,7 @@ import dev.minidynamo.processes.NodeControl.Action;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -47,6 +49,11 @@ class RemoteControlTest {
 
     private final WireMockServer server =
             new WireMockServer(WireMockConfiguration.options().dynamicPort());
+
+    @BeforeAll
+    static void findTheShell() {
+        ExternalProgram.SHELL.require();
+    }
 
     @BeforeEach
     void start() {

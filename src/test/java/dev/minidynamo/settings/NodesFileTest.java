@@ -175,7 +175,7 @@ class NodesFileTest {
                 .hasMessage(
                         "config is \"" + missing + "\", which does not exist; use --config=FILE.");
         assertThatThrownBy(() -> NodesFile.read(folder.toString(), new MockEnvironment()))
-                .hasMessageContaining("which cannot be read: Is a directory");
+                .hasMessageMatching(".*which cannot be read: \\p{L}.+"); // in the system's language
     }
 
     @Test

@@ -1,8 +1,8 @@
 package dev.minidynamo.start;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.minidynamo.ExternalProgram;
 import dev.minidynamo.it.RealFolder;
 
 import org.junit.jupiter.api.AfterEach;
@@ -43,8 +43,9 @@ class LauncherIT {
                         .filter(home -> Launcher.version(home) >= OLDEST_THAT_CAN_TELL)
                         .filter(home -> Launcher.version(home) < Launcher.NEEDED_JAVA)
                         .findFirst();
-        assumeThat(old).as("a Java from 17 to 24 on this machine").isPresent();
-        oldJava = old.orElseThrow().resolve("bin/java");
+        oldJava =
+                old.orElseGet(() -> ExternalProgram.missing("a second Java, from 17 to 24"))
+                        .resolve("bin/java");
     }
 
     @AfterEach

@@ -3,6 +3,7 @@ package dev.minidynamo.start;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.minidynamo.ExternalProgram;
 import dev.minidynamo.cli.bench.KeyValueStub;
 import dev.minidynamo.settings.StartRefused;
 
@@ -107,7 +108,7 @@ class PlainLocaleTest {
                         + arguments;
         ProcessBuilder builder =
                 new ProcessBuilder(
-                                "/bin/sh",
+                                ExternalProgram.SHELL.require().toString(),
                                 "-c",
                                 script,
                                 java,

@@ -3,6 +3,7 @@ package dev.minidynamo.storage.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.minidynamo.ExternalProgram;
 import dev.minidynamo.model.Cell;
 import dev.minidynamo.model.Key;
 import dev.minidynamo.model.protocol.Reply;
@@ -164,6 +165,7 @@ class RealDiskIT {
             "P10: after a sync that fails with EIO the process exits, and what it acknowledged is"
                     + " there")
     void aFailedSyncEndsTheProcess() throws Exception {
+        ExternalProgram.STRACE.require();
         if (!succeeds("strace", "-o", "/dev/null", "-e", "inject=fdatasync:error=EIO", "true")) {
             abort(
                     "SKIPPED: strace cannot trace here, so no sync was made to fail on a real"
