@@ -40,7 +40,7 @@
 @SET __MVNW_ARG0_NAME__=
 @SET MVNW_USERNAME=
 @SET MVNW_PASSWORD=
-@IF NOT "%__MVNW_CMD__%"=="" (%__MVNW_CMD__% %*)
+@IF NOT "%__MVNW_CMD__%"=="" ("%__MVNW_CMD__%" %*)
 @echo Cannot start maven from wrapper >&2 && exit /b 1
 @GOTO :EOF
 : end batch / begin powershell #>
@@ -76,7 +76,7 @@ if ($env:MVNW_REPOURL) {
   # (changed from the standard script: the archive of Apache orders its folders in another way than a repository)
   $distributionFile = $distributionUrl -replace '^.*/',''
   $distributionVersion = $distributionFile -replace '^apache-maven-','' -replace '-bin\.zip$',''
-  $distributionUrl = "$env:MVNW_REPOURL/org/apache/maven/apache-maven/$distributionVersion/$distributionFile"
+  $distributionUrl = "$($env:MVNW_REPOURL.TrimEnd('/'))/org/apache/maven/apache-maven/$distributionVersion/$distributionFile"
 }
 $distributionUrlName = $distributionUrl -replace '^.*/',''
 $distributionUrlNameMain = $distributionUrlName -replace '\.[^.]*$','' -replace '-bin$',''
