@@ -1,6 +1,7 @@
 # Builds Mini Dynamo from its sources. The image contains only what is needed to run it.
 # MVNW_REPOURL: the URL of a Maven repository from which to download Maven, if the Apache archive
 # cannot be reached.
+# VERSION: the version of a release.
 
 FROM eclipse-temurin:25-jdk AS build
 ARG MVNW_REPOURL
@@ -11,14 +12,14 @@ COPY mvnw pom.xml ./
 COPY .mvn/ .mvn/
 RUN mkdir -p src/main/java/dev/minidynamo/start \
     && echo 'package dev.minidynamo.start; class Launcher {}' > src/main/java/dev/minidynamo/start/Launcher.java \
-    && ./mvnw --batch-mode -q -Dmaven.test.skip=true -Dexec.skip=true package \
+    && sh mvnw --batch-mode -q -Dmaven.test.skip=true -Dexec.skip=true package \
     && rm -rf src target
 
-COPY src/browser/ src/browser/
-COPY src/main/ src/main/
-# First the store's program for browsers, which the exercises on the dashboard need.
-RUN ./mvnw --batch-mode -q -Plessons -Dexec.skip=true -Dmaven.main.skip=true compile \
-    && ./mvnw --batch-mode -q -Dmaven.test.skip=true -Dexec.skip=true package \
+COPY src/ src/
+COPY course/Dynamo.java course/
+COPY docs/course.md docs/
+ARG VERSION
+RUN sh mvnw --batch-mode -q -Dmaven.test.skip=true ${VERSION:+-Drevision=$VERSION} package \
     && java -Djarmode=tools -jar target/mini-dynamo.jar extract --layers --destination /layers
 # A Java runtime with only the modules that the program uses.
 RUN jlink --add-modules java.se,jdk.management,jdk.unsupported --strip-java-debug-attributes --no-header-files --no-man-pages \
@@ -36,12 +37,16 @@ COPY --from=build /java /opt/java
 ENV PATH=/opt/java/bin:/usr/bin:/bin LANG=C.UTF-8
 WORKDIR /app
 COPY docker/healthy docker/nodes.json docker/one-container.json ./
+# A download of the sources may have lost the permissions of its files.
+RUN chmod 0755 healthy && chmod 0644 nodes.json one-container.json
 COPY --from=build /layers/dependencies/ ./
 COPY --from=build /layers/spring-boot-loader/ ./
 COPY --from=build /layers/snapshot-dependencies/ ./
 COPY --from=build /layers/application/ ./
 # Java's cache of loaded classes, which halves the work of a start. It is only valid with the same Java options.
+# Without -XX:-AOTAdapterCaching it would contain machine code for the processor of the build.
 RUN java -XX:ActiveProcessorCount=2 -XX:+UseSerialGC -XX:+UseCompactObjectHeaders --enable-native-access=ALL-UNNAMED \
+        -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching \
         -XX:AOTCacheOutput=/app/start.aot -Xlog:aot=error -Dends-when-up=true \
         -jar /app/mini-dynamo.jar --id=n1 --listen=127.0.0.1:9001 --data-dir=/tmp/n1 \
     && rm -r /tmp/n1

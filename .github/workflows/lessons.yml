@@ -9,6 +9,7 @@ jobs:
   lessons:
     if: github.event.repository.has_pages
     runs-on: ubuntu-latest
+    timeout-minutes: 20
     permissions:
       contents: read
       pages: write

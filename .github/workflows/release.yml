@@ -7,38 +7,64 @@ on:
 permissions:
   contents: read
 jobs:
+  # These include the upgrades from all released versions.
   tests:
     uses: ./.github/workflows/tests.yml
+    with:
+      thorough: true
 
-  jar:
-    needs: tests
-    runs-on: ubuntu-latest
-    permissions:
-      contents: write
-    steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 25
-          cache: maven
-      - run: ./mvnw -B -ntp -Dmaven.test.skip=true package
-      - run: gh release create "$GITHUB_REF_NAME" target/mini-dynamo.jar --verify-tag --generate-notes
-        env:
-          GH_TOKEN: ${{ github.token }}
-
+  # Each image is built and started on its own kind of processor.
   image:
     needs: tests
-    runs-on: ubuntu-latest
+    strategy:
+      matrix:
+        include:
+          - { architecture: amd64, runner: ubuntu-24.04 }
+          - { architecture: arm64, runner: ubuntu-24.04-arm }
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 30
     permissions:
       contents: read
       packages: write
     steps:
       - uses: actions/checkout@v6
+      - run: .ci/release-kind "$GITHUB_REF_NAME"
+      - run: echo "IMAGE=ghcr.io/${GITHUB_REPOSITORY,,}:${GITHUB_REF_NAME#v}-${{ matrix.architecture }}" >>"$GITHUB_ENV"
+      - run: docker build --build-arg "VERSION=${GITHUB_REF_NAME#v}" --tag "$IMAGE" .
+      - run: .ci/test-image "$IMAGE" "${GITHUB_REF_NAME#v}"
       - run: echo "$GH_TOKEN" | docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin
         env:
           GH_TOKEN: ${{ github.token }}
+      - run: docker push "$IMAGE"
+
+  publish:
+    needs: image
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    permissions:
+      contents: write
+      packages: write
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0 # for the other tags
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: ./mvnw -B -ntp -Dmaven.test.skip=true "-Drevision=${GITHUB_REF_NAME#v}" package
       - run: |
           image=ghcr.io/${GITHUB_REPOSITORY,,}
-          docker build --tag "$image:${GITHUB_REF_NAME#v}" --tag "$image:latest" .
-          docker push --all-tags "$image"
+          version=${GITHUB_REF_NAME#v}
+          tags=(--tag "$image:$version")
+          case $(.ci/release-kind "$GITHUB_REF_NAME") in
+            latest) kind=--latest; tags+=(--tag "$image:latest") ;;
+            older) kind=--latest=false ;;
+            *) kind=--prerelease ;;
+          esac
+          echo "$GH_TOKEN" | docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin
+          docker buildx imagetools create "${tags[@]}" "$image:$version-amd64" "$image:$version-arm64"
+          gh release create "$GITHUB_REF_NAME" target/mini-dynamo.jar --verify-tag --generate-notes "$kind"
+        env:
+          GH_TOKEN: ${{ github.token }}

@@ -152,8 +152,28 @@ public final class NodeHttp {
             URI server = request.build().uri();
             header(request, "Origin", server.getScheme() + "://" + server.getRawAuthority());
         }
-        HttpResponse<byte[]> answer =
-                http.send(request.build(), BodyHandlers.ofByteArray(), timeout);
+        return send(request.build(), timeout);
+    }
+
+    /**
+     * Sends a request of another client for a key.
+     *
+     * @param ownToken whether the API token of this process replaces the client's credentials
+     */
+    public Answer passOn(HttpRequest.Builder request, boolean ownToken, Duration timeout)
+            throws IOException {
+        if (!ownToken) {
+            return send(request.build(), timeout);
+        }
+        HttpRequest.Builder copy =
+                HttpRequest.newBuilder(
+                        request.build(), (name, _) -> !name.equalsIgnoreCase("Authorization"));
+        header(copy, "Authorization", apiToken == null ? "" : "Bearer " + apiToken);
+        return send(copy.build(), timeout);
+    }
+
+    private Answer send(HttpRequest request, Duration timeout) throws IOException {
+        HttpResponse<byte[]> answer = http.send(request, BodyHandlers.ofByteArray(), timeout);
         return new Answer(answer.statusCode(), answer.body(), answer.headers());
     }
 

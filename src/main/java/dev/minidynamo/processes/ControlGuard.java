@@ -30,10 +30,10 @@ import java.util.Set;
  * their bearer token pass without these checks. With the secret as the password, any host is
  * accepted.
  *
- * <p>A dashboard passes requests for {@code /kv} on to a node, which checks their token and origin.
- * So only their host is checked here. All other checks depend on the kind of this process, not on
- * the path. A path can be written in many ways, and a filter that interprets it differently from
- * the server would leave gaps.
+ * <p>An open dashboard passes requests for {@code /kv} on to a node, which checks their token and
+ * origin. So only their host is checked here. All other checks depend on the kind of this process,
+ * not on the path. A path can be written in many ways, and a filter that interprets it differently
+ * from the server would leave gaps.
  */
 public final class ControlGuard extends OncePerRequestFilter {
 
@@ -77,10 +77,10 @@ public final class ControlGuard extends OncePerRequestFilter {
             HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
         boolean agent = guarded == Guarded.AGENT;
-        boolean locked = !secrets.isEmpty() && guarded != Guarded.OPEN_DASHBOARD;
+        boolean locked = needsSecret();
         if (Credentials.match(secrets, credentials(request, "Bearer"))) {
             chain.doFilter(request, response);
-        } else if (!agent && isForKeys(request)) {
+        } else if (!agent && !locked && isForKeys(request)) {
             if (hasKnownHost(request)) {
                 chain.doFilter(request, response);
             } else {
@@ -107,6 +107,11 @@ public final class ControlGuard extends OncePerRequestFilter {
         } else {
             chain.doFilter(request, response);
         }
+    }
+
+    /** Whether every request needs the secret. */
+    public boolean needsSecret() {
+        return !secrets.isEmpty() && guarded != Guarded.OPEN_DASHBOARD;
     }
 
     /** Whether a request is for {@code /kv} or below, by the path that Spring MVC maps. */

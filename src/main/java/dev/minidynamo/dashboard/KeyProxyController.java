@@ -1,0 +1,179 @@
+package dev.minidynamo.dashboard;
+
+import static org.springframework.web.bind.annotation.RequestMethod.DELETE;
+import static org.springframework.web.bind.annotation.RequestMethod.GET;
+import static org.springframework.web.bind.annotation.RequestMethod.HEAD;
+import static org.springframework.web.bind.annotation.RequestMethod.OPTIONS;
+import static org.springframework.web.bind.annotation.RequestMethod.PATCH;
+import static org.springframework.web.bind.annotation.RequestMethod.POST;
+import static org.springframework.web.bind.annotation.RequestMethod.PUT;
+
+import dev.minidynamo.client.NodeHttp;
+import dev.minidynamo.node.guard.KnownHosts;
+import dev.minidynamo.node.keys.Problem;
+import dev.minidynamo.node.keys.RawRequest;
+import dev.minidynamo.processes.ControlGuard;
+
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+
+import org.eclipse.jetty.http.HttpField;
+import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.util.UriUtils;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+
+/**
+ * Passes requests for {@code /kv} on to a node that is up. The node checks their token, origin and
+ * size. A dashboard that has asked for the secret sends the API token in place of the secret.
+ */
+@Controller
+final class KeyProxyController {
+
+    /** Each request in progress can hold a whole value in memory. */
+    static final int MAX_REQUESTS = 16;
+
+    private static final Duration QUEUE_TIMEOUT = Duration.ofSeconds(2);
+
+    /** Longer than the longest timeout that a client can choose. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(65);
+
+    /** The headers that belong to one connection or to the dashboard. */
+    private static final Pattern NOT_PASSED_ON =
+            Pattern.compile(
+                    "(?i)connection|keep-alive|te|trailer|transfer-encoding|upgrade|http2-settings"
+                            + "|expect|proxy-.*|host|cookie|date|content-length");
+
+    /** What Jetty accepts in a path or query, but {@link URI} does not. */
+    private static final Pattern NOT_IN_URI = Pattern.compile("[^\\w.~!$&'()*+,;=:@/?%-]+");
+
+    private final ClusterWatch watch;
+    private final NodeHttp http;
+    private final ControlGuard guard;
+    private final Semaphore places = new Semaphore(MAX_REQUESTS, true);
+
+    KeyProxyController(ClusterWatch watch, NodeHttp http, ControlGuard guard) {
+        this.watch = watch;
+        this.http = http;
+        this.guard = guard;
+    }
+
+    @RequestMapping(
+            path = {"/kv", "/kv/**"},
+            method = {GET, HEAD, PUT, DELETE, OPTIONS, POST, PATCH})
+    void passOn(HttpServletRequest request, HttpServletResponse response)
+            throws IOException, InterruptedException {
+        if (!ControlGuard.isForKeys(request)) { // another spelling, such as /%6Bv
+            response.sendError(HttpServletResponse.SC_NOT_FOUND);
+        } else if (!places.tryAcquire(QUEUE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+            new Problem(
+                            503,
+                            "the dashboard passes on at most "
+                                    + MAX_REQUESTS
+                                    + " requests at once; try again, or ask a node")
+                    .header("Retry-After", "1")
+                    .send(response);
+        } else {
+            try {
+                copy(askAnyNode(RawRequest.of(request), request.getContextPath()), response);
+            } catch (Problem problem) {
+                problem.send(response);
+            } finally {
+                places.release();
+            }
+        }
+    }
+
+    /** Tries the next node if one does not answer, unless that could repeat a write. */
+    private NodeHttp.Answer askAnyNode(RawRequest request, String contextPath) {
+        for (NodeSnapshot node : watch.snapshot().toAsk()) {
+            try {
+                HttpRequest.Builder copy = requestTo(node.view().address(), request, contextPath);
+                return http.passOn(copy, guard.needsSecret(), TIMEOUT);
+            } catch (IOException e) {
+                boolean writes =
+                        request.method().equals("PUT") || request.method().equals("DELETE");
+                if (writes && !wasNotSent(e)) {
+                    throw new Problem(
+                            502, node.id() + " did not answer; the write may still take effect");
+                }
+            }
+        }
+        throw new Problem(503, "no node is up").header("Retry-After", "1");
+    }
+
+    private static boolean wasNotSent(Throwable failure) {
+        return failure instanceof ConnectException
+                || failure instanceof HttpConnectTimeoutException
+                || (failure.getCause() != null && wasNotSent(failure.getCause()));
+    }
+
+    private HttpRequest.Builder requestTo(String address, RawRequest request, String contextPath) {
+        String target =
+                request.path().substring(contextPath.length())
+                        + (request.query() == null ? "" : "?" + request.query());
+        String encoded =
+                NOT_IN_URI
+                        .matcher(target)
+                        .replaceAll(odd -> UriUtils.encode(odd.group(), StandardCharsets.UTF_8));
+        try {
+            HttpRequest.Builder copy =
+                    HttpRequest.newBuilder(URI.create(http.url(address) + encoded))
+                            .method(request.method(), BodyPublishers.ofByteArray(request.body()));
+            for (HttpField header : request.headers()) {
+                if (!NOT_PASSED_ON.matcher(header.getName()).matches()
+                        && !isOwnOrigin(header, request)) {
+                    copy.header(header.getName(), header.getValue());
+                }
+            }
+            return copy;
+        } catch (IllegalArgumentException e) {
+            throw Problem.badRequest(
+                    "the percent-encoding or a header of the request is not valid");
+        }
+    }
+
+    /** A node would take the dashboard's own origin for that of another site. */
+    private static boolean isOwnOrigin(HttpField header, RawRequest request) {
+        return header.is("Origin")
+                && KnownHosts.isOwnPage(
+                        header.getValue(),
+                        request.headers().get("Sec-Fetch-Site"),
+                        request.headers().get("Host"));
+    }
+
+    private static void copy(NodeHttp.Answer answer, HttpServletResponse response)
+            throws IOException {
+        response.setStatus(answer.status());
+        answer.headers()
+                .map()
+                .forEach((name, values) -> {
+                    if (!NOT_PASSED_ON.matcher(name).matches()) {
+                        response.setHeader(capitalised(name), String.join(", ", values));
+                    }
+                });
+        answer.headers()
+                .firstValueAsLong("Content-Length")
+                .ifPresent(response::setContentLengthLong);
+        response.getOutputStream().write(answer.bytes());
+    }
+
+    /** The JDK's client gives names in lower case; the manual shows {@code Dynamo-Version}. */
+    private static String capitalised(String name) {
+        return Pattern.compile("\\b[a-z]")
+                .matcher(name)
+                .replaceAll(first -> first.group().toUpperCase(Locale.ROOT));
+    }
+}
