@@ -1,0 +1,78 @@
+package dev.minidynamo.teaching.course;
+
+import static dev.minidynamo.teaching.course.CoursePromise.PLAIN_MESSAGES;
+
+import dev.minidynamo.simulator.sim.SimLoop;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** The student's nodes in simulated time, for one run. */
+final class CourseCluster {
+
+    /** The keys that clients use. With so few, their requests often meet. */
+    static final List<String> KEYS = List.of("lunch", "dinner");
+
+    final SimLoop loop = new SimLoop();
+    final CourseNetwork network = new CourseNetwork(this);
+    final RequestHistory history = new RequestHistory();
+    final DiskChecker disks = new DiskChecker(this);
+    final CourseStep step;
+    final StudentCode code;
+    final List<String> names;
+    final List<SimulatedMachine> machines;
+    private final Map<String, List<SimulatedMachine>> preferenceLists = new HashMap<>();
+    RunObserver observer = RunObserver.NONE;
+    private boolean ended;
+
+    /** Makes the machines, and starts their nodes. */
+    CourseCluster(CourseStep step, int size, StudentCode code) {
+        this.step = step;
+        this.code = code;
+        names = IntStream.rangeClosed(1, size).mapToObj(i -> "n" + i).toList();
+        machines = IntStream.range(0, size).mapToObj(i -> new SimulatedMachine(this, i)).toList();
+        machines.forEach(SimulatedMachine::start);
+    }
+
+    SimulatedMachine machine(String name) {
+        int number = names.indexOf(name);
+        if (number < 0) {
+            throw PLAIN_MESSAGES.broken("\"%s\" is none of the nodes %s.", "" + name, names);
+        }
+        return machines.get(number);
+    }
+
+    /** Returns all machines, in the order of the student's preference list for a key. */
+    List<SimulatedMachine> preferenceList(String key) {
+        return preferenceLists.computeIfAbsent(
+                key,
+                _ ->
+                        machines.getFirst().preferenceList(CourseNode.position(key)).stream()
+                                .map(this::machine)
+                                .toList());
+    }
+
+    List<SimulatedMachine> owners(String key) {
+        return preferenceList(key).subList(0, CourseNode.N);
+    }
+
+    /** Runs all events of the next milliseconds. */
+    void advance(long millis) {
+        long end = loop.nowNanos() + millis * 1_000_000;
+        while (loop.runNextUntil(end)) {
+            observer.eventEnded();
+        }
+    }
+
+    /** Lets the messages that are on their way arrive, without calling the student's code again. */
+    void end() {
+        ended = true;
+        advance(CourseNetwork.MAX_DELAY_MILLIS);
+    }
+
+    boolean hasEnded() {
+        return ended;
+    }
+}

@@ -1,0 +1,165 @@
+package dev.minidynamo.teaching.course;
+
+import static dev.minidynamo.teaching.course.CoursePromise.NO_ENDLESS_LOOPS;
+import static dev.minidynamo.teaching.course.CoursePromise.PLAIN_MESSAGES;
+
+import dev.minidynamo.model.ports.Scheduler;
+import dev.minidynamo.simulator.sim.SimRandom;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+
+/** Carries the messages of a student's nodes, over links that can be cut or slow. */
+final class CourseNetwork {
+
+    /** Less than half of the timeout, so that an answer never comes after {@code silent}. */
+    static final int MAX_DELAY_MILLIS = 45;
+
+    private static final int TIMEOUT_MILLIS = 100;
+    private static final int MAX_MESSAGES = 20_000;
+
+    private final CourseCluster cluster;
+    private final Set<Link> cut = new HashSet<>();
+    private final Set<Link> slow = new HashSet<>();
+    private IntSupplier delays = () -> 5;
+    private int messages;
+    private long characters;
+
+    /**
+     * A request or an answer on its way.
+     *
+     * @param answerTo the request that this message answers, or null if it is a request
+     */
+    record Transfer(
+            SimulatedMachine from,
+            SimulatedMachine to,
+            MessageContent content,
+            @Nullable MessageContent answerTo) {}
+
+    private record Link(int lower, int higher) {
+        Link(SimulatedMachine one, SimulatedMachine other) {
+            this(Math.min(one.number, other.number), Math.max(one.number, other.number));
+        }
+    }
+
+    CourseNetwork(CourseCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /** From now on a message takes up to 10 ms, and every fifth one up to 45 ms. */
+    void useRandomDelays(long seed) {
+        SimRandom random = new SimRandom(seed);
+        delays = () -> 1 + random.nextInt(random.nextInt(5) == 0 ? MAX_DELAY_MILLIS : 10);
+    }
+
+    /** Cuts a link in both directions, and returns whether it has worked until now. */
+    boolean cut(SimulatedMachine one, SimulatedMachine other) {
+        return one != other && cut.add(new Link(one, other));
+    }
+
+    /** Gives a link the longest delay, and returns whether that is a change. */
+    boolean slowDown(SimulatedMachine one, SimulatedMachine other) {
+        return slow.add(new Link(one, other));
+    }
+
+    /** Repairs all cut links, and returns whether there were any. */
+    boolean heal() {
+        boolean any = !cut.isEmpty();
+        cut.clear();
+        return any;
+    }
+
+    boolean isCut(SimulatedMachine one, SimulatedMachine other) {
+        return cut.contains(new Link(one, other));
+    }
+
+    /** Returns the length of all messages so far, as text. */
+    long characters() {
+        return characters;
+    }
+
+    /** Carries out {@link CourseNode#ask}. */
+    @SuppressWarnings("unchecked") // a wrong type fails in the callback, and is reported there
+    <A extends @Nullable Object> void ask(
+            SimulatedMachine from, String to, Record body, Consumer<A> answered, Runnable silent) {
+        SimulatedMachine peer = cluster.machine(to);
+        MessageContent request = new MessageContent(body);
+        Scheduler asker = from.scheduler();
+        Runnable timeOut =
+                () ->
+                        from.run(
+                                () ->
+                                        "%s gets no answer from %s to %s."
+                                                .formatted(from, to, request),
+                                _ -> silent.run());
+        Scheduler.Timer timeout = asker.after(TIMEOUT_MILLIS, timeOut);
+        send(
+                new Transfer(from, peer, request, null),
+                peer.scheduler(),
+                node -> {
+                    MessageContent answer = new MessageContent(node.answer(body));
+                    send(
+                            new Transfer(peer, from, answer, request),
+                            asker,
+                            _ -> {
+                                timeout.cancel();
+                                answered.accept((A) answer.body);
+                            });
+                });
+    }
+
+    private void send(Transfer transfer, Scheduler receiver, Consumer<CourseNode> handler) {
+        if (++messages > MAX_MESSAGES) {
+            throw NO_ENDLESS_LOOPS.broken(
+                    "Your nodes send more than %s messages in one run, such as %s.",
+                    MAX_MESSAGES, transfer.content);
+        }
+        characters += transfer.content.length();
+        Runnable noteArrival = cluster.observer.sent(transfer);
+        receiver.after(
+                delayOf(transfer),
+                () -> {
+                    if (!isCut(transfer.from, transfer.to)) {
+                        noteArrival.run();
+                        transfer.to.run(
+                                () -> arrivalOf(transfer), node -> handle(transfer, node, handler));
+                    }
+                });
+    }
+
+    private int delayOf(Transfer transfer) {
+        if (transfer.from == transfer.to) {
+            return 1;
+        }
+        boolean isSlow = slow.contains(new Link(transfer.from, transfer.to));
+        return isSlow ? MAX_DELAY_MILLIS : delays.getAsInt();
+    }
+
+    private static String arrivalOf(Transfer transfer) {
+        String sender = transfer.from == transfer.to ? "itself" : transfer.from.name;
+        String start = transfer.to + " gets \"" + transfer.content + "\" from " + sender;
+        return transfer.answerTo == null
+                ? start + "."
+                : start + ", as the answer to " + transfer.answerTo + ".";
+    }
+
+    private static void handle(Transfer transfer, CourseNode node, Consumer<CourseNode> handler) {
+        if (transfer.content.hasChanged()) {
+            throw PLAIN_MESSAGES.broken(
+                    "%s has changed a collection in this message after sending it. Send a copy of"
+                            + " the collection.",
+                    transfer.from);
+        }
+        handler.accept(node);
+        if (transfer.content.hasChanged()) {
+            throw PLAIN_MESSAGES.broken(
+                    "%s changes a collection in this message, which still belongs to the sender."
+                            + " Change a copy of the collection.",
+                    transfer.to);
+        }
+    }
+}

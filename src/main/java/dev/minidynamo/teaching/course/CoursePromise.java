@@ -1,0 +1,40 @@
+package dev.minidynamo.teaching.course;
+
+/** What the grader checks. docs/course.md explains each promise under its title. */
+enum CoursePromise {
+    WHOLE_LISTS("Whole lists"),
+    SAME_LISTS("Same lists"),
+    FEW_MOVES("Few moves"),
+    BALANCE("Balance"),
+    ANSWERS("Answers"),
+    AVAILABILITY("Availability"),
+    DURABILITY("Durability"),
+    FRESH_READS("Fresh reads"),
+    REAL_VALUES("Real values"),
+    LAST_WRITE_WINS("Last write wins"),
+    CONVERGENCE("Convergence"),
+    RIGHT_PLACES("Right places"),
+    HANDOFF("Handoff"),
+    CHEAP_REPAIR("Cheap repair"),
+    NO_EXCEPTIONS("No exceptions"),
+    NO_WAITING("No waiting"),
+    NO_ENDLESS_LOOPS("No endless loops"),
+    PLAIN_MESSAGES("Plain messages"),
+    REPEATABILITY("Repeatability");
+
+    final String title;
+
+    CoursePromise(String title) {
+        this.title = title;
+    }
+
+    /**
+     * Returns the error that ends the run.
+     *
+     * @param sentence what went wrong, with {@code %s} for each of the values
+     */
+    @SuppressWarnings("AnnotateFormatMethod") // the annotation is in a library
+    BrokenPromise broken(String sentence, Object... values) {
+        return new BrokenPromise(title, sentence.formatted(values));
+    }
+}

@@ -1,0 +1,205 @@
+package dev.minidynamo.teaching.course;
+
+import static dev.minidynamo.simulator.recording.Recording.CLIENT;
+import static dev.minidynamo.teaching.course.CourseCluster.KEYS;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.minidynamo.model.Cell;
+import dev.minidynamo.model.Key;
+import dev.minidynamo.model.NodeId;
+import dev.minidynamo.model.Version;
+import dev.minidynamo.replay.film.Reel;
+import dev.minidynamo.replay.film.Replay;
+import dev.minidynamo.simulator.recording.Changes;
+import dev.minidynamo.simulator.recording.Finding;
+import dev.minidynamo.simulator.recording.NodeState;
+import dev.minidynamo.simulator.recording.Recording;
+import dev.minidynamo.simulator.recording.Told;
+import dev.minidynamo.simulator.recording.VersionBook;
+import dev.minidynamo.simulator.recording.Words;
+import dev.minidynamo.teaching.course.CourseNode.Copy;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Records a failed run as a saved replay, for the player of the lessons. */
+final class RunRecorder implements RunObserver {
+
+    /** The number of positions at which the student's ring is sampled for the picture. */
+    private static final int RING_SAMPLES = 3_600;
+
+    private final CourseCluster cluster;
+    private final VersionBook versions = new VersionBook();
+    private final Map<ClientRequest, Told.Request> requests = new LinkedHashMap<>();
+    private final List<String> story = new ArrayList<>();
+    private final Reel reel;
+    private String shownKey = KEYS.getFirst();
+
+    private RunRecorder(CourseCluster cluster) {
+        this.cluster = cluster;
+        List<Key> keys = KEYS.stream().map(Key::utf8).toList();
+        reel = new Reel(cluster.names, keys, new Changes(cluster.names, KEYS, versions));
+        reel.showMessages();
+    }
+
+    /** Runs a check, and returns its replay if it fails. */
+    static Optional<Replay> replayOf(ClusterCheck check, StudentCode code) {
+        CourseCluster cluster = check.newCluster(code);
+        RunRecorder recorder = new RunRecorder(cluster);
+        Recording.Ring ring = recorder.ring();
+        cluster.observer = recorder;
+        recorder.eventEnded();
+        try {
+            check.run(cluster);
+            return Optional.empty();
+        } catch (BrokenPromise broken) {
+            return Optional.of(recorder.finish(ring, broken));
+        }
+    }
+
+    @Override
+    public void acted(String sentence) {
+        story.add(sentence);
+        beginStep(sentence, sentence);
+    }
+
+    private void beginStep(String text, String event) {
+        reel.step(text, reel.events.size(), Key.utf8(shownKey), false);
+        reel.tell(event);
+        eventEnded();
+    }
+
+    @Override
+    public void requested(ClientRequest request) {
+        shownKey = request.key;
+        String label = request.value != null ? request.value : request.isWrite ? "delete" : "?";
+        Words words =
+                new Words(request.isWrite ? Words.WRITE : Words.ASK, label, request.command());
+        int question = reel.fly(CLIENT, request.coordinator.number, words);
+        requests.put(request, new Told.Request(question, Recording.NEVER));
+    }
+
+    @Override
+    public void answered(ClientRequest request, boolean success, String text) {
+        Words words = new Words(success ? Words.YES : Words.NO, VersionBook.label(text), text);
+        int answer = reel.fly(request.coordinator.number, CLIENT, words);
+        requests.computeIfPresent(request, (_, open) -> new Told.Request(open.question(), answer));
+        eventEnded();
+        reel.land(answer);
+    }
+
+    /** Labels a message with the value in it, or else with its beginning. */
+    @Override
+    public Runnable sent(CourseNetwork.Transfer transfer) {
+        MessageContent content = transfer.content();
+        if (transfer.from() == transfer.to()) { // the picture has no way from a node to itself
+            return () -> reel.tell(transfer.to() + " gets “" + content + "” from itself");
+        }
+        Optional<String> value = content.firstCopy().map(RunRecorder::valueOf);
+        String kind =
+                transfer.answerTo() != null
+                        ? Words.YES
+                        : value.isPresent() ? Words.WRITE : Words.ASK;
+        String label = value.orElseGet(() -> content.toString().replaceFirst("(?<=\\w)\\[.*", ""));
+        Words words = new Words(kind, VersionBook.label(label), content.toString());
+        int message = reel.fly(transfer.from().number, transfer.to().number, words);
+        return () -> reel.land(message);
+    }
+
+    @Override
+    public void eventEnded() {
+        List<NodeState> states = cluster.machines.stream().map(this::stateOf).toList();
+        reel.next(cluster.loop.nowNanos() / 1_000, states);
+    }
+
+    private NodeState stateOf(SimulatedMachine machine) {
+        List<NodeState.Hint> hints = new ArrayList<>();
+        for (String key : KEYS) {
+            for (SimulatedMachine owner : cluster.machines) {
+                Copy copy = machine.hints.get(new CourseNode.Hint(owner.name, key));
+                if (copy != null) {
+                    hints.add(new NodeState.Hint(KEYS.indexOf(key), owner.number, numberOf(copy)));
+                }
+            }
+        }
+        List<Integer> copies = KEYS.stream().map(machine.copies::get).map(this::numberOf).toList();
+        List<Integer> cutOff =
+                cluster.machines.stream()
+                        .filter(other -> cluster.network.isCut(machine, other))
+                        .map(other -> other.number)
+                        .toList();
+        String condition = machine.isUp() ? "up" : "down";
+        return new NodeState(condition, copies, hints, "", 0, cutOff, List.of());
+    }
+
+    private int numberOf(@Nullable Copy copy) {
+        if (copy == null) {
+            return NodeState.NOTHING;
+        }
+        String value = valueOf(copy);
+        String writer = cluster.names.contains("" + copy.writer()) ? copy.writer() : "unknown";
+        // The hash keeps two values apart that a student has given the same time and writer.
+        Version version = new Version(copy.time(), new NodeId(writer), value.hashCode());
+        versions.learn(
+                copy.value() == null
+                        ? new Cell.Tombstone(version)
+                        : new Cell.Live(version, value.getBytes(UTF_8), "", Cell.NEVER));
+        return versions.numberOf(version);
+    }
+
+    private static String valueOf(Copy copy) {
+        return copy.value() == null ? "deleted" : copy.value();
+    }
+
+    private Recording.Ring ring() {
+        List<Recording.Arc> arcs = new ArrayList<>();
+        for (long sample = 1; sample <= RING_SAMPLES; sample++) {
+            long position = sample * CourseNode.RING_SIZE / RING_SAMPLES - 1;
+            String first = cluster.machines.getFirst().preferenceList(position).getFirst();
+            int owner = cluster.machine(first).number;
+            if (!arcs.isEmpty() && arcs.getLast().node() == owner) {
+                arcs.removeLast();
+            }
+            arcs.add(new Recording.Arc(360.0 * sample / RING_SAMPLES, owner));
+        }
+        List<List<Integer>> orders =
+                KEYS.stream()
+                        .map(cluster::preferenceList)
+                        .map(list -> list.stream().map(machine -> machine.number).toList())
+                        .toList();
+        return new Recording.Ring(arcs, orders);
+    }
+
+    /** Adds a last step, which has the whole story and begins with the broken promise. */
+    private Replay finish(Recording.Ring ring, BrokenPromise broken) {
+        beginStep(story.isEmpty() ? broken.situation : String.join(" ", story), "the run ends");
+        Finding finding = new Finding(reel.events.size() - 1, broken.sentence());
+        cluster.end(); // or the messages that are on their way would look lost
+        reel.end(reel.events.size() - 1, "");
+        Recording recording =
+                new Recording(
+                        cluster.names,
+                        new Recording.Quorums(CourseNode.N, CourseNode.R, CourseNode.W, 1),
+                        List.of(ring),
+                        KEYS.stream().map(RunRecorder::placeOf).toList(),
+                        versions.list(),
+                        List.copyOf(reel.states.keySet()),
+                        reel.events,
+                        reel.messages,
+                        List.of(),
+                        reel.steps,
+                        new Told(List.copyOf(requests.values()), List.of()),
+                        finding);
+        return new Replay(Replay.FORMAT, 0, reel.scenes, recording);
+    }
+
+    private static Recording.Place placeOf(String key) {
+        return new Recording.Place(key, 360.0 * CourseNode.position(key) / CourseNode.RING_SIZE);
+    }
+}

@@ -1,0 +1,15 @@
+/**
+ * The course "Build your own Dynamo" (docs/course.md). A student extends {@code CourseNode}, which
+ * is the only public class here and is released.
+ *
+ * <p>{@code CourseCommand} looks for the shortest {@code CourseCheck} of each {@code CourseStep}
+ * that fails. Most checks run actions on a {@code CourseCluster}, while {@code ClientRequest} and
+ * {@code DiskChecker} watch the promises. {@code StoryPrinter} describes a failed run in the
+ * terminal, and {@code RunRecorder} for the player of the lessons.
+ *
+ * <p>This package uses no library, so that {@code target/classes} is its whole class path.
+ */
+@NullMarked
+package dev.minidynamo.teaching.course;
+
+import org.jspecify.annotations.NullMarked;
