@@ -7,6 +7,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -26,6 +27,12 @@ public record Flags(Map<String, String> values, List<String> properties) {
 
     private static final Pattern PROPERTY =
             Pattern.compile("--([\\w-]+\\.[\\w.\\[\\]-]+)(=.*)?", Pattern.DOTALL);
+
+    private static final List<String> PREFIXES =
+            List.of("dynamo", "server", "spring", "logging", "management");
+
+    /** The flags whose value is a list with commas. */
+    private static final Set<String> LISTS = Set.of("hosts", "join");
 
     /**
      * The arguments that keep Spring Boot from reacting to the environment variable {@code
@@ -58,8 +65,7 @@ public record Flags(Map<String, String> values, List<String> properties) {
      * Fails if they contain anything but Spring properties.
      */
     public static Flags of(CommandSpec spec, List<String> others) {
-        List<String> unknown =
-                others.stream().filter(flag -> !PROPERTY.matcher(flag).matches()).toList();
+        List<String> unknown = others.stream().filter(flag -> !isProperty(flag, spec)).toList();
         if (!unknown.isEmpty()) {
             throw new UnmatchedArgumentException(spec.commandLine(), unknown);
         }
@@ -70,7 +76,40 @@ public record Flags(Map<String, String> values, List<String> properties) {
                 values.put(option.longestName().substring(2), value.toString());
             }
         }
+        for (String name : values.keySet()) {
+            // Spring would join the two values with a comma, which is right only for lists.
+            if (!LISTS.contains(name) && hasProperty(others, name)) {
+                throw new StartRefused(
+                        "%s is given twice, as --%1$s and as --dynamo.%1$s.".formatted(name));
+            }
+        }
         return new Flags(values, List.copyOf(others));
+    }
+
+    /**
+     * Whether an argument is a Spring property. Any name with a dot can be one, except our own flag
+     * with a dot, as in {@code --data.dir}, and a slip in a usual prefix, as in {@code
+     * --sever.port}.
+     */
+    private static boolean isProperty(String argument, CommandSpec spec) {
+        Matcher property = PROPERTY.matcher(argument);
+        if (!property.matches()) {
+            return false;
+        }
+        String name = property.group(1).toLowerCase(Locale.ROOT);
+        String prefix = name.substring(0, name.indexOf('.'));
+        return spec.findOption("--" + name.replace('.', '-')) == null
+                && PREFIXES.stream().noneMatch(usual -> Spelling.isSlipOf(prefix, usual));
+    }
+
+    /** Whether a setting is on the command line, as a flag or as a property. */
+    public boolean has(String name) {
+        return values.containsKey(name) || hasProperty(properties, name);
+    }
+
+    private static boolean hasProperty(List<String> properties, String name) {
+        return properties.stream()
+                .anyMatch(property -> property.startsWith("--dynamo." + name + "="));
     }
 
     /** Returns the flags as Spring arguments, which take precedence over all other sources. */

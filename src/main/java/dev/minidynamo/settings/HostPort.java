@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 /** A host and a TCP port; {@code 0.0.0.0} stands for every address of this machine. */
 public record HostPort(String host, int port) {
 
-    static final int LAST = 65_535;
+    public static final int LAST = 65_535;
 
     /** The description of valid addresses, for error messages. */
     public static final String ACCEPTED =

@@ -13,11 +13,14 @@ import org.springframework.core.convert.support.GenericConversionService;
 import org.springframework.core.env.CommandLinePropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 import java.time.Duration;
-import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -62,28 +65,53 @@ public final class SettingsBinder {
         type(Mode.class, SettingsBinder::mode);
     }
 
+    /** A value in which {@code ${NAME}} is not replaced. */
+    private record PlainText(String text) {}
+
     private SettingsBinder() {}
 
     /**
      * Binds the properties to a record. Empty values, such as empty variables, count as not set.
      */
     public static <T> T bind(ConfigurableEnvironment environment, Class<T> type) {
-        Collection<String> plain = plainTexts(environment).values();
         PlaceholdersResolver values =
                 value -> {
-                    String given = String.valueOf(value);
                     String text =
-                            plain.contains(given)
-                                    ? given
-                                    : environment.resolveRequiredPlaceholders(given);
+                            value instanceof PlainText plain
+                                    ? plain.text()
+                                    : environment.resolveRequiredPlaceholders(
+                                            String.valueOf(value));
                     return text.isBlank() ? null : text;
                 };
         try {
-            return new Binder(ConfigurationPropertySources.get(environment), values, TYPES)
+            return new Binder(
+                            ConfigurationPropertySources.from(withPlainTexts(environment)),
+                            values,
+                            TYPES)
                     .bindOrCreate(PREFIX, type);
         } catch (BindException e) {
             throw explained(e);
         }
+    }
+
+    /** Returns the sources of properties, in which flags and variables are {@link PlainText}. */
+    private static MutablePropertySources withPlainTexts(ConfigurableEnvironment environment) {
+        MutablePropertySources sources =
+                new MutablePropertySources(environment.getPropertySources());
+        for (String name : TYPED) {
+            if (sources.get(name) instanceof EnumerablePropertySource<?> typed) {
+                Map<String, Object> texts = new LinkedHashMap<>();
+                for (String property : typed.getPropertyNames()) {
+                    texts.put(property, new PlainText(String.valueOf(typed.getProperty(property))));
+                }
+                sources.replace(
+                        name,
+                        typed instanceof SystemEnvironmentPropertySource
+                                ? new SystemEnvironmentPropertySource(name, texts)
+                                : new MapPropertySource(name, texts));
+            }
+        }
+        return sources;
     }
 
     /**

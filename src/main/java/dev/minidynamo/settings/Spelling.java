@@ -1,5 +1,6 @@
 package dev.minidynamo.settings;
 
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;
@@ -19,6 +20,15 @@ public final class Spelling {
                 .min(
                         Comparator.<String>comparingInt(name -> distance(typed, name))
                                 .thenComparing(name -> name.charAt(0) != typed.charAt(0)));
+    }
+
+    /** Whether a word differs from a name in one letter, or in the order of two letters. */
+    static boolean isSlipOf(String typed, String name) {
+        int distance = distance(typed, name);
+        return distance == 1
+                || (distance == 2
+                        && Arrays.equals(
+                                typed.chars().sorted().toArray(), name.chars().sorted().toArray()));
     }
 
     /** Returns how many letters must be inserted, deleted or replaced (Levenshtein distance). */

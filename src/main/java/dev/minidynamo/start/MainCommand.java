@@ -20,12 +20,17 @@ import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IHelpSectionRenderer;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 
 import java.security.Security;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The command line. Without a command, runs one node if {@code --id} is given, or else a whole
@@ -82,7 +87,7 @@ final class MainCommand extends ServerCommand {
 
     @Override
     void start(Flags flags) {
-        if (flags.values().containsKey("id")) {
+        if (flags.has("id")) {
             NodeApplication.run(flags);
         } else {
             LocalCluster.run(flags);
@@ -115,6 +120,10 @@ final class MainCommand extends ServerCommand {
         Failures failures = new Failures();
         line.setParameterExceptionHandler(failures);
         line.setExecutionExceptionHandler(failures);
+        line.setExecutionStrategy(parsed -> {
+            refuseWordsBeforeCommands(parsed);
+            return new CommandLine.RunLast().execute(parsed);
+        });
         line.setOut(PlainLocale.writer(System.out));
         line.setErr(PlainLocale.writer(System.err));
         line.setUsageHelpAutoWidth(true);
@@ -130,6 +139,28 @@ final class MainCommand extends ServerCommand {
                 .usageMessage()
                 .description("Print a completion script for bash and zsh.");
         return line;
+    }
+
+    /** Only the last command of a line runs, so nothing would obey the words before its name. */
+    private static void refuseWordsBeforeCommands(ParseResult parsed) {
+        for (ParseResult before = parsed; before.hasSubcommand(); before = before.subcommand()) {
+            CommandSpec command = before.subcommand().commandSpec();
+            Optional<String> word =
+                    Stream.concat(
+                                    before.unmatched().stream(),
+                                    before.matchedOptions().stream()
+                                            .filter(option ->
+                                                    !option.usageHelp() && !option.versionHelp())
+                                            .map(option -> option.names()[0]))
+                            .findFirst();
+            if (word.isPresent()) {
+                String name = word.get().split("=", 2)[0];
+                throw new ParameterException(
+                        command.commandLine(),
+                        "%s stands before the command %s, but the command must come first"
+                                .formatted(name, command.name()));
+            }
+        }
     }
 
     private static FlagTable flags(CommandLine program, String command) {

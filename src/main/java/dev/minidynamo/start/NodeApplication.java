@@ -86,6 +86,7 @@ final class NodeApplication {
         if (!context.containsBean(HELD_PORT)) {
             settings.requireFree(listen, "node " + self);
         }
+        WebAddress.movedWarning(settings, listen, place.self()).ifPresent(LOG::warn);
         tellOfOldData(settings, self);
         tls.register(context);
         WebAddress.set(context, listen, tls);

@@ -11,7 +11,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 
-import java.util.Set;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Prepares a Spring application before its beans are created: reads and checks the {@link
@@ -31,12 +32,12 @@ interface ServerSetup {
         UnknownSettings.refuse(context.getEnvironment());
         Settings settings = SettingsBinder.bind(context.getEnvironment(), Settings.class);
         context.getBeanFactory().registerSingleton("settings", settings);
-        Set<String> plain = SettingsBinder.plainTexts(context.getEnvironment()).keySet();
-        if (!plain.isEmpty() && !settings.supervised()) {
-            LOG.warn(
-                    "{} contains ${...}, which is plain text there. Only application.yaml replaces"
-                            + " it by the value of a variable.",
-                    String.join(", ", plain));
+        List<String> warnings =
+                new ArrayList<>(WebAddress.ignoreForeignPorts(context.getEnvironment()));
+        String[] visible = ProcessHandle.current().info().arguments().orElse(new String[0]);
+        warnings.addAll(SettingWarnings.of(context.getEnvironment(), List.of(visible)));
+        if (!settings.supervised()) { // otherwise the parent process has shown them
+            warnings.forEach(LOG::warn);
         }
         // Removes a label that Spring Boot adds to metrics: a class name, which may change.
         context.registerBean(

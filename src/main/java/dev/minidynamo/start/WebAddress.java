@@ -1,5 +1,6 @@
 package dev.minidynamo.start;
 
+import dev.minidynamo.model.ClusterConfig;
 import dev.minidynamo.settings.HostPort;
 import dev.minidynamo.settings.Settings;
 import dev.minidynamo.settings.StartRefused;
@@ -11,8 +12,14 @@ import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The address at which the web server of a Spring application listens. */
 final class WebAddress {
@@ -33,6 +40,66 @@ final class WebAddress {
         return listen != null || port.isBlank()
                 ? listen
                 : parse(environment.getProperty(HOST, LOOPBACK), port);
+    }
+
+    /**
+     * Removes the variables for ports whose value is no port, and returns a warning for each.
+     * Kubernetes sets {@code SERVER_PORT=tcp://…} if there is a service with the name "server".
+     */
+    static List<String> ignoreForeignPorts(ConfigurableEnvironment environment) {
+        List<String> warnings = new ArrayList<>();
+        String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
+        if (environment.getPropertySources().get(name) instanceof MapPropertySource source) {
+            Map<String, Object> variables = new HashMap<>(source.getSource());
+            for (String variable : List.of("SERVER_PORT", "MANAGEMENT_SERVER_PORT")) {
+                String value = String.valueOf(variables.getOrDefault(variable, "")).strip();
+                // For management, Spring Boot takes -1 as no port, and 0 as any free port.
+                if (!value.isEmpty() && !isPort(value, variable.equals("SERVER_PORT") ? 1 : -1)) {
+                    variables.remove(variable);
+                    warnings.add(
+                            variable + " is \"" + value + "\", which is no port; it is ignored.");
+                }
+            }
+            if (!warnings.isEmpty()) {
+                environment
+                        .getPropertySources()
+                        .replace(name, new SystemEnvironmentPropertySource(name, variables));
+            }
+        }
+        return warnings;
+    }
+
+    private static boolean isPort(String text, int lowest) {
+        return text.matches("-?\\d{1,5}")
+                && Integer.parseInt(text) >= lowest
+                && Integer.parseInt(text) <= HostPort.LAST;
+    }
+
+    /**
+     * Returns a warning if Spring Boot's properties have moved a node away from the address at
+     * which the other nodes call it. Such variables are often meant for another program.
+     */
+    static Optional<String> movedWarning(
+            Settings settings, HostPort listen, ClusterConfig.Member node) {
+        HostPort called = HostPort.parse(node.address());
+        boolean sameHost =
+                listen.host().equals(called.host())
+                        || listen.host().equals("0.0.0.0")
+                        || (listen.loopback() && called.loopback());
+        if (settings.listen() != null
+                || settings.addr() != null
+                || (sameHost && listen.port() == called.port())) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "%s listens at %s, because %s is set, but the other nodes call it at %s."
+                        .formatted(
+                                node.id(),
+                                listen,
+                                listen.port() == called.port()
+                                        ? "server.address or SERVER_ADDRESS"
+                                        : "server.port or SERVER_PORT",
+                                called));
     }
 
     /** Returns the chosen address, or {@code usual} for what the user has not chosen. */

@@ -59,11 +59,7 @@ final class ClusterLauncher {
         arguments.add("--listen=127.0.0.1:" + port);
         arguments.addAll(plan.flags);
         return RealProcess.start(
-                ClusterPlan.JVM_FLAGS,
-                program(plan.jar),
-                arguments,
-                environment("agent"),
-                log("agent"));
+                plan.jvmFlags, program(plan.jar), arguments, environment("agent"), log("agent"));
     }
 
     /** What runs another jar, or the one under test if that is null. */

@@ -12,6 +12,17 @@ import java.util.List;
 class VariablesIT {
 
     @Test
+    void nodesGetTheSystemPropertiesOfTheDashboard() {
+        try (RealCluster cluster =
+                RealCluster.of(1).jvmFlags("-Ddynamo.api-token=token").startWithDashboard()) {
+            assertThat(cluster.send("GET", cluster.url("n1") + "/kv/a", null).statusCode())
+                    .isEqualTo(401);
+            assertThat(cluster.log("agent"))
+                    .containsOnlyOnce("-Ddynamo.api-token is on the command line");
+        }
+    }
+
+    @Test
     void aDebuggerAndAPortForManagementDoNotKeepNodesFromStarting() {
         List<Integer> ports = RealFolder.freePorts(2);
         String debugger =

@@ -114,6 +114,16 @@ class SettingsTest {
     }
 
     @Test
+    void aFileMayReferToAVariableEvenIfAnotherVariableHasTheSameText() {
+        Map<String, Object> variables = Map.of("HUSH", "x", "DYNAMO_API_TOKEN", "${HUSH}");
+        Settings settings =
+                SettingsBinder.bind(
+                        environment(Map.of("dynamo.secret", "${HUSH}"), variables), Settings.class);
+        assertThat(settings.secret()).isEqualTo("x");
+        assertThat(settings.apiToken()).isEqualTo("${HUSH}");
+    }
+
+    @Test
     void aFileMayReferToAVariable() {
         Map<String, Object> file =
                 Map.of("dynamo.secret", "${HUSH}", "dynamo.api-token", "\\${HUSH}");
