@@ -35,7 +35,7 @@ class MergedSiblingsTest {
         for (int i = 1; i <= 8; i++) {
             assertThat(rig.apply("cart", added(i, 1_000_000))).isEqualTo(new Reply.Written());
         }
-        assertThat(rig.apply("cart", added(9, 1_000_000)).isRefusal(Reply.Reason.UNSUPPORTED))
+        assertThat(rig.apply("cart", added(9, 1_000_000)).isRefusal(Reply.Reason.OVERLOADED))
                 .isTrue();
         assertThat(rig.compact()).startsWith("Compacted");
         Version merged = StoreRig.version(20);
