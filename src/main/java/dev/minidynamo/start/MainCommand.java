@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -70,6 +71,10 @@ import java.util.stream.Stream;
         })
 final class MainCommand extends ServerCommand {
 
+    /** The arguments that start a node or the lessons alone. */
+    private static final Pattern COMPUTES_MUCH =
+            Pattern.compile("--?(dynamo\\.)?id(=.*)?|simulate");
+
     /** Runs a command and returns its exit status, or {@link #RUNNING} if it is a server. */
     static int execute(String... args) {
         if (ServerLoader.startsServer(args)) {
@@ -77,6 +82,9 @@ final class MainCommand extends ServerCommand {
             // Without this, Java calls a restarted container at its old address for 30 seconds.
             Security.setProperty("networkaddress.cache.ttl", "1");
             Security.setProperty("networkaddress.cache.negative.ttl", "1");
+            if (Stream.of(args).noneMatch(COMPUTES_MUCH.asMatchPredicate())) {
+                OptimisingCompiler.disable();
+            }
         }
         try {
             return commandLine().execute(Flags.normalise(PlainLocale.typed(args)));
