@@ -56,9 +56,13 @@ public class Grade {
         System.exit(run(command));
     }
 
-    /** Returns whether the grader and the launcher are compiled, and the grader is up to date. */
+    /** Returns whether this Java can load the launcher, and the grader is up to date. */
     private static boolean isBuilt() throws IOException {
-        if (!Files.exists(CLASSES.resolve(LAUNCHER.replace('.', '/') + ".class"))) {
+        try (URLClassLoader loader = classLoader()) {
+            loader.loadClass(LAUNCHER);
+        } catch (ClassNotFoundException | UnsupportedClassVersionError e) {
+            // An IDE may have compiled it for Java 25, and Maven would keep that file.
+            Files.deleteIfExists(CLASSES.resolve(LAUNCHER.replace('.', '/') + ".class"));
             return false;
         }
         try (Stream<Path> sources = Files.list(ROOT.resolve("src/main/java").resolve(GRADER))) {
@@ -74,7 +78,8 @@ public class Grade {
     }
 
     private static void build() throws IOException, InterruptedException {
-        System.out.println("Building the grader. This happens once, and takes about a minute.");
+        System.out.println(
+                "Building the grader. This takes about a minute; later runs take seconds.");
         boolean windows = System.getProperty("os.name").startsWith("Windows");
         List<String> command =
                 new ArrayList<>(
@@ -87,12 +92,16 @@ public class Grade {
 
     /** Asks the program's launcher, which knows where the systems install Java. */
     private static Path jdk() throws IOException, ReflectiveOperationException {
-        try (URLClassLoader loader = new URLClassLoader(new URL[] {CLASSES.toUri().toURL()})) {
+        try (URLClassLoader loader = classLoader()) {
             return (Path) loader.loadClass(LAUNCHER).getMethod("jdk").invoke(null);
         } catch (InvocationTargetException e) {
             stop(e.getCause().getMessage());
             throw e;
         }
+    }
+
+    private static URLClassLoader classLoader() throws IOException {
+        return new URLClassLoader(new URL[] {CLASSES.toUri().toURL()});
     }
 
     private static int run(List<String> command) throws IOException, InterruptedException {

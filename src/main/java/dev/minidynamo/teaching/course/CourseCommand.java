@@ -196,6 +196,7 @@ final class CourseCommand {
         }
         out.println("Watch it: http://localhost:" + port + "/simulate?replay=course");
         out.println(
-                "The link needs \"./mvnw spring-boot:run\" in a second terminal, in this folder.");
+                "The link needs \"./mvnw spring-boot:run\" in a second terminal, in this folder."
+                        + " For another port, add --port=N.");
     }
 }

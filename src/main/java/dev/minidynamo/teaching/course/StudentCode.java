@@ -105,6 +105,7 @@ final class StudentCode {
     private void watch(Thread thread) throws InterruptedException {
         Supplier<String> watched = null;
         long beganNanos = 0;
+        int waitsInARow = 0;
         while (!thread.join(WATCH_INTERVAL)) {
             Supplier<String> call = running;
             long nanos = ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId());
@@ -113,7 +114,9 @@ final class StudentCode {
                 beganNanos = nanos;
             }
             Thread.State state = thread.getState();
-            boolean waits = state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING;
+            boolean parked = state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING;
+            waitsInARow = parked ? waitsInARow + 1 : 0;
+            boolean waits = waitsInARow > 1; // a single one can be a lock within Java
             if (call != null && (waits || nanos - beganNanos > MAX_CALL_TIME.toNanos())) {
                 BrokenPromise broken =
                         waits

@@ -142,6 +142,15 @@ class CourseTest {
     }
 
     @Test
+    void aRunThatIsTooLargeForThePlayerGetsNoLink() throws Exception {
+        var flood =
+                solutionWith("ask(node, request,", "while (!node.equals(me)) ask(node, request,");
+
+        assertThat(grade(flood, 0).output).contains("No endless loops").doesNotContain("Watch it");
+        assertThat(replayFile()).doesNotExist();
+    }
+
+    @Test
     void oneStepCanBeGradedAlone() throws Exception {
         var withoutReadRepair = solutionWith("BY_VERSION.compare(copy, newest) < 0", "false");
 
