@@ -18,12 +18,9 @@ import dev.minidynamo.network.FileDisk;
 import dev.minidynamo.network.HttpTransport;
 import dev.minidynamo.network.SystemClock;
 import dev.minidynamo.network.WorkerThread;
-import dev.minidynamo.node.api.BatchController;
 import dev.minidynamo.node.api.OnLoop;
 import dev.minidynamo.node.keys.ApiOptions;
 import dev.minidynamo.node.keys.NodeContext;
-import dev.minidynamo.node.notes.Notes;
-import dev.minidynamo.node.notes.NotesController;
 import dev.minidynamo.settings.Settings;
 import dev.minidynamo.storage.store.StoreOptions;
 import dev.minidynamo.storage.wal.LogOptions;
@@ -36,7 +33,6 @@ import org.springframework.boot.jetty.servlet.JettyServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Primary;
 
 import java.io.File;
@@ -52,7 +48,6 @@ import javax.net.ssl.SSLContext;
  * parts. The simulator creates its nodes with the same {@link NodeAssembly}.
  */
 @Configuration(proxyBeanMethods = false)
-@Import({StoreConfiguration.class, Notes.class, NotesController.class})
 public class NodeConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeConfiguration.class);
@@ -146,11 +141,12 @@ public class NodeConfiguration {
             WorkerThread backgroundWorker,
             WorkerThread readWorker,
             HttpTransport transport,
-            Notes notes) {
+            NamedTimers timers,
+            ObjectProvider<NodeAssemblyFactory> assemblies) {
         NodePorts ports =
                 new NodePorts(
                         clock,
-                        loop,
+                        timers.scheduler(),
                         disk,
                         logWorker,
                         hintWorker,
@@ -160,7 +156,8 @@ public class NodeConfiguration {
                         transport,
                         NodeConfiguration::halt,
                         LOG::info);
-        NodeAssembly assembly = notes.assembly(options(), ports);
+        NodeAssembly assembly =
+                assemblies.getIfAvailable(() -> NodeAssembly::new).create(options(), ports);
         return new OnLoop(loop, Long.MAX_VALUE)
                 .await((ready, failed) -> assembly.assemble(ready, failed::accept));
     }
@@ -172,13 +169,9 @@ public class NodeConfiguration {
     }
 
     @Bean
-    BatchController batchController(EventLoop loop, Clock clock, Node node, LinkFaults faults) {
-        BatchAdmission admission =
-                new BatchAdmission(
-                        node,
-                        peer -> node.ring().members().contains(peer),
-                        BatchAdmission.MAX_AGE_MILLIS);
-        return new BatchController(loop, clock, node, node.handler(), faults, admission);
+    BatchAdmission batchAdmission(Node node) {
+        return new BatchAdmission(
+                node, peer -> node.ring().members().contains(peer), BatchAdmission.MAX_AGE_MILLIS);
     }
 
     private NodeOptions options() {
@@ -224,7 +217,8 @@ public class NodeConfiguration {
 
     @Bean
     NodeContext nodeView(Node node, HttpTransport transport) {
-        return new NodeContext(self, node.ring(), transport::otherRings);
+        return new NodeContext(
+                self, node.ring(), transport::otherRings, node.rings()::sloppyConfig);
     }
 
     @Bean

@@ -7,10 +7,10 @@ import dev.minidynamo.network.DataDirectoryInUseException;
 import dev.minidynamo.network.EventLoop;
 import dev.minidynamo.network.FileDisk;
 import dev.minidynamo.node.Joining;
+import dev.minidynamo.node.NodeAssemblyFactory;
 import dev.minidynamo.node.NodeConfiguration;
-import dev.minidynamo.node.NodeLifecycle;
-import dev.minidynamo.node.api.NodeApi;
-import dev.minidynamo.node.observe.ActuatorServlet;
+import dev.minidynamo.node.notes.Notes;
+import dev.minidynamo.node.notes.NotesController;
 import dev.minidynamo.settings.Flags;
 import dev.minidynamo.settings.HostPort;
 import dev.minidynamo.settings.Settings;
@@ -19,11 +19,19 @@ import dev.minidynamo.settings.Tls;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.boot.context.TypeExcludeFilter;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.ComponentScan;
+import org.springframework.context.annotation.ComponentScan.Filter;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.FilterType;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.scheduling.annotation.EnableScheduling;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,18 +44,38 @@ import java.util.List;
 /**
  * Runs one node in this process.
  *
- * <p>This Spring application imports exactly the configurations that it needs. That makes it start
- * faster than with Spring Boot's autoconfiguration.
+ * <p>This Spring application finds its beans in the package {@code node}. These import only the
+ * autoconfigurations that a node needs, which makes it start faster.
  */
 @Configuration(proxyBeanMethods = false)
-@Import({NodeConfiguration.class, NodeLifecycle.class, NodeApi.class, ActuatorServlet.class})
-final class NodeApplication {
+@ComponentScan(
+        basePackageClasses = NodeConfiguration.class,
+        excludeFilters = @Filter(type = FilterType.CUSTOM, classes = TypeExcludeFilter.class))
+@EnableScheduling
+@Import({Notes.class, NotesController.class})
+public final class NodeApplication {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeApplication.class);
     private static final String HELD_PORT = "heldPort";
     private static final Duration HALT_AFTER = Duration.ofSeconds(5);
 
     private NodeApplication() {}
+
+    @Bean
+    static NodeAssemblyFactory nodeWithNotes(Notes notes) {
+        return notes::assembly;
+    }
+
+    /** Prepares an application that {@link #run} has not started, as in a Spring Boot test. */
+    @Bean
+    static BeanFactoryPostProcessor setupWithoutCommand(ConfigurableApplicationContext context) {
+        ServerSetup setup = NodeApplication::prepare;
+        return beans -> {
+            if (!beans.containsSingleton("settings")) {
+                setup.initialize(context);
+            }
+        };
+    }
 
     static void run(Flags flags) {
         ApplicationContext context =
@@ -88,12 +116,22 @@ final class NodeApplication {
         }
         WebAddress.movedWarning(settings, listen, place.self()).ifPresent(LOG::warn);
         tellOfOldData(settings, self);
+        warnOfTokenWithoutSecret(settings);
         tls.register(context);
         WebAddress.set(context, listen, tls);
         FileDisk disk = open(settings.dataOf(self));
         context.registerBean("disk", FileDisk.class, () -> disk);
         context.registerBean("clusterConfig", ClusterConfig.class, () -> cluster);
         context.registerBean(Place.class, () -> place);
+    }
+
+    private static void warnOfTokenWithoutSecret(Settings settings) {
+        String token = settings.apiToken();
+        if (token != null && !token.isEmpty() && settings.secrets().isEmpty()) {
+            LOG.warn(
+                    "The API token is set, but no secret. Without the token, values can still be"
+                            + " read and changed under /internal. Set DYNAMO_SECRET too.");
+        }
     }
 
     /** Finds the place of this node. Holds its port if the user has not chosen one. */

@@ -79,7 +79,10 @@ class AdminController {
                         .toList();
         if (dropped.isEmpty()) {
             throw Problem.badRequest(
-                    "target is \"" + target + "\"; it must be one of " + ring.nodes());
+                    "target is \""
+                            + Problem.excerpt(target)
+                            + "\"; it must be one of "
+                            + ring.nodes());
         }
         loop.run(() -> dropped.forEach(hints::dropAll));
         return Map.of("dropped", dropped.stream().map(NodeId::value).toList());

@@ -1,31 +1,30 @@
 package dev.minidynamo.node.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+
 import dev.minidynamo.client.Json;
 import dev.minidynamo.core.antientropy.AntiEntropyStatus;
 import dev.minidynamo.core.coordinator.CoordinatorStatus;
 import dev.minidynamo.model.ports.Scheduler;
-import dev.minidynamo.node.keys.Admission;
 import dev.minidynamo.node.keys.AnswerSender;
-import dev.minidynamo.node.keys.Answers;
 import dev.minidynamo.node.keys.ApiOptions;
 import dev.minidynamo.node.keys.KeyArguments;
-import dev.minidynamo.node.keys.KeyController;
 import dev.minidynamo.node.keys.NodeContext;
-import dev.minidynamo.node.keys.Operations;
 
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
-import org.springframework.http.converter.HttpMessageConverter;
+import org.springframework.http.converter.HttpMessageConverters;
 import org.springframework.http.converter.StringHttpMessageConverter;
 import org.springframework.http.converter.json.JacksonJsonHttpMessageConverter;
+import org.springframework.web.method.support.HandlerMethodArgumentResolver;
+import org.springframework.web.method.support.HandlerMethodReturnValueHandler;
 import org.springframework.web.servlet.DispatcherServlet;
-import org.springframework.web.servlet.mvc.method.annotation.HttpEntityMethodProcessor;
-import org.springframework.web.servlet.mvc.method.annotation.HttpHeadersReturnValueHandler;
-import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
+import org.springframework.web.servlet.config.annotation.DelegatingWebMvcConfiguration;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
-import org.springframework.web.servlet.mvc.method.annotation.RequestResponseBodyMethodProcessor;
 
 import tools.jackson.databind.annotation.JsonAppend;
 import tools.jackson.databind.cfg.ContextAttributes;
@@ -35,19 +34,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
-/** Configures Spring MVC for the controllers of a node. */
+/**
+ * Configures Spring MVC for the controllers of a node, and applies each {@link WebMvcConfigurer}.
+ */
 @Configuration(proxyBeanMethods = false)
-@Import({
-    WebServerConfiguration.class,
-    KeyController.class,
-    Operations.class,
-    Admission.class,
-    Answers.class,
-    Entrance.class,
-    Farewell.class,
-    BlockingControllers.class
-})
-class ApiConfiguration {
+@Import(ApiConfiguration.Mvc.class)
+class ApiConfiguration implements WebMvcConfigurer {
 
     /**
      * The JSON mapper for answers. It adds the fields {@code lastPushed} and {@code restamped},
@@ -63,71 +55,76 @@ class ApiConfiguration {
                                     .withSharedAttributes(Map.of("lastPushed", 0, "restamped", 0)))
                     .build();
 
+    private static final JsonMapper ACTUATOR =
+            JsonMapper.builder()
+                    .changeDefaultPropertyInclusion(
+                            all -> all.withValueInclusion(JsonInclude.Include.NON_NULL))
+                    .build();
+
     @JsonAppend(attrs = @JsonAppend.Attr("lastPushed"))
     private interface Pushed {}
 
     @JsonAppend(attrs = @JsonAppend.Attr("restamped"))
     private interface Restamped {}
 
+    private final Scheduler loop;
+    private final NodeContext node;
+    private final ApiOptions options;
+
+    ApiConfiguration(Scheduler loop, NodeContext node, ApiOptions options) {
+        this.loop = loop;
+        this.node = node;
+        this.options = options;
+    }
+
+    @Override
+    public void addArgumentResolvers(List<HandlerMethodArgumentResolver> resolvers) {
+        resolvers.add(new KeyArguments(node, options));
+    }
+
+    @Override
+    public void addReturnValueHandlers(List<HandlerMethodReturnValueHandler> handlers) {
+        handlers.add(new AnswerSender(loop));
+    }
+
+    @Override
+    public void configureMessageConverters(HttpMessageConverters.ServerBuilder converters) {
+        JacksonJsonHttpMessageConverter json = new JacksonJsonHttpMessageConverter(ANSWERS);
+        json.registerMappersForType(
+                OperationResponseBody.class,
+                mappers ->
+                        json.getSupportedMediaTypes().forEach(type -> mappers.put(type, ACTUATOR)));
+        converters
+                .withStringConverter(new StringHttpMessageConverter(StandardCharsets.UTF_8))
+                .withJsonConverter(json);
+    }
+
     @Bean
-    OnLoop onLoop(Scheduler loop, ApiOptions options) {
+    OnLoop onLoop() {
         return new OnLoop(loop, options.times().bodyMillis());
     }
 
-    /** Creates the servlet of the controllers, without Spring's support for pages and forms. */
     @Bean
     DispatcherServlet dispatcherServlet() {
         DispatcherServlet servlet = new DispatcherServlet();
-        servlet.setPublishEvents(false); // nothing listens, and each event costs time
+        servlet.setPublishEvents(false); // each event costs time
         return servlet;
     }
 
     @Bean
-    ServletRegistrationBean<DispatcherServlet> controllers(DispatcherServlet dispatcher) {
-        ServletRegistrationBean<DispatcherServlet> bean =
-                new ServletRegistrationBean<>(dispatcher, "/");
-        bean.setLoadOnStartup(1);
-        return bean;
+    ServletRegistrationBean<DispatcherServlet> servletRegistration(DispatcherServlet servlet) {
+        ServletRegistrationBean<DispatcherServlet> registration =
+                new ServletRegistrationBean<>(servlet, "/");
+        registration.setLoadOnStartup(1);
+        return registration;
     }
 
-    /**
-     * Maps {@code /kv} and {@code /internal/batch} before all other routes. Spring matches a path
-     * pattern against every route of a mapping, so a small mapping is faster.
-     */
-    @Bean
-    RequestMappingHandlerMapping frequentRoutes() {
-        RequestMappingHandlerMapping routes =
-                new RequestMappingHandlerMapping() {
-                    @Override
-                    protected boolean isHandler(Class<?> type) {
-                        return type == KeyController.class || type == BatchController.class;
-                    }
-                };
-        routes.setOrder(0);
-        return routes;
-    }
+    /** What {@code @EnableWebMvc} imports, with a faster search for the methods of keys. */
+    static class Mvc extends DelegatingWebMvcConfiguration {
 
-    @Bean
-    RequestMappingHandlerMapping allRoutes() {
-        return new RequestMappingHandlerMapping();
-    }
-
-    @Bean
-    RequestMappingHandlerAdapter handlerAdapter(
-            NodeContext node, ApiOptions options, Admission admission) {
-        List<HttpMessageConverter<?>> converters =
-                List.of(
-                        new StringHttpMessageConverter(StandardCharsets.UTF_8),
-                        new JacksonJsonHttpMessageConverter(ANSWERS));
-        RequestMappingHandlerAdapter adapter = new RequestMappingHandlerAdapter();
-        adapter.setMessageConverters(converters);
-        adapter.setCustomArgumentResolvers(List.of(new KeyArguments(node, options, admission)));
-        adapter.setReturnValueHandlers(
-                List.of(
-                        new AnswerSender(admission, node),
-                        new HttpHeadersReturnValueHandler(),
-                        new HttpEntityMethodProcessor(converters),
-                        new RequestResponseBodyMethodProcessor(converters)));
-        return adapter;
+        @Override
+        protected RequestMappingHandlerMapping createRequestMappingHandlerMapping() {
+            return new KeyFirstMapping();
+        }
     }
 }

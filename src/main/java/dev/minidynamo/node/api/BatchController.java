@@ -15,13 +15,9 @@ import dev.minidynamo.model.protocol.RequestBatch;
 import dev.minidynamo.model.protocol.RequestHandler;
 import dev.minidynamo.model.protocol.WireIdentity;
 import dev.minidynamo.network.HttpTransport;
-import dev.minidynamo.node.keys.Answer;
-import dev.minidynamo.node.keys.BodyReader;
 import dev.minidynamo.node.keys.HttpAnswer;
-import dev.minidynamo.node.keys.KeyArguments;
 import dev.minidynamo.node.keys.Problem;
-
-import jakarta.servlet.http.HttpServletRequest;
+import dev.minidynamo.node.keys.RawRequest;
 
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -30,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 
@@ -47,9 +44,7 @@ public record BatchController(
         LinkFaults faults,
         BatchAdmission admission) {
 
-    static final String PATH = "/internal/batch";
-
-    /** The maximum size of a batch and of its answer. */
+    /** The maximum size of the answer to a batch. */
     private static final int MAX_BYTES = 64 << 20;
 
     private static final int MAX_WAIT_MILLIS = 60_000;
@@ -69,22 +64,18 @@ public record BatchController(
     private static final Reply OVERDUE =
             new Reply.Refused(Reason.DEADLINE_PASSED, "not finished before the request's timeout");
 
-    @PostMapping(PATH)
-    Answer batch(HttpServletRequest request) {
-        String process = Objects.requireNonNullElse(request.getHeader(HttpTransport.PROCESS), "");
-        return send ->
-                new BodyReader(
-                                KeyArguments.coreOf(request),
-                                MAX_BYTES,
-                                MAX_WAIT_MILLIS,
-                                body -> loop.execute(() -> attempt(body, process, send)),
-                                problem -> send.accept(problem.answer()))
-                        .run();
+    @PostMapping("/internal/batch")
+    CompletableFuture<HttpAnswer> batch(RawRequest request) {
+        String process =
+                Objects.requireNonNullElse(request.headers().get(HttpTransport.PROCESS), "");
+        CompletableFuture<HttpAnswer> answer = new CompletableFuture<>();
+        loop.execute(() -> attempt(request.body(), process, answer::complete));
+        return answer;
     }
 
     private void attempt(byte[] body, String process, Consumer<HttpAnswer> send) {
         if (!loop.attempt(() -> answer(body, process, send))) {
-            loop.attempt(() -> send.accept(Problem.bug().answer()));
+            send.accept(Problem.bug().answer());
         }
     }
 

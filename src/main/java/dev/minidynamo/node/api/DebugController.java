@@ -21,8 +21,7 @@ import dev.minidynamo.node.keys.ExplainView;
 import dev.minidynamo.node.keys.Problem;
 import dev.minidynamo.node.keys.Query;
 import dev.minidynamo.node.keys.RawKey;
-
-import jakarta.servlet.http.HttpServletRequest;
+import dev.minidynamo.node.keys.RawRequest;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
@@ -126,13 +125,13 @@ record DebugController(OnLoop loop, Node node, LinkFaults faults) {
     }
 
     @GetMapping("/explain/**")
-    ResponseEntity<KeyLookup> explain(HttpServletRequest request) {
-        return explain(RawKey.fromPath(request.getRequestURI(), EXPLAIN));
+    ResponseEntity<KeyLookup> explain(RawRequest request) {
+        return explain(RawKey.fromPath(request.path(), EXPLAIN));
     }
 
     @GetMapping("/explain")
-    ResponseEntity<KeyLookup> explainParameter(HttpServletRequest request) {
-        byte[] key = new Query(request.getQueryString(), List.of("key")).bytes("key");
+    ResponseEntity<KeyLookup> explainParameter(RawRequest request) {
+        byte[] key = new Query(request.query(), List.of("key")).bytes("key");
         if (key == null) {
             throw Problem.badRequest(
                     "the key is missing; use /debug/explain/{key} or /debug/explain?key=");

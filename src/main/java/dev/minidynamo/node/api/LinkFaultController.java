@@ -91,7 +91,11 @@ record LinkFaultController(LinkFaults faults, NodeContext node) {
                 .filter(id -> id.value().equals(name))
                 .findFirst()
                 .orElseThrow(() ->
-                        Problem.badRequest("peer is \"" + name + "\"; it must be one of " + peers));
+                        Problem.badRequest(
+                                "peer is \""
+                                        + Problem.excerpt(name)
+                                        + "\"; it must be one of "
+                                        + peers));
     }
 
     private void requireEnabled() {

@@ -30,6 +30,9 @@ import java.util.List;
  */
 final class LoopConnector extends ServerConnector {
 
+    /** Keeps a client that sends without a pause from occupying the loop. */
+    private static final int MAX_READS_IN_A_ROW = 16;
+
     private final EventLoop loop;
 
     /**
@@ -86,8 +89,11 @@ final class LoopConnector extends ServerConnector {
 
         private final SelectionKey key;
 
-        /** Whether the socket may have data that has not been read. */
-        private volatile boolean unread;
+        /**
+         * How often the socket may be read before the loop selects it again. It is 0 when all data
+         * has been read, which saves a system call.
+         */
+        private volatile int readsLeft;
 
         Client(SocketChannel channel, SelectionKey key) {
             super(channel, null, key, LoopConnector.this.getScheduler());
@@ -106,7 +112,9 @@ final class LoopConnector extends ServerConnector {
         }
 
         private void serve() {
-            unread |= key.isReadable();
+            if (key.isReadable()) {
+                readsLeft = MAX_READS_IN_A_ROW;
+            }
             boolean asksAgain = isFillInterested() && !isWriteInterested();
             Runnable task = onSelected();
             if (task == null) {
@@ -134,11 +142,11 @@ final class LoopConnector extends ServerConnector {
 
         @Override
         public int fill(ByteBuffer buffer) throws IOException {
-            if (!unread && !isInputShutdown()) {
+            if (readsLeft <= 0 && !isInputShutdown()) {
                 return 0;
             }
             int filled = super.fill(buffer);
-            unread = filled > 0 && BufferUtil.space(buffer) == 0;
+            readsLeft = filled > 0 && BufferUtil.space(buffer) == 0 ? readsLeft - 1 : 0;
             return filled;
         }
 

@@ -150,7 +150,10 @@ record RingController(OnLoop loop, Node node) {
     private static String address(String field, String text) {
         if (!ADDRESS.matcher(text).matches()) {
             throw Problem.badRequest(
-                    field + " is \"" + text + "\"; it must be host:port, such as 127.0.0.1:9004");
+                    field
+                            + " is \""
+                            + Problem.excerpt(text)
+                            + "\"; it must be host:port, such as 127.0.0.1:9004");
         }
         return text;
     }
@@ -159,7 +162,7 @@ record RingController(OnLoop loop, Node node) {
         try {
             return new NodeId(text);
         } catch (IllegalArgumentException e) {
-            throw Problem.badRequest(String.valueOf(e.getMessage()));
+            throw Problem.badRequest(Problem.excerpt(e.getMessage()));
         }
     }
 

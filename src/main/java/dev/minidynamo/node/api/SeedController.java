@@ -11,14 +11,11 @@ import dev.minidynamo.model.protocol.Reply;
 import dev.minidynamo.model.protocol.Request;
 import dev.minidynamo.model.protocol.RequestHandler;
 import dev.minidynamo.model.protocol.WireIdentity;
-import dev.minidynamo.node.keys.Answers;
 import dev.minidynamo.node.keys.ApiOptions;
-import dev.minidynamo.node.keys.BodyReader;
 import dev.minidynamo.node.keys.NodeContext;
 import dev.minidynamo.node.keys.Problem;
 import dev.minidynamo.node.keys.RawKey;
-
-import jakarta.servlet.http.HttpServletRequest;
+import dev.minidynamo.node.keys.RawRequest;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -28,7 +25,6 @@ import org.springframework.web.bind.annotation.RestController;
 
 import tools.jackson.core.JacksonException;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -79,8 +75,8 @@ record SeedController(
     record Entry(String key, long ts, String writer_id, int value_bytes) {}
 
     @PostMapping("/internal/get")
-    Found get(HttpServletRequest request) throws IOException {
-        Key key = key(body(sent(request), RecordBody.class).key());
+    Found get(RawRequest request) {
+        Key key = key(body(request.body(), RecordBody.class).key());
         return switch (ask(new Request.Read(key, null, false))) {
             case Reply.Found(Cell cell) -> new Found(true, record(key, cell));
             case Reply.Missing _ -> new Found(false, null);
@@ -89,8 +85,8 @@ record SeedController(
     }
 
     @PostMapping("/internal/put")
-    Applied put(HttpServletRequest request) throws IOException {
-        RecordBody sent = body(sent(request), RecordBody.class);
+    Applied put(RawRequest request) {
+        RecordBody sent = body(request.body(), RecordBody.class);
         RecordBody body = sent.record() == null ? sent : sent.record();
         Key key = key(body.key());
         Version version = version(body.ts(), body.writer_id());
@@ -112,8 +108,8 @@ record SeedController(
     @RequestMapping(
             path = "/internal/keys",
             method = {RequestMethod.GET, RequestMethod.POST})
-    Keys keys(HttpServletRequest request) throws IOException {
-        byte[] sent = sent(request);
+    Keys keys(RawRequest request) {
+        byte[] sent = request.body();
         KeysBody wanted =
                 sent.length == 0 ? new KeysBody(null, null, null) : body(sent, KeysBody.class);
         int limit = wanted.limit() == null ? MAX_KEYS : Math.clamp(wanted.limit(), 1, MAX_KEYS);
@@ -130,10 +126,6 @@ record SeedController(
             entries.add(new Entry(one.key().toString(), is.timestamp(), writer, one.valueBytes()));
         }
         return new Keys(entries, page.more());
-    }
-
-    private static byte[] sent(HttpServletRequest request) throws IOException {
-        return request.getInputStream().readAllBytes();
     }
 
     /**
@@ -183,7 +175,7 @@ record SeedController(
         try {
             return new Version(timestamp, writer == null ? node.self() : new NodeId(writer), 0);
         } catch (IllegalArgumentException e) {
-            throw Problem.badRequest("writer_id: " + e.getMessage());
+            throw Problem.badRequest("writer_id: " + Problem.excerpt(e.getMessage()));
         }
     }
 
@@ -192,7 +184,7 @@ record SeedController(
         try {
             byte[] value = Base64.getDecoder().decode(base64 == null ? "" : base64);
             if (value.length > maxBytes) {
-                throw BodyReader.tooLarge(maxBytes);
+                throw Problem.tooLarge(maxBytes);
             }
             return value;
         } catch (IllegalArgumentException e) {
@@ -207,6 +199,6 @@ record SeedController(
         String sentence = "the replica refused the request: " + reason + ", " + detail;
         return reason == Reply.Reason.DISK_FULL
                 ? new Problem(507, sentence)
-                : Answers.retryLater(sentence);
+                : Problem.retryLater(sentence);
     }
 }

@@ -3,12 +3,14 @@ package dev.minidynamo.node.api;
 import dev.minidynamo.model.ports.Clock;
 import dev.minidynamo.model.ports.Scheduler;
 import dev.minidynamo.network.EventLoop;
+import dev.minidynamo.node.gate.NodeGate;
 import dev.minidynamo.node.keys.ApiOptions;
+import dev.minidynamo.node.keys.KeyService;
+import dev.minidynamo.node.keys.NodeContext;
 import dev.minidynamo.node.keys.Problem;
 
 import org.eclipse.jetty.ee11.webapp.AbstractConfiguration;
 import org.eclipse.jetty.ee11.webapp.WebAppContext;
-import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.HttpConfiguration;
@@ -22,6 +24,7 @@ import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.autoconfigure.context.LifecycleAutoConfiguration;
+import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.jetty.autoconfigure.servlet.JettyServletWebServerAutoConfiguration;
 import org.springframework.boot.jetty.servlet.JettyServletWebServerFactory;
@@ -35,17 +38,11 @@ import org.springframework.context.annotation.Import;
 @Import({
     ApplicationAvailabilityAutoConfiguration.class,
     LifecycleAutoConfiguration.class,
+    PropertyPlaceholderAutoConfiguration.class,
     SslAutoConfiguration.class,
     JettyServletWebServerAutoConfiguration.class
 })
 class WebServerConfiguration {
-
-    /**
-     * The rules for URIs. They allow any bytes in the path of a key; {@link Entrance} refuses
-     * ambiguous paths.
-     */
-    private static final UriCompliance KEYS_AS_THEY_ARE =
-            UriCompliance.from("*,-FRAGMENT,-USER_INFO,-UTF16_ENCODINGS");
 
     @Bean
     Connections connections(Scheduler loop, Clock clock, ApiOptions options) {
@@ -56,8 +53,13 @@ class WebServerConfiguration {
     }
 
     @Bean
+    NodeGate gate(ApiOptions options, NodeContext node, KeyService keys) {
+        return new NodeGate(options, node, keys);
+    }
+
+    @Bean
     WebServerFactoryCustomizer<JettyServletWebServerFactory> server(
-            EventLoop loop, Connections connections, Farewell farewell) {
+            EventLoop loop, Connections connections, Farewell farewell, NodeGate gate) {
         return factory -> {
             factory.setContextPath(""); // clients expect a node at the root path
             factory.setThreadPool(threads(loop));
@@ -68,7 +70,10 @@ class WebServerConfiguration {
                             context.setErrorHandler(WebServerConfiguration::refuse);
                         }
                     });
-            factory.addServerCustomizers(server -> farewell.of(prepare(server, loop, connections)));
+            factory.addServerCustomizers(server -> {
+                gate.guard(server);
+                farewell.of(prepare(server, loop, connections));
+            });
         };
     }
 
@@ -77,16 +82,11 @@ class WebServerConfiguration {
         server.setErrorHandler(WebServerConfiguration::refuse);
         server.setDefaultHandler(null);
         server.setDynamic(false); // required for non-blocking handlers
-        server.setHandler(new LingeringHandler(new NonBlockingServlets(server.getHandler())));
         ServerConnector usual = (ServerConnector) server.getConnectors()[0];
         LoopConnector connector = new LoopConnector(server, usual, loop);
         connector.addBean(connections);
-        HttpConfiguration http =
-                connector.getConnectionFactory(HttpConnectionFactory.class).getHttpConfiguration();
-        http.setUriCompliance(KEYS_AS_THEY_ARE);
-        http.setHeaderCacheCaseSensitive(true); // keeps the case of content types
         server.setConnectors(new Connector[] {connector});
-        return http;
+        return connector.getConnectionFactory(HttpConnectionFactory.class).getHttpConfiguration();
     }
 
     /** Returns a thread pool that leaves reading the next request to the event loop. */
@@ -106,14 +106,15 @@ class WebServerConfiguration {
     /** Answers errors of Jetty and Spring, such as an unknown path, with problem details. */
     private static boolean refuse(Request request, Response response, Callback callback) {
         int status = response.getStatus();
-        String path = request.getHttpURI().getPath();
+        String path = Problem.excerpt(request.getHttpURI().getPath());
+        Object message = request.getAttribute(ErrorHandler.ERROR_MESSAGE);
         String detail =
                 switch (status) {
                     case 404 -> "there is no resource at " + path;
                     case 405 -> "this method is not supported at " + path;
                     default ->
                             "the server refused the request: "
-                                    + request.getAttribute(ErrorHandler.ERROR_MESSAGE);
+                                    + Problem.excerpt(String.valueOf(message));
                 };
         new Problem(status, detail).answer().send(response, callback);
         return true;

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** The handler before the servlets of a server. It refuses a request or passes it on. */
-public abstract sealed class Gate extends Handler.Wrapper permits PageGate {
+public abstract sealed class Gate extends Handler.Wrapper permits NodeGate, PageGate {
 
     /** The rules for URIs. They allow any bytes in the path of a key; a gate checks other paths. */
     private static final UriCompliance ANY_KEY =

@@ -1,7 +1,10 @@
 package dev.minidynamo.node.keys;
 
+import dev.minidynamo.model.ports.Scheduler;
+
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 
 import org.eclipse.jetty.ee11.servlet.ServletContextRequest;
 import org.eclipse.jetty.server.Response;
@@ -9,45 +12,53 @@ import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
 import org.springframework.web.context.request.NativeWebRequest;
-import org.springframework.web.method.support.HandlerMethodReturnValueHandler;
+import org.springframework.web.method.support.AsyncHandlerMethodReturnValueHandler;
 import org.springframework.web.method.support.ModelAndViewContainer;
 
+import java.io.IOException;
+import java.lang.reflect.ParameterizedType;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 
 /**
- * Sends each {@link Answer} of a controller when it is ready. Spring's {@code DeferredResult} would
- * dispatch the request a second time, and Spring's message converters could block the event loop
- * while a client reads slowly.
+ * Sends the result of a controller method that returns {@code CompletableFuture<HttpAnswer>}, on
+ * the thread that completes it. Spring's own handler, which takes all other futures, dispatches the
+ * request a second time on another thread.
  */
-public final class AnswerSender implements HandlerMethodReturnValueHandler {
-
-    /**
-     * The maximum size of an answer that is sent without {@link Admission#takeAnswer}, because it
-     * fits into the memory that is planned for each connection.
-     */
-    private static final int SHORT_ANSWER_BYTES = 16 * 1024;
-
-    private final Admission admission;
-    private final NodeContext node;
-
-    public AnswerSender(Admission admission, NodeContext node) {
-        this.admission = admission;
-        this.node = node;
-    }
+public record AnswerSender(Scheduler loop) implements AsyncHandlerMethodReturnValueHandler {
 
     @Override
     public boolean supportsReturnType(MethodParameter type) {
-        return Answer.class.isAssignableFrom(type.getParameterType());
+        return type.getGenericParameterType() instanceof ParameterizedType future
+                && future.getRawType() == CompletableFuture.class
+                && future.getActualTypeArguments()[0] == HttpAnswer.class;
     }
 
     @Override
+    public boolean isAsyncReturnValue(@Nullable Object value, MethodParameter type) {
+        return supportsReturnType(type);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked")
     public void handleReturnValue(
-            @Nullable Object answer,
+            @Nullable Object value,
             MethodParameter type,
             ModelAndViewContainer container,
-            NativeWebRequest web) {
+            NativeWebRequest web)
+            throws IOException {
         container.setRequestHandled(true);
+        var future = (CompletableFuture<HttpAnswer>) Objects.requireNonNull(value);
         HttpServletRequest request = (HttpServletRequest) web.getNativeRequest();
+        if (request.getAttribute(RawRequest.ATTRIBUTE) == null) { // no server, as with MockMvc
+            future.join()
+                    .send((HttpServletResponse) Objects.requireNonNull(web.getNativeResponse()));
+        } else {
+            sendLater(future, request);
+        }
+    }
+
+    private void sendLater(CompletableFuture<HttpAnswer> future, HttpServletRequest request) {
         AsyncContext unfinished = request.startAsync();
         unfinished.setTimeout(0);
         // The servlet's own response would change the content type that a client has stored.
@@ -55,30 +66,12 @@ public final class AnswerSender implements HandlerMethodReturnValueHandler {
                 ServletContextRequest.getServletContextRequest(request)
                         .getServletContextResponse()
                         .getWrapped();
-        Callback sent =
-                Callback.from(
-                        Callback.InvocationType.NON_BLOCKING,
-                        unfinished::complete,
-                        _ -> unfinished.complete());
-        try {
-            ((Answer) Objects.requireNonNull(answer)).begin(result -> send(result, response, sent));
-        } catch (Problem refused) {
-            refused.answer().send(response, sent);
-        }
-    }
-
-    /**
-     * Sends an answer, or 503 instead if the long answers that clients are still reading use too
-     * much memory.
-     */
-    private void send(HttpAnswer answer, Response response, Callback sent) {
-        int bytes = answer.body().length;
-        if (bytes <= SHORT_ANSWER_BYTES) {
-            answer.send(response, sent);
-        } else if (admission.takeAnswer(bytes)) {
-            answer.send(response, Callback.from(sent, () -> admission.releaseAnswer(bytes)));
-        } else {
-            Admission.overloaded(node.config().r()).answer().send(response, sent);
-        }
+        Callback sent = Callback.from(Callback.InvocationType.NON_BLOCKING, unfinished::complete);
+        var _ =
+                future.whenComplete((_, _) -> {
+                    if (!loop.attempt(() -> future.join().send(response, sent))) {
+                        loop.attempt(() -> Problem.bug().answer().send(response, sent));
+                    }
+                });
     }
 }

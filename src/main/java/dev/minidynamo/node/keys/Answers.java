@@ -13,6 +13,7 @@ import dev.minidynamo.model.NodeId;
 import dev.minidynamo.model.Siblings;
 import dev.minidynamo.model.Version;
 import dev.minidynamo.model.ports.Clock;
+import dev.minidynamo.model.protocol.ContextCodec;
 import dev.minidynamo.model.protocol.Reply;
 
 import org.eclipse.jetty.http.DateGenerator;
@@ -28,8 +29,6 @@ import java.util.Set;
  * from indeterminate writes, which may still appear (promise P2).
  */
 public record Answers(Ring ring, Clock clock) {
-
-    static final String RETRY_AFTER = "Retry-After";
 
     private static final Set<String> UNCHOSEN_TYPES =
             Set.of(Cell.DEFAULT_CONTENT_TYPE, "application/x-www-form-urlencoded");
@@ -54,7 +53,7 @@ public record Answers(Ring ring, Clock clock) {
 
     private static HttpAnswer explained(int status, Explained body) {
         HttpAnswer answer = new HttpAnswer(status).json(body);
-        return status == 503 ? answer.header(RETRY_AFTER, "1") : answer;
+        return status == 503 ? answer.header(Problem.RETRY_AFTER, "1") : answer;
     }
 
     /** Returns the answer to a request for a page of keys. */
@@ -62,7 +61,7 @@ public record Answers(Ring ring, Clock clock) {
         return switch (outcome) {
             case ListOutcome.Page page -> new HttpAnswer(200).json(Listing.json(page));
             case ListOutcome.Unavailable(int answered, int needed) ->
-                    retryLater(
+                    Problem.retryLater(
                                     ("only %d of %d required replicas of a partition listed its"
                                                     + " keys")
                                             .formatted(answered, needed))
@@ -88,12 +87,12 @@ public record Answers(Ring ring, Clock clock) {
                                             SiblingAnswers.context(key, several.held()));
                     case ReadOutcome.NotFound nothing -> nothing(key, nothing.winner());
                     case ReadOutcome.Unavailable(String why, int answered, int needed, _) ->
-                            retryLater(
+                            Problem.retryLater(
                                             ("too few replicas answered the read: %s; %d of %d"
                                                             + " required replicas answered")
                                                     .formatted(why, answered, needed))
                                     .after(needed, answered)
-                                    .as("rejected", outcome.replicas())
+                                    .as("rejected", replicas(outcome.replicas()))
                                     .answer();
                 };
         return consistency(answer, outcome.replicas(), outcome.rounds().strict());
@@ -137,16 +136,22 @@ public record Answers(Ring ring, Clock clock) {
      * declared a form. If such a value is text, the browser shows it.
      */
     private static HttpAnswer content(HttpAnswer answer, Cell.Live cell, HttpFields headers) {
-        if (UNCHOSEN_TYPES.contains(cell.contentType())) {
-            String accepted = headers.get(HttpHeader.ACCEPT);
-            if (accepted != null
-                    && accepted.contains("text/html")
-                    && SiblingValue.text(cell.value()) != null) {
-                return answer.header("Vary", "Accept")
-                        .body("text/plain;charset=utf-8", cell.value());
-            }
+        if (UNCHOSEN_TYPES.contains(cell.contentType())
+                && isFromBrowser(headers)
+                && SiblingValue.text(cell.value()) != null) {
+            return answer.header("Vary", "Accept").body("text/plain;charset=utf-8", cell.value());
         }
         return answer.body(cell.contentType(), cell.value());
+    }
+
+    /**
+     * Whether a browser opens the address. Browsers then ask for HTML and XHTML first; some
+     * programs mention HTML too.
+     */
+    private static boolean isFromBrowser(HttpFields headers) {
+        String accepted = headers.get(HttpHeader.ACCEPT);
+        return accepted != null
+                && accepted.replace(" ", "").startsWith("text/html,application/xhtml+xml,");
     }
 
     /**
@@ -178,16 +183,20 @@ public record Answers(Ring ring, Clock clock) {
                     case WriteOutcome.Conflict conflict ->
                             new Problem(status(outcome), conflict.why()).answer();
                     case WriteOutcome.Rejected rejected ->
-                            retryLater("the write was not sent to any replica: " + rejected.why())
+                            Problem.retryLater(
+                                            "the write was not sent to any replica: "
+                                                    + rejected.why())
                                     .after(rejected.needed(), 0)
                                     .with("live", rejected.live())
-                                    .as("rejected", rejected.replicas())
+                                    .as("rejected", replicas(rejected.replicas()))
                                     .answer();
                     case WriteOutcome.Indeterminate(int acks, int needed, Siblings again, _) ->
-                            retryLater("too few replicas acknowledged the write" + mayAppear(again))
+                            Problem.retryLater(
+                                            "too few replicas acknowledged the write"
+                                                    + mayAppear(again))
                                     .header(SiblingAnswers.CONTEXT, context(asked, again))
                                     .after(needed, acks)
-                                    .as("indeterminate", outcome.replicas())
+                                    .as("indeterminate", replicas(outcome.replicas()))
                                     .answer();
                     case WriteOutcome.DiskFull(int acks, int needed, Siblings again, _) -> {
                         String why = whyFull(outcome.replicas());
@@ -195,7 +204,7 @@ public record Answers(Ring ring, Clock clock) {
                         yield new Problem(status(outcome), detail + mayAppear(again))
                                 .header(SiblingAnswers.CONTEXT, context(asked, again))
                                 .after(needed, acks)
-                                .as("indeterminate", outcome.replicas())
+                                .as("indeterminate", replicas(outcome.replicas()))
                                 .answer();
                     }
                 };
@@ -214,7 +223,7 @@ public record Answers(Ring ring, Clock clock) {
     }
 
     private static @Nullable String context(KeyRequest asked, @Nullable Siblings again) {
-        return again == null ? null : SiblingAnswers.context(asked.key(), again);
+        return again == null ? null : ContextCodec.DEFAULT.ofFailedWrite(asked.key(), again);
     }
 
     /** Returns the reason that a replica with a full disk gave. */
@@ -234,15 +243,6 @@ public record Answers(Ring ring, Clock clock) {
 
     static String etag(Version version) {
         return '"' + version.toString() + '"';
-    }
-
-    /** Returns a refusal by this node, before any replica was asked. */
-    static Problem rejected(String detail, int required) {
-        return retryLater(detail).after(required, 0).as("rejected", List.of());
-    }
-
-    public static Problem retryLater(String detail) {
-        return new Problem(503, detail).header(RETRY_AFTER, "1");
     }
 
     private static Explained.Replica replica(ReplicaAnswer answer) {

@@ -98,7 +98,7 @@ final class Conditions {
                             ("values with a content encoding are not supported (Content-Encoding:"
                                  + " %s); send the value unencoded, or declare the format in"
                                  + " Content-Type")
-                                    .formatted(coding))
+                                    .formatted(Problem.excerpt(coding)))
                     .header("Accept-Encoding", "identity");
         }
     }

@@ -2,11 +2,14 @@ package dev.minidynamo.node.keys;
 
 import dev.minidynamo.client.Json;
 
+import jakarta.servlet.http.HttpServletResponse;
+
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,10 +26,6 @@ public final class HttpAnswer {
 
     public HttpAnswer(int status) {
         this.status = status;
-    }
-
-    byte[] body() {
-        return body;
     }
 
     HttpAnswer header(String name, String value) {
@@ -55,5 +54,17 @@ public final class HttpAnswer {
             response.getHeaders().put(HttpHeader.CONTENT_TYPE, contentType);
         }
         response.write(true, ByteBuffer.wrap(body), callback);
+    }
+
+    /** Sends this answer as the response of a servlet, unless a response has already begun. */
+    public void send(HttpServletResponse response) throws IOException {
+        if (!response.isCommitted()) {
+            response.setStatus(status);
+            for (int i = 0; i < headers.size(); i += 2) {
+                response.setHeader(headers.get(i), headers.get(i + 1));
+            }
+            response.setContentType(contentType);
+            response.getOutputStream().write(body);
+        }
     }
 }

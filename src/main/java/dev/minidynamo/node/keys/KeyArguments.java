@@ -1,9 +1,9 @@
 package dev.minidynamo.node.keys;
 
+import dev.minidynamo.core.coordinator.Mode;
+
 import jakarta.servlet.http.HttpServletRequest;
 
-import org.eclipse.jetty.ee11.servlet.ServletContextRequest;
-import org.eclipse.jetty.server.Request;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
 import org.springframework.web.bind.support.WebDataBinderFactory;
@@ -11,14 +11,16 @@ import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.method.support.ModelAndViewContainer;
 
-/** Creates the arguments of the {@link KeyController}; refuses requests that are not valid. */
-public record KeyArguments(NodeContext node, ApiOptions options, Admission admission)
+import java.io.IOException;
+
+/** Creates the arguments {@link KeyRequest} and {@link RawRequest}; refuses invalid requests. */
+public record KeyArguments(NodeContext node, ApiOptions options)
         implements HandlerMethodArgumentResolver {
 
     @Override
     public boolean supportsParameter(MethodParameter parameter) {
         Class<?> type = parameter.getParameterType();
-        return type == ValueBody.class || KeyController.ReadRequest.class.isAssignableFrom(type);
+        return type == RawRequest.class || KeyController.ReadRequest.class.isAssignableFrom(type);
     }
 
     @Override
@@ -26,30 +28,23 @@ public record KeyArguments(NodeContext node, ApiOptions options, Admission admis
             MethodParameter parameter,
             @Nullable ModelAndViewContainer container,
             NativeWebRequest web,
-            @Nullable WebDataBinderFactory binders) {
-        Request request = coreOf((HttpServletRequest) web.getNativeRequest());
-        if (parameter.getParameterType() == ValueBody.class) {
-            return new ValueBody(request, options, admission);
+            @Nullable WebDataBinderFactory binders)
+            throws IOException {
+        RawRequest request = RawRequest.of((HttpServletRequest) web.getNativeRequest());
+        if (parameter.getParameterType() == RawRequest.class) {
+            return request;
         }
         if (!node.isLetIn()) {
-            throw Answers.rejected(
+            throw Problem.rejected(
                     node.self() + " is not a member of the ring, so it serves no keys",
                     node.config().w());
         }
         if (parameter.getParameterType() == KeyController.ReadRequest.class
                 && Listing.isAskedFor(request)) {
-            return Listing.of(request.getHttpURI().getQuery(), node.config(), options);
+            return Listing.of(request.query(), node.config(Mode.SLOPPY), options);
         }
-        KeyRequest asked = KeyRequest.of(request, node.config(), options);
+        KeyRequest asked = KeyRequest.of(request, node, options);
         asked.requireContext(node.ring().keepsSiblings(asked.key()));
         return asked;
-    }
-
-    /**
-     * Returns Jetty's request, which has the URI as it was sent, and whose body can be read without
-     * blocking.
-     */
-    public static Request coreOf(HttpServletRequest request) {
-        return ServletContextRequest.getServletContextRequest(request).getWrapped();
     }
 }

@@ -1,75 +1,61 @@
 package dev.minidynamo.node.keys;
 
-import dev.minidynamo.core.coordinator.ListOutcome;
-import dev.minidynamo.core.coordinator.QuorumCoordinator;
-import dev.minidynamo.core.coordinator.ReadOutcome;
-import dev.minidynamo.core.coordinator.Value;
-import dev.minidynamo.core.coordinator.WriteOutcome;
-
+import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestMethod;
 import org.springframework.web.bind.annotation.RestController;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * {@code /kv}: reads, writes, deletes and lists keys. The key is everything after {@code /kv/}, or
- * the parameter {@code key}.
+ * the parameter {@code key}; {@link KeyArguments} creates the arguments.
  *
- * <p>The methods run on the event loop and return at once. The {@link Answer} is sent when the
- * coordinator has the outcome, so no thread waits for a client, a disk or another node.
+ * <p>The methods run on the event loop, so they must not wait.
  */
 @RestController
 public class KeyController {
 
-    private final QuorumCoordinator coordinator;
-    private final Operations operations;
-    private final Answers answers;
+    public static final String ANY_KEY = "/kv/{*key}";
+    public static final List<String> METHODS = List.of("GET", "HEAD", "PUT", "DELETE", "OPTIONS");
 
-    KeyController(QuorumCoordinator coordinator, Operations operations, Answers answers) {
-        this.coordinator = coordinator;
-        this.operations = operations;
-        this.answers = answers;
+    private final KeyService keys;
+
+    KeyController(KeyService keys) {
+        this.keys = keys;
     }
 
-    @GetMapping("/kv/{*key}")
-    Answer get(KeyRequest asked) {
-        return operations.<ReadOutcome>run(
-                asked.how(),
-                done -> coordinator.get(asked.key(), asked.how(), done),
-                (outcome, micros) -> answers.read(asked, outcome, micros));
+    @GetMapping(ANY_KEY)
+    CompletableFuture<HttpAnswer> get(KeyRequest request) {
+        return keys.get(request);
     }
 
-    @PutMapping("/kv/{*key}")
-    Answer put(KeyRequest asked, ValueBody body) {
-        return body.read(asked.how(), bytes -> put(asked, asked.value(bytes)));
+    @PutMapping(ANY_KEY)
+    CompletableFuture<HttpAnswer> put(KeyRequest request) {
+        return keys.put(request);
     }
 
-    private Answer put(KeyRequest asked, Value value) {
-        return operations.<WriteOutcome>run(
-                asked.how(),
-                done -> coordinator.put(asked.key(), value, asked.how(), done),
-                (outcome, micros) -> answers.written(asked, outcome, micros));
-    }
-
-    @DeleteMapping("/kv/{*key}")
-    Answer delete(KeyRequest asked) {
-        return operations.<WriteOutcome>run(
-                asked.how(),
-                done -> coordinator.delete(asked.key(), asked.how(), done),
-                (outcome, micros) -> answers.written(asked, outcome, micros));
+    @DeleteMapping(ANY_KEY)
+    CompletableFuture<HttpAnswer> delete(KeyRequest request) {
+        return keys.delete(request);
     }
 
     /** Lists keys page by page, or reads the key that the query names. */
     @GetMapping("/kv")
-    Answer list(ReadRequest asked) {
-        return switch (asked) {
-            case KeyRequest key -> get(key);
-            case Listing(var page, var how) ->
-                    operations.<ListOutcome>run(
-                            how,
-                            done -> coordinator.list(page, how, done),
-                            (outcome, _) -> answers.page(outcome));
+    CompletableFuture<HttpAnswer> list(ReadRequest request) {
+        return switch (request) {
+            case KeyRequest key -> keys.get(key);
+            case Listing listing -> keys.list(listing);
         };
+    }
+
+    @RequestMapping(path = ANY_KEY, method = RequestMethod.OPTIONS)
+    ResponseEntity<Void> options() {
+        return ResponseEntity.ok().header("Allow", String.join(", ", METHODS)).build();
     }
 
     /** What {@code GET /kv} asks for: a page of keys, or one key. */

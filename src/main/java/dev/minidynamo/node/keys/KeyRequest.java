@@ -1,5 +1,6 @@
 package dev.minidynamo.node.keys;
 
+import dev.minidynamo.core.coordinator.Mode;
 import dev.minidynamo.core.coordinator.OperationOptions;
 import dev.minidynamo.core.coordinator.Value;
 import dev.minidynamo.model.Cell;
@@ -8,7 +9,6 @@ import dev.minidynamo.model.Key;
 
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
-import org.eclipse.jetty.server.Request;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
@@ -26,7 +26,8 @@ public record KeyRequest(
         boolean explained,
         String contentType,
         long ttlMillis,
-        HttpFields headers)
+        HttpFields headers,
+        byte[] body)
         implements KeyController.ReadRequest {
 
     enum What {
@@ -44,21 +45,20 @@ public record KeyRequest(
     private static final List<String> PARAMETERS =
             List.of("key", "r", "w", "mode", "timeout", "explain");
 
-    static KeyRequest of(Request request, ClusterConfig config, ApiOptions options) {
-        HttpFields headers = request.getHeaders();
-        What what = what(request.getMethod());
-        Query query =
-                new Query(
-                        request.getHttpURI().getQuery(),
-                        what == What.PUT ? PUT_PARAMETERS : PARAMETERS);
-        Key key = key(request.getHttpURI().getPath(), query);
+    static KeyRequest of(RawRequest request, NodeContext node, ApiOptions options) {
+        HttpFields headers = request.headers();
+        What what = what(request.method());
+        Query query = new Query(request.query(), what == What.PUT ? PUT_PARAMETERS : PARAMETERS);
+        Key key = key(request.path(), query);
+        Mode mode = query.mode(options.defaultMode());
+        ClusterConfig config = node.config(mode);
         // Both quorums are parsed, so that a wrong value is refused in every request.
         int r = (int) query.number("r", 1, config.n(), config.r());
         int w = (int) query.number("w", 1, config.n(), config.w());
         OperationOptions how =
                 new OperationOptions(
                         what == What.GET ? r : w,
-                        query.mode(options.defaultMode()),
+                        mode,
                         query.timeoutMillis(options),
                         what == What.GET ? null : SiblingAnswers.contextOf(headers, key));
         long ttlSeconds = query.number("ttl", 1, MAX_TTL_SECONDS, 0);
@@ -72,7 +72,8 @@ public record KeyRequest(
                 query.flag("explain"),
                 what == What.PUT ? contentType(headers.get(HttpHeader.CONTENT_TYPE)) : "",
                 ttlSeconds * 1000,
-                headers);
+                headers,
+                request.body());
     }
 
     /**
@@ -93,8 +94,8 @@ public record KeyRequest(
         }
     }
 
-    Value value(byte[] bytes) {
-        return new Value(bytes, contentType, ttlMillis);
+    Value value() {
+        return new Value(body, contentType, ttlMillis);
     }
 
     private static What what(String method) {

@@ -9,8 +9,6 @@ import dev.minidynamo.model.Key;
 import dev.minidynamo.model.protocol.Reply.PageEntry;
 import dev.minidynamo.model.protocol.Request.Scan;
 
-import org.eclipse.jetty.http.HttpURI;
-import org.eclipse.jetty.server.Request;
 import org.jspecify.annotations.Nullable;
 
 import java.util.Base64;
@@ -25,10 +23,9 @@ record Listing(Scan page, OperationOptions how) implements KeyController.ReadReq
             List.of("prefix", "limit", "cursor", "r", "timeout");
 
     /** Whether a request lists keys, rather than reading one. */
-    static boolean isAskedFor(Request request) {
-        HttpURI uri = request.getHttpURI();
-        String query = uri.getQuery();
-        return uri.getPath().equals(KeyRequest.PARAMETER_PATH)
+    static boolean isAskedFor(RawRequest request) {
+        String query = request.query();
+        return request.path().equals(KeyRequest.PARAMETER_PATH)
                 && (query == null || !(query.startsWith("key=") || query.contains("&key=")));
     }
 
@@ -57,7 +54,9 @@ record Listing(Scan page, OperationOptions how) implements KeyController.ReadReq
             return Key.of(Base64.getUrlDecoder().decode(text));
         } catch (IllegalArgumentException e) {
             throw Problem.badRequest(
-                    "cursor is \"" + text + "\"; it must be the cursor of the previous page");
+                    "cursor is \""
+                            + Problem.excerpt(text)
+                            + "\"; it must be the cursor of the previous page");
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.minidynamo.node.keys;
 
+import dev.minidynamo.core.coordinator.Mode;
 import dev.minidynamo.core.ring.Ring;
 import dev.minidynamo.model.ClusterConfig;
 import dev.minidynamo.model.Membership;
@@ -13,11 +14,22 @@ import java.util.function.Supplier;
  *
  * @param otherRings the peers that refuse this node's requests, because their ring has other
  *     members or settings
+ * @param sloppyConfig the settings for sloppy requests, which follow {@code nodes.json} before the
+ *     ring does
  */
-public record NodeContext(NodeId self, Ring ring, Supplier<Set<NodeId>> otherRings) {
+public record NodeContext(
+        NodeId self,
+        Ring ring,
+        Supplier<Set<NodeId>> otherRings,
+        Supplier<ClusterConfig> sloppyConfig) {
 
     public ClusterConfig config() {
         return ring.members().config();
+    }
+
+    /** Returns the settings whose R and W are the defaults of a request in this mode. */
+    public ClusterConfig config(Mode mode) {
+        return mode == Mode.SLOPPY ? sloppyConfig.get() : config();
     }
 
     public boolean isMember() {

@@ -1,7 +1,7 @@
 package dev.minidynamo.node.keys;
 
+import dev.minidynamo.client.Explained;
 import dev.minidynamo.client.Json;
-import dev.minidynamo.core.coordinator.ReplicaAnswer;
 
 import jakarta.servlet.http.HttpServletResponse;
 
@@ -21,6 +21,9 @@ public final class Problem extends RuntimeException {
 
     public static final String CONTENT_TYPE = "application/problem+json";
 
+    static final String RETRY_AFTER = "Retry-After";
+
+    private static final int MAX_EXCERPT_CHARS = 200;
     private static final long serialVersionUID = 1L;
 
     private final int status;
@@ -33,8 +36,13 @@ public final class Problem extends RuntimeException {
     public Problem(int status, String detail) {
         super(detail, null, false, false);
         this.status = status;
-        with("type", "about:blank").with("title", HttpStatus.valueOf(status).getReasonPhrase());
+        with("type", "about:blank").with("title", title(status));
         with("status", status).with("detail", detail);
+    }
+
+    private static String title(int status) {
+        HttpStatus known = HttpStatus.resolve(status);
+        return known == null ? "Error" : known.getReasonPhrase();
     }
 
     public static Problem badRequest(String detail) {
@@ -47,7 +55,7 @@ public final class Problem extends RuntimeException {
 
     /** Returns a refusal that tells the client to try again. */
     public static Problem retryLater(String detail) {
-        return new Problem(503, detail).header(Answers.RETRY_AFTER, "1");
+        return new Problem(503, detail).header(RETRY_AFTER, "1");
     }
 
     public static Problem tooLarge(int maxBytes) {
@@ -55,7 +63,20 @@ public final class Problem extends RuntimeException {
                 .with("maxValueBytes", maxBytes);
     }
 
-    int status() {
+    /** Returns a refusal of an operation by this node, before any replica was asked. */
+    static Problem rejected(String detail, int required) {
+        return retryLater(detail).after(required, 0).as("rejected", List.of());
+    }
+
+    /** Returns as much of a client's text as an error may repeat. */
+    public static String excerpt(@Nullable String sent) {
+        String text = String.valueOf(sent);
+        return text.codePointCount(0, text.length()) <= MAX_EXCERPT_CHARS
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, MAX_EXCERPT_CHARS)) + "…";
+    }
+
+    public int status() {
         return status;
     }
 
@@ -70,8 +91,8 @@ public final class Problem extends RuntimeException {
     }
 
     /** Adds the outcome of the operation and the answers of its replicas. */
-    Problem as(String outcome, List<ReplicaAnswer> replicas) {
-        return with("outcome", outcome).with("replicas", Answers.replicas(replicas));
+    Problem as(String outcome, List<Explained.Replica> replicas) {
+        return with("outcome", outcome).with("replicas", replicas);
     }
 
     public Problem header(String name, @Nullable String value) {
@@ -87,13 +108,7 @@ public final class Problem extends RuntimeException {
         return answer.body(CONTENT_TYPE, Json.MAPPER.writeValueAsBytes(details));
     }
 
-    /** Sends this problem as the answer of a servlet, unless an answer has already begun. */
     public void send(HttpServletResponse response) throws IOException {
-        if (!response.isCommitted()) {
-            response.setStatus(status);
-            headers.forEach(response::setHeader);
-            response.setContentType(CONTENT_TYPE);
-            response.getOutputStream().write(Json.MAPPER.writeValueAsBytes(details));
-        }
+        answer().send(response);
     }
 }

@@ -36,7 +36,7 @@ public final class Query {
         if (!accepted.contains(name)) {
             throw Problem.badRequest(
                     "the query parameter \"%s\" is unknown here; the parameters are %s"
-                            .formatted(name, accepted));
+                            .formatted(Problem.excerpt(name), accepted));
         }
         if (parameter.indexOf('+') >= 0) {
             throw Problem.badRequest(
@@ -98,6 +98,7 @@ public final class Query {
     }
 
     private static Problem wrong(String name, String text, String accepted) {
-        return Problem.badRequest(name + " is \"" + text + "\"; it must be " + accepted);
+        return Problem.badRequest(
+                name + " is \"" + Problem.excerpt(text) + "\"; it must be " + accepted);
     }
 }

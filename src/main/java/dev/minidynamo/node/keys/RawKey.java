@@ -35,7 +35,10 @@ public final class RawKey {
     /** Throws 400 if a raw path cannot name a key. */
     public static void checkPath(String path) {
         if (hasDotSegment(path)) {
-            throw dotSegment();
+            throw Problem.badRequest(
+                    "the path contains a segment \".\" or \"..\", which clients and servers change;"
+                            + " "
+                            + KEY_HINT);
         }
         checkEncoding(path);
     }
@@ -60,13 +63,6 @@ public final class RawKey {
             throw new Problem(414, "the key has " + bytes.length + " bytes; the limit is 1,024");
         }
         return Key.of(bytes);
-    }
-
-    /** Returns the refusal of a key whose path has a dot segment. */
-    public static Problem dotSegment() {
-        return Problem.badRequest(
-                "the path contains a segment \".\" or \"..\", which clients and servers change; "
-                        + KEY_HINT);
     }
 
     /** Whether a raw path has a segment {@code .} or {@code ..}, in any encoding. */

@@ -4,18 +4,14 @@ import dev.minidynamo.client.SiblingValue;
 import dev.minidynamo.core.coordinator.ReadOutcome;
 import dev.minidynamo.model.Cell;
 import dev.minidynamo.model.Key;
-import dev.minidynamo.model.NodeId;
 import dev.minidynamo.model.Siblings;
-import dev.minidynamo.model.Version;
-import dev.minidynamo.model.protocol.SiblingsCodec;
+import dev.minidynamo.model.protocol.ContextCodec;
 
 import org.eclipse.jetty.http.DateGenerator;
 import org.eclipse.jetty.http.HttpFields;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -30,40 +26,14 @@ public final class SiblingAnswers {
 
     private static final String MULTIPART = "multipart/mixed";
 
-    /**
-     * The maximum length of a context. It fits into the headers of a request; see
-     * application.properties.
-     */
-    private static final int LONGEST_CONTEXT = 24_000;
-
-    private static final String OF_ANOTHER_KEY =
-            " belongs to another key; send the one from a read of this key";
-
     private SiblingAnswers() {}
-
-    /**
-     * The writer of one additional version in each context. That version identifies the key to
-     * which the context belongs.
-     */
-    private static final NodeId KEY = Siblings.NOTHING.writer();
 
     /**
      * Returns the context for a client that reads a cell: the versions in the cell, encoded as
      * text. The client sends the context back when it writes the key.
      */
     static String context(Key key, Siblings held) {
-        List<Version> seen = new ArrayList<>(writes(held));
-        seen.addFirst(markOf(key));
-        byte[] form = SiblingsCodec.encode(new Siblings(held.floor(), seen, List.of()));
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(form);
-    }
-
-    private static Version markOf(Key key) {
-        return new Version(1, KEY, (int) key.token());
-    }
-
-    private static List<Version> writes(Siblings context) {
-        return context.seen().stream().filter(write -> !write.writer().equals(KEY)).toList();
+        return ContextCodec.DEFAULT.ofRead(key, held);
     }
 
     /**
@@ -76,22 +46,11 @@ public final class SiblingAnswers {
             return null;
         }
         try {
-            if (text.length() <= LONGEST_CONTEXT) {
-                byte[] form = Base64.getUrlDecoder().decode(text.strip());
-                Siblings context = SiblingsCodec.decode(form);
-                if (!context.hasValue()) {
-                    for (Version mark : context.seen()) {
-                        if (mark.writer().equals(KEY) && !mark.equals(markOf(key))) {
-                            throw Problem.badRequest(CONTEXT + OF_ANOTHER_KEY);
-                        }
-                    }
-                    return new Siblings(context.floor(), writes(context), List.of());
-                }
-            }
-        } catch (IllegalArgumentException notOne) {
-            // refused below
+            return ContextCodec.decode(key, text);
+        } catch (IllegalArgumentException e) {
+            throw Problem.badRequest(
+                    CONTEXT + " " + e.getMessage() + "; send the one from a read of this key");
         }
-        throw Problem.badRequest(CONTEXT + " is not valid; send the one from a read of this key");
     }
 
     /**

@@ -15,6 +15,7 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.function.Function;
  * still serve requests: only its readiness shows whether it does.
  */
 @Configuration(proxyBeanMethods = false)
+@Lazy
 record NodeHealth(Samples samples) {
 
     static final String HUNG = "The event loop does not answer.";

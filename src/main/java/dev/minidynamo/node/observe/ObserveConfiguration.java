@@ -1,7 +1,5 @@
 package dev.minidynamo.node.observe;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-
 import dev.minidynamo.core.node.Node;
 import dev.minidynamo.model.Membership;
 import dev.minidynamo.model.NodeId;
@@ -12,10 +10,13 @@ import dev.minidynamo.node.keys.NodeContext;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.actuate.autoconfigure.endpoint.EndpointAutoConfiguration;
 import org.springframework.boot.actuate.autoconfigure.endpoint.web.WebEndpointAutoConfiguration;
 import org.springframework.boot.actuate.autoconfigure.info.InfoContributorAutoConfiguration;
 import org.springframework.boot.actuate.autoconfigure.info.InfoEndpointAutoConfiguration;
+import org.springframework.boot.actuate.autoconfigure.scheduling.ScheduledTasksEndpointAutoConfiguration;
 import org.springframework.boot.actuate.endpoint.web.EndpointLinksResolver;
 import org.springframework.boot.actuate.endpoint.web.EndpointMapping;
 import org.springframework.boot.actuate.endpoint.web.EndpointMediaTypes;
@@ -34,21 +35,24 @@ import org.springframework.boot.micrometer.metrics.autoconfigure.export.promethe
 import org.springframework.boot.micrometer.metrics.autoconfigure.jvm.JvmMetricsAutoConfiguration;
 import org.springframework.boot.micrometer.metrics.autoconfigure.system.SystemMetricsAutoConfiguration;
 import org.springframework.boot.webmvc.actuate.endpoint.web.WebMvcEndpointHandlerMapping;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
-import org.springframework.http.converter.ByteArrayHttpMessageConverter;
-import org.springframework.http.converter.json.JacksonJsonHttpMessageConverter;
-import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
-
-import tools.jackson.databind.json.JsonMapper;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.util.function.SingletonSupplier;
+import org.springframework.web.servlet.HandlerMapping;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
-/** The Spring configuration of a node's {@code /actuator}. */
+/**
+ * The health and metrics of a node. These beans are created when {@code /actuator} is first asked,
+ * or when another bean needs one of them, because they would make every start much slower.
+ */
 @Configuration(proxyBeanMethods = false)
-@Import(NodeHealth.class)
+@Lazy
 @ImportAutoConfiguration({
     EndpointAutoConfiguration.class,
     WebEndpointAutoConfiguration.class,
@@ -64,35 +68,52 @@ import java.util.Map;
     MetricsAutoConfiguration.class,
     MetricsEndpointAutoConfiguration.class,
     PrometheusMetricsExportAutoConfiguration.class,
+    ScheduledTasksEndpointAutoConfiguration.class,
     SystemMetricsAutoConfiguration.class
 })
 class ObserveConfiguration {
 
-    @Bean
-    WebMvcEndpointHandlerMapping endpoints(
-            WebEndpointsSupplier endpoints, EndpointMediaTypes mediaTypes) {
-        return new WebMvcEndpointHandlerMapping(
-                new EndpointMapping(""),
-                endpoints.getEndpoints(),
-                mediaTypes,
-                null,
-                new EndpointLinksResolver(endpoints.getEndpoints()),
-                true);
-    }
+    private static final String PATH = "/actuator";
+
+    /** Finds a package of Actuator in the name of a class or of its file. */
+    private static final Pattern ACTUATOR_CLASS =
+            Pattern.compile("org[./]springframework[./]boot[./](actuate|health|micrometer)");
 
     @Bean
-    RequestMappingHandlerAdapter endpointAdapter() {
-        RequestMappingHandlerAdapter adapter = new RequestMappingHandlerAdapter();
-        JsonMapper json =
-                JsonMapper.builder()
-                        .changeDefaultPropertyInclusion(
-                                all -> all.withValueInclusion(JsonInclude.Include.NON_NULL))
-                        .build();
-        adapter.setMessageConverters(
-                List.of(
-                        new ByteArrayHttpMessageConverter(),
-                        new JacksonJsonHttpMessageConverter(json)));
-        return adapter;
+    static BeanFactoryPostProcessor lazyActuator() {
+        return beans -> {
+            for (String name : beans.getBeanDefinitionNames()) {
+                BeanDefinition bean = beans.getBeanDefinition(name);
+                if (ACTUATOR_CLASS.matcher(name + " " + bean.getResourceDescription()).find()) {
+                    bean.setLazyInit(true);
+                }
+            }
+        };
+    }
+
+    /** Stands in for Actuator's own mapping, which the servlet would create at its start. */
+    @Bean
+    HandlerMapping actuatorMapping(ApplicationContext context) {
+        Supplier<HandlerMapping> endpoints = SingletonSupplier.of(() -> endpointMapping(context));
+        return request ->
+                request.getRequestURI().startsWith(request.getContextPath() + PATH)
+                        ? endpoints.get().getHandler(request)
+                        : null;
+    }
+
+    private static HandlerMapping endpointMapping(ApplicationContext context) {
+        var endpoints = context.getBean(WebEndpointsSupplier.class).getEndpoints();
+        WebMvcEndpointHandlerMapping mapping =
+                new WebMvcEndpointHandlerMapping(
+                        new EndpointMapping(PATH),
+                        endpoints,
+                        context.getBean(EndpointMediaTypes.class),
+                        null,
+                        new EndpointLinksResolver(endpoints, PATH),
+                        true);
+        mapping.setApplicationContext(context);
+        mapping.afterPropertiesSet();
+        return mapping;
     }
 
     @Bean
@@ -106,11 +127,6 @@ class ObserveConfiguration {
                                 transport.otherRings(),
                                 context.isLetIn()),
                 System::nanoTime);
-    }
-
-    @Bean
-    MeterBinder logEvents() {
-        return LogEvents::register;
     }
 
     @Bean
@@ -134,10 +150,8 @@ class ObserveConfiguration {
     }
 
     @Bean
-    LatencyHistograms latencyHistograms(Samples samples, PrometheusRegistry registry) {
-        LatencyHistograms histograms = new LatencyHistograms(samples);
-        registry.register(histograms);
-        return histograms;
+    MeterBinder latencyHistograms(Samples samples, PrometheusRegistry prometheus) {
+        return _ -> prometheus.register(new LatencyHistograms(samples));
     }
 
     @Bean

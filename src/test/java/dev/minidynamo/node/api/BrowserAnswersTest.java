@@ -8,6 +8,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /** What a node answers when a person opens one of its addresses in a browser. */
 class BrowserAnswersTest extends OneNodeTest {
@@ -35,9 +36,15 @@ class BrowserAnswersTest extends OneNodeTest {
         RawHttp.Answer shown = send("GET", "/kv/hello", browser, new byte[0]);
         assertThat(shown.header("Content-Type")).isEqualTo("text/plain;charset=utf-8");
         assertThat(shown.text()).isEqualTo("world");
-        String program = "Accept: */*\r\n";
-        assertThat(send("GET", "/kv/hello", program, new byte[0]).header("Content-Type"))
-                .startsWith("application/");
+        for (String program :
+                List.of(
+                        "*/*",
+                        "text/html;q=0, */*",
+                        "text/html, image/gif, image/jpeg, *; q=.2, */*; q=.2")) {
+            String accept = "Accept: " + program + "\r\n";
+            assertThat(send("GET", "/kv/hello", accept, new byte[0]).header("Content-Type"))
+                    .startsWith("application/");
+        }
 
         send("PUT", "/kv/hello", type, new byte[] {(byte) 0xff});
         assertThat(send("GET", "/kv/hello", browser, new byte[0]).header("Content-Type"))

@@ -215,7 +215,7 @@ class KeyValueTest extends OneNodeTest {
     void aRefusalArrivesHoweverMuchTheClientSends() throws IOException {
         byte[] large = new byte[40 << 20];
         assertThat(send("PUT", "/kv/large", "", large).status()).isEqualTo(413);
-        assertThat(send("PUT", "/kv/large?w=9", "", large).status()).isEqualTo(400);
+        assertThat(send("PUT", "/kv/large?w=9", "", large).status()).isEqualTo(413);
         assertThat(send("POST", "/kv/large", "", large).status()).isEqualTo(405);
         assertThat(send("PUT", "/kv/a/../b", "", large).status()).isEqualTo(400);
         assertThat(send("POST", "/internal/put", "", large).status()).isEqualTo(413);

@@ -6,7 +6,9 @@ import dev.minidynamo.model.Cell;
 import dev.minidynamo.model.Siblings;
 import dev.minidynamo.model.Version;
 import dev.minidynamo.model.protocol.Reply;
+import dev.minidynamo.model.protocol.SiblingsCodec;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -15,6 +17,9 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
 
 /** Each write without a read may add an entry to a cart's context until the cart is quiet. */
 class LongContextTest extends OneNodeTest {
@@ -35,7 +40,23 @@ class LongContextTest extends OneNodeTest {
             var answer = client.send(read, HttpResponse.BodyHandlers.discarding());
             assertThat(answer.statusCode()).isEqualTo(200);
             assertThat(answer.headers().firstValue("Dynamo-Context").orElseThrow())
-                    .hasSizeBetween(20 * writers, 24_000);
+                    .hasSizeBetween(100, 3_000);
         }
+    }
+
+    /** This node keeps no siblings, so it refuses the context, but only after it has read it. */
+    @Test
+    void theLongestContextOfEarlierReleasesIsRead() throws IOException {
+        List<Version> seen = new ArrayList<>();
+        for (int chain = 0; chain < 1_630; chain++) {
+            seen.add(new Version(Version.timestampOf(1_000) + chain, node.self, chain));
+        }
+        byte[] form = SiblingsCodec.encode(new Siblings(Siblings.NOTHING, seen, List.of()));
+        String context = Base64.getUrlEncoder().withoutPadding().encodeToString(form);
+        assertThat(context).hasSizeGreaterThan(32_500);
+
+        String header = "Dynamo-Context: " + context + "\r\n";
+        assertThat(send("PUT", "/kv/" + "%01".repeat(1_024), header, new byte[1]).text())
+                .contains("this key does not use Dynamo-Context");
     }
 }

@@ -24,11 +24,12 @@ import dev.minidynamo.network.EventLoop;
 import dev.minidynamo.network.HttpTransport;
 import dev.minidynamo.network.SystemClock;
 import dev.minidynamo.node.keys.ApiOptions;
+import dev.minidynamo.node.keys.KeyController;
+import dev.minidynamo.node.keys.KeyService;
 import dev.minidynamo.node.keys.NodeContext;
 
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.support.GenericApplicationContext;
 
@@ -69,9 +70,14 @@ final class TestNode implements AutoCloseable {
     private final AtomicLong ahead = new AtomicLong();
     private final ConfigurableApplicationContext context;
 
-    @Configuration(proxyBeanMethods = false)
+    /** Has no {@code @Configuration}, so that the scan of a real node does not find it. */
     @Import({
         ApiConfiguration.class,
+        WebServerConfiguration.class,
+        Farewell.class,
+        KeyController.class,
+        KeyService.class,
+        BatchController.class,
         HealthController.class,
         LinkFaultController.class,
         OpenApiController.class,
@@ -143,23 +149,22 @@ final class TestNode implements AutoCloseable {
                             c.registerBean(QuorumCoordinator.class, () -> coordinator);
                             c.registerBean(
                                     NodeContext.class,
-                                    () -> new NodeContext(self, ring, transport::otherRings));
+                                    () ->
+                                            new NodeContext(
+                                                    self,
+                                                    ring,
+                                                    transport::otherRings,
+                                                    () -> ring.members().config()));
                             c.registerBean(Ring.class, () -> ring);
                             c.registerBean(ApiOptions.class, () -> options);
                             c.registerBean(WireIdentity.class, () -> identity);
                             c.registerBean(
-                                    BatchController.class,
+                                    BatchAdmission.class,
                                     () ->
-                                            new BatchController(
-                                                    loop,
-                                                    clock,
+                                            new BatchAdmission(
                                                     identity,
-                                                    replica,
-                                                    faults,
-                                                    new BatchAdmission(
-                                                            identity,
-                                                            config.ids()::contains,
-                                                            BatchAdmission.MAX_AGE_MILLIS)));
+                                                    config.ids()::contains,
+                                                    BatchAdmission.MAX_AGE_MILLIS));
                             c.registerBean(RequestHandler.class, () -> replica);
                             c.registerBean(LinkFaults.class, () -> faults);
                         })

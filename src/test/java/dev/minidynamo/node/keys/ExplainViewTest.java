@@ -48,7 +48,8 @@ class ExplainViewTest {
                         true,
                         "",
                         0,
-                        HttpFields.EMPTY);
+                        HttpFields.EMPTY,
+                        new byte[0]);
         ReadOutcome outcome = new ReadOutcome.Several(held, held.values(), rounds);
         return VIEW.explain(asked, outcome, 0);
     }

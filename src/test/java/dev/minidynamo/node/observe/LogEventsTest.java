@@ -18,13 +18,16 @@ class LogEventsTest {
     void theMetricIsTheSameAsThatOfMicrometer() {
         MeterRegistry ours = new SimpleMeterRegistry();
         MeterRegistry usual = new SimpleMeterRegistry();
-        LogEvents.register(ours);
-        try (LogbackMetrics micrometer = new LogbackMetrics()) {
+        LogEvents events = new LogEvents();
+        events.bindTo(ours);
+        try (events;
+                LogbackMetrics micrometer = new LogbackMetrics()) {
             micrometer.bindTo(usual);
             LoggerFactory.getLogger(getClass()).error("An error to count.");
             assertThat(describe(ours)).containsExactlyInAnyOrderElementsOf(describe(usual));
         }
-        assertThat(ours.counter("logback.events", "level", "error").count()).isPositive();
+        assertThat(ours.get("logback.events").tag("level", "error").functionCounter().count())
+                .isPositive();
     }
 
     private static List<String> describe(MeterRegistry registry) {

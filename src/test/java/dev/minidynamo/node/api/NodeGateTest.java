@@ -1,6 +1,7 @@
 package dev.minidynamo.node.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.minidynamo.core.coordinator.Mode;
 import dev.minidynamo.model.protocol.Reply;
@@ -16,12 +17,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Set;
 
 /** Who is let in, over a raw socket. */
-class EntranceTest {
+class NodeGateTest {
 
     private static final String SECRET = "Authorization: Bearer s3cret\r\n";
     private static final String NEXT_SECRET = "Authorization: Bearer n3xt\r\n";
@@ -70,6 +72,11 @@ class EntranceTest {
         "GET,/debug/explain/a",
         "GET,/actuator/metrics",
         "GET,/notes",
+        "POST,/copies",
+        "GET,/copies/hints",
+        "GET,/unknown",
+        "GET,/kvx",
+        "GET,/actuator/health/quorum",
         "GET,/kv/a",
         "PUT,/kv/a",
         "GET,/kv?key=a"
@@ -281,7 +288,7 @@ class EntranceTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/kv/a", "/kv?key=a", "/internal/batch"})
+    @ValueSource(strings = {"/kv/a", "/kv?key=a", "/internal/batch", "/health"})
     void theTokenOfARequestIsNotRepeated(String path) throws IOException {
         String token = path.startsWith("/kv") ? TOKEN : SECRET;
         RawHttp.Answer answer = send(guarded, "TRACE", path, token, "");
@@ -301,6 +308,54 @@ class EntranceTest {
                 assertThat(connection.answer().status()).isEqualTo(401);
             }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "GET,/health,16385",
+        "PUT,/kv/a,101",
+        "DELETE,/kv/a,101",
+        "POST,/copies,131073",
+        "POST,/admin/links,16585",
+        "POST,/internal/batch,99999999999"
+    })
+    void aBodyThatIsTooLargeIsRefusedBeforeItIsSent(String method, String path, long bytes)
+            throws IOException {
+        String head = "%s %s HTTP/1.1\r\nHost: localhost\r\n%sContent-Length: %d\r\n\r\n";
+        String token = path.matches("/(kv|copies).*") ? TOKEN : SECRET;
+        try (RawHttp.Kept connection = new RawHttp.Kept(guarded.port())) {
+            connection.send(head.formatted(method, path, token, bytes));
+            assertThat(connection.answer().status()).isEqualTo(413);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/internal/put,2000000", "/internal/batch,20000000"})
+    void unfinishedBodiesTakeOnlyTheMemoryOfTheirRoute(String path, int bytes) throws IOException {
+        String head =
+                "POST %s HTTP/1.1\r\n"
+                        + "Host: localhost\r\n"
+                        + "Expect: 100-continue\r\n"
+                        + "Content-Length: %d\r\n\r\n";
+        List<RawHttp.Kept> unfinished = new ArrayList<>();
+        try {
+            int status;
+            do {
+                unfinished.add(new RawHttp.Kept(open.port()));
+                unfinished.getLast().send(head.formatted(path, bytes));
+                status = unfinished.getLast().answer().status();
+                assertThat((long) unfinished.size() * bytes)
+                        .isLessThan(Runtime.getRuntime().maxMemory() / 3);
+            } while (status == 100);
+            assertThat(status).isEqualTo(503);
+            assertThat(send(open, "PUT", "/kv/large", "", "v".repeat(1 << 20)).status())
+                    .isEqualTo(204);
+        } finally {
+            for (RawHttp.Kept client : unfinished) {
+                client.close();
+            }
+        }
+        await().until(() -> send(open, "POST", path, "", " ".repeat(bytes)).status() == 400);
     }
 
     /** Two threads are involved, so a mistake would show only sometimes. */
