@@ -29,19 +29,19 @@ export function openMenu(target, film, event, address, keyName) {
   }));
   for (const box of menu.querySelectorAll("[name=without]")) box.checked = !list(address, "without").includes(box.value);
   put.value = DISHES.find((dish) => !list(address, "do").join().includes(dish)) ?? put.value; // so that one value can be told from another
-  if (!menu.matches(":popover-open")) {
-    menu.showPopover();
-    place(target);
-  }
+  if (!menu.matches(":popover-open")) menu.showPopover();
+  place();
   menu.querySelector("button:not([hidden], [hidden] *), input:not([hidden] *)").focus();
 }
 
-// Beside what was clicked, and within the window; on a phone the style sheet has it at the bottom.
-function place(target) {
-  const { left, right, top } = target.getBoundingClientRect();
-  const beside = right + menu.offsetWidth + 12 < innerWidth ? right + 6 : Math.max(8, left - menu.offsetWidth - 6);
-  menu.style.setProperty("--x", `${Math.min(beside, innerWidth - menu.offsetWidth - 8)}px`);
-  menu.style.setProperty("--y", `${Math.max(8, Math.min(top, innerHeight - menu.offsetHeight - 8))}px`);
+// In the column of the words, so that the picture stays visible, and below them. Only a lesson's sentence may be covered.
+function place() {
+  const { left, width, top } = document.querySelector(".words").getBoundingClientRect();
+  const below = document.getElementById("sentence").getBoundingClientRect().bottom + 8;
+  menu.style.setProperty("--width", `${width}px`);
+  const mayCover = !menu.closest("[data-puzzle]") && left > innerWidth / 4;
+  menu.style.setProperty("--x", `${left + scrollX}px`);
+  menu.style.setProperty("--y", `${(mayCover ? Math.max(top, Math.min(below, innerHeight - menu.offsetHeight - 8)) : below) + scrollY}px`);
 }
 
 // Changes the address after a choice in the menu, or when a pin is removed.

@@ -3,7 +3,7 @@ const MOST = 2.5;
 
 export function showBeliefs(place, film, event) {
   const states = film.events[event].states.map((state) => film.states[state]);
-  if (!states.some((state) => state.beliefs.length)) return;
+  if (!states.some((state) => state.beliefs.length)) return place.replaceChildren();
   const table = document.createElement("table");
   const title = document.createElement("caption");
   title.textContent = "What each node thinks of the others";
@@ -12,7 +12,7 @@ export function showBeliefs(place, film, event) {
   states.forEach((state, node) => {
     const line = row("td", []);
     line.append(cell("th", `${film.nodes[node]} thinks`));
-    film.nodes.forEach((_, other) => line.append(belief(state.beliefs[other], node === other)));
+    film.nodes.forEach((_, other) => line.append(belief(state.beliefs[other], node === other, !film.scenes)));
     table.append(line);
   });
   place.replaceChildren(table);
@@ -30,10 +30,11 @@ function cell(kind, text) {
   return element;
 }
 
-function belief(one, itself) {
-  const element = cell("td", itself ? "" : one?.word ?? "–");
-  if (!itself && one) {
-    element.dataset.word = one.word;
+// Real nodes note only the word, so a replay has no bar.
+function belief(one, itself, withBar) {
+  const element = cell("td", itself ? "" : one?.word || "–");
+  if (!itself && one) element.dataset.word = one.word;
+  if (!itself && one && withBar) {
     const bar = document.createElement("meter");
     Object.assign(bar, { max: MOST, low: 0.9, high: 1.8, optimum: 0, value: Math.min(MOST, one.suspicion) });
     bar.setAttribute("aria-label", "suspicion");

@@ -1,6 +1,7 @@
 // The discs of the nodes: what each holds of the key, what it keeps for others, and how it is.
-import { CENTRE, at, chip, choosable, draw } from "./svg.js";
+import { CENTRE, at, chip, choosable, draw, shortened } from "./svg.js";
 
+const LINE = 14; // characters of a value in a node
 const size = (count) => (count > 6 ? 58 : count > 5 ? 64 : 72);
 const orbit = (count) => (count > 5 ? 196 : 182);
 
@@ -36,11 +37,16 @@ function newest(film, event, key) {
 
 function copy(film, held, rank, r) {
   const version = film.versions[held];
-  const old = version.rank < rank;
-  return moved(chip(version.value, Math.min(27, 190 / version.value.length), { class: "copy", "data-old": old || undefined, "data-deleted": version.deleted || undefined }), 0, r * 0.2);
+  const old = version.rank < rank && version.value !== "?";
+  const attributes = { class: "copy", "data-old": old || undefined, "data-deleted": version.deleted || undefined };
+  const values = version.value.split(" + ");
+  if (version.value.length <= LINE || values.length === 1) return moved(chip(version.value, Math.min(27, 190 / version.value.length), attributes), 0, r * 0.2);
+  const first = Math.ceil(values.length / 2);
+  const lines = [values.slice(0, first).join(" + "), `+ ${values.slice(first).join(" + ")}`];
+  return draw("g", {}, ...lines.map((line, i) => moved(chip(shortened(line, LINE), 15, attributes), 0, r * 0.03 + 22 * i)));
 }
 
-const notes = (film, state, key) => state.hints.filter((hint) => hint.key === key).slice(0, 2).map((hint) => `for ${film.nodes[hint.target]}: ${film.versions[hint.version].value}`);
+const notes = (film, state, key) => state.hints.filter((hint) => hint.key === key).slice(0, 2).map((hint) => `for ${film.nodes[hint.target]}: ${shortened(film.versions[hint.version].value, 20)}`);
 
 function note(text, y) {
   const width = text.length * 12.4 + 22;

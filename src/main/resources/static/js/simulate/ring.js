@@ -1,10 +1,11 @@
 // The ring around the nodes: whose part is where, where the key lies, and whom one meets from there.
-import { arc, at, chip, choosable, draw } from "./svg.js";
+import { arc, at, chip, choosable, draw, shortened } from "./svg.js";
 
 const BAND = 322;
 const NAMES = 366;
 const WALK = 286;
 const WIDE_ENOUGH = 9;
+const MARK_DEGREES = 5;
 
 export function drawRing(film, ring, key, marks) {
   const { arcs, orders } = film.rings[ring];
@@ -20,13 +21,17 @@ export function drawRing(film, ring, key, marks) {
   if (marks < 1) return group;
   const met = meet(arcs, place.angle, owners).slice(0, marks - 1);
   if (met.length) group.append(draw("path", { d: arc(place.angle, met.at(-1), WALK), class: "walk" }));
+  let inwards = 0; // with many virtual nodes, the marks would hide each other
   met.forEach((angle, i) => {
-    const { x, y } = at(angle, BAND);
+    inwards = i > 0 && !inwards && angle - met[i - 1] < MARK_DEGREES ? 38 : 0;
+    const { x, y } = at(angle, BAND - inwards);
     group.append(draw("g", { class: "owner", transform: `translate(${x} ${y})` }, draw("circle", { r: 19 }), draw("text", { dy: 8 }, i + 1)));
   });
-  const [a, b, c] = [at(place.angle, 300), at(place.angle, 344), at(place.angle, NAMES + 4)];
-  const label = chip(place.name, 25, { class: "key" });
-  label.setAttribute("transform", `translate(${Math.min(730, Math.max(70, c.x))} ${Math.min(778, Math.max(22, c.y))})`);
+  const label = chip(shortened(place.name, 24), place.name.length > 10 ? 20 : 25, { class: "key" });
+  const half = Math.max(70, label.firstChild.getAttribute("width") / 2 + 2);
+  const covers = half > 70 && Math.abs(at(place.angle, NAMES).x - 400) > 400 - half; // then it stands before the pin and the marks
+  const [a, b, c] = [at(place.angle, 300), at(place.angle, 344), at(place.angle - (covers ? 8 : 0), NAMES + 4)];
+  label.setAttribute("transform", `translate(${Math.min(800 - half, Math.max(half, c.x))} ${Math.min(778, Math.max(22, c.y))})`);
   group.append(draw("path", { d: `M${a.x} ${a.y}L${b.x} ${b.y}`, class: "pin" }), label);
   return group;
 }

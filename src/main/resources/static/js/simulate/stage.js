@@ -2,7 +2,7 @@
 import { Messages } from "./messages.js";
 import { drawNode, placeOf } from "./nodes.js";
 import { drawRing } from "./ring.js";
-import { CENTRE, draw } from "./svg.js";
+import { CENTRE, draw, shortened } from "./svg.js";
 import { drawTrees } from "./trees.js";
 
 export class Stage {
@@ -56,7 +56,7 @@ export class Stage {
 function client(film, event) {
   if (!film.messages.some((message) => message.from < 0)) return "";
   const heard = film.messages.findLast((message) => (message.from < 0 || message.to < 0) && message.arrived >= 0 && message.arrived <= event);
-  const answer = heard?.to < 0 ? draw("text", { dy: 22, class: "heard", "data-kind": heard.kind }, heard.label) : "";
+  const answer = heard?.to < 0 ? draw("text", { dy: 22, class: "heard", "data-kind": heard.kind }, shortened(heard.label, 20)) : "";
   return draw("g", { class: "client", transform: `translate(${CENTRE} ${CENTRE})` }, draw("circle", { r: 42 }), draw("text", { dy: answer ? -4 : 7 }, "client"), answer);
 }
 

@@ -28,6 +28,8 @@ export function arc(from, to, radius) {
   return `M${point(a)}A${radius} ${radius} 0 ${to - from > 180 ? 1 : 0} 1 ${point(b)}`;
 }
 
+export const shortened = (text, most) => ([...text].length > most ? `${[...text].slice(0, most - 1).join("")}…` : text);
+
 // A word on a rounded ground that is as wide as it needs.
 export function chip(word, size, attributes = {}) {
   const width = Math.max(size * 1.5, word.length * size * 0.6 + size * 0.8);

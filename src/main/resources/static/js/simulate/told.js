@@ -1,5 +1,6 @@
 // What clients saw: a bar for each request, from its question to its answer, and which answers do not fit together.
 const LEAST = 0.012; // of the whole width, so that a short request can be seen and hit
+const MAX_REPLAY_BARS = 20; // more would have no room for their text
 
 let told;
 let bars = [];
@@ -7,7 +8,7 @@ let ties = [];
 
 export function showTold(place, verdict, film, event, seek) {
   if (told !== film.told) build(place, film, seek);
-  place.hidden = bars.length === 0;
+  place.hidden = bars.length === 0 || Boolean(film.scenes && bars.length > MAX_REPLAY_BARS);
   bars.forEach((bar) => follow(bar, film, event));
   ties.forEach(({ element, heard }) => (element.hidden = event < heard));
   const latest = event === film.last ? 0 : Math.max(...bars.map(({ end }) => (end > event ? 0 : end))); // a newer answer ends the talk of an old one
@@ -55,7 +56,7 @@ function put(element, from, to, lane) {
 
 // Before its time nobody learns what will be asked, since a lesson may ask for a guess.
 function follow({ element, asked, heard, end }, film, event) {
-  const state = event < asked.sent ? "later" : event < end ? "asked" : heard?.kind ?? "no";
+  const state = event < asked.sent && !film.scenes ? "later" : event < end ? "asked" : heard?.kind ?? "no";
   if (element.dataset.state === state) return;
   element.dataset.state = state;
   const answer = state === "asked" ? "…" : heard?.label ?? "no answer";

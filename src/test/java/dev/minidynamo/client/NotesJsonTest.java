@@ -15,6 +15,7 @@ import dev.minidynamo.replay.notes.Note;
 import dev.minidynamo.replay.notes.NotePage;
 import dev.minidynamo.simulator.recording.Answer;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -48,11 +49,20 @@ class NotesJsonTest {
                 new Note.Heard(2, KEY, new Reply.Failed(Reply.Failure.TIMEOUT, "late")),
                 new Note.Replied(2, KEY, new Reply.Found(SIBLINGS)),
                 new Note.Copied(KEY, N2, new Cell.Tombstone(VERSION)),
-                new Note.Holds(KEY, null, List.of(new Note.Hint(N2, VERSION))),
+                new Note.Holds(KEY, null, List.of(new Note.Hint(N2, VERSION, SIBLINGS))),
                 new Note.Believes(N2, "down"),
                 new Note.Links(List.of(new Note.Fault(N2, true, 0, 0))),
                 new Note.Uses(Membership.of(config)),
                 new Note.Thinned(3));
+    }
+
+    @Test
+    void theHintsOfOlderNodesHaveNoSiblingsAndUnknownFieldsOfNewerOnesAreIgnored() {
+        Note holds = new Note.Holds(KEY, null, List.of(new Note.Hint(N2, VERSION, null)));
+        NotePage page = new NotePage(1, 2, List.of(new NotePage.Entry(3, 4, holds)));
+        String json = NotesJson.write(page).replace("\"siblings\":null", "\"later\":1");
+        assertThat(json).contains("later");
+        assertThat(NotesJson.read(json.getBytes(StandardCharsets.UTF_8))).isEqualTo(page);
     }
 
     @ParameterizedTest

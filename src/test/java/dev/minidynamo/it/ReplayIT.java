@@ -18,8 +18,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** "What happened?": the replay of real nodes, after a node was killed during a write. */
 class ReplayIT extends DashboardCluster {
@@ -89,6 +91,8 @@ class ReplayIT extends DashboardCluster {
     @Test
     @Tag("thorough")
     void aWriteBehindASlowLinkArrivesLate() {
+        // Otherwise, anti-entropy could bring the value from n2 first.
+        control("links?a=n2&b=n3&kind=slow&delayMillis=700&seconds=60");
         control("links?a=n1&b=n3&kind=slow&delayMillis=700&seconds=60");
         assertThat(cluster.put("n1", "tea?w=3&timeout=5000", "green")).isEqualTo(204);
         control("heal");
@@ -135,7 +139,7 @@ class ReplayIT extends DashboardCluster {
         seen(page.locator("#replay")).isFocused();
         page.keyboard().press("Enter");
         seen(page.locator("#title")).hasText("What happened?");
-        seen(page.locator("#count")).containsText("1 of");
+        seen(page.locator("#sentence")).hasText(KILLED);
         assertThat(violations(page)).isEmpty();
         for (Pattern wanted : List.of(KILLED, KEPT, DELIVERED)) {
             stepTo(page, wanted);
@@ -161,17 +165,17 @@ class ReplayIT extends DashboardCluster {
         cluster.put("n1", "snack", "<b>");
         Page page = live().page();
         page.locator("#replay").click();
-        seen(page.locator("#count")).containsText("1 of");
+        seen(page.locator("#count")).containsText(" of ");
         Path file = Files.createTempFile(cluster.folder(), "replay", ".json");
         page.waitForDownload(() -> page.locator("#save-replay").click()).saveAs(file);
 
-        page.locator("nav .back").click();
+        page.locator("nav [data-nav=lessons]").click();
         seen(page.locator("#saved-replay")).isEnabled();
         page.locator("#saved-replay").setInputFiles(file);
         seen(page.locator("#title")).hasText("What happened?");
         stepTo(page, Pattern.compile("A client writes snack = <b> through n1\\."));
 
-        page.locator("nav .back").click();
+        page.locator("nav [data-nav=lessons]").click();
         seen(page.locator("#saved-replay")).isEnabled();
         Files.writeString(
                 file, Files.readString(file).replace("\"arcs\":[{", "\"arcs\":[{\"end\":\"x\"},{"));
@@ -180,6 +184,53 @@ class ReplayIT extends DashboardCluster {
         Files.writeString(file, "{\"name\": \"something else\"}");
         page.locator("#saved-replay").setInputFiles(file);
         seen(page.locator("#saved-problem")).hasText("This file is not a replay of Mini Dynamo.");
+    }
+
+    @Test
+    void aReplayThatAnEarlierReleaseHasSavedOpens() {
+        Page page = live().page();
+        page.locator("nav [data-nav=lessons]").click();
+        seen(page.locator("#saved-replay")).isEnabled();
+        page.locator("#saved-replay")
+                .setInputFiles(Path.of("src/test/resources/lessons/replay-f78f614b.json"));
+        seen(page.locator("#count")).containsText("1 of");
+        stepTo(page, Pattern.compile("answers: lunch is soup"));
+        page.locator("#moment").press("End");
+        seen(page.locator("#verdict")).containsText("although lunch was already");
+    }
+
+    @Test
+    void thirtyViewersCanEachSaveAndContinueTheirReplay() {
+        String url = cluster.dashboardUrl();
+        List<String> numbers =
+                Stream.generate(() -> Replays.make(cluster, "?key=class")).limit(30).toList();
+        for (String number : numbers) {
+            assertThat(Replays.make(cluster, "?again=" + number)).isNotEqualTo(number);
+            assertThat(cluster.send("GET", url + "/simulate/replay?replay=" + number, null).body())
+                    .contains("mini-dynamo-replay-1");
+        }
+    }
+
+    @Test
+    void theEndOfACartWithManyWritesShowsItsLastValues() {
+        String url = cluster.url("n1") + "/kv/cart/many";
+        cluster.put("n1", "cart/many", "item 0");
+        for (int i = 1; i <= 40; i++) {
+            String context =
+                    cluster.send("GET", url, null)
+                            .headers()
+                            .firstValue("Dynamo-Context")
+                            .orElseThrow();
+            cluster.send("PUT", url, "item " + i, "Dynamo-Context", context);
+            LockSupport.parkNanos(40_000_000); // a busy node would note only some keys
+        }
+        Page page = live().page();
+        page.navigate(cluster.dashboardUrl() + "/replay?key=cart/many");
+        seen(page.locator("#count")).containsText(" of ");
+        page.locator("#moment").press("End");
+        seen(page.locator(".history .value"))
+                .hasText(new String[] {"item 37", "item 38", "item 39", "item 40"});
+        seen(page.locator("#told")).isHidden();
     }
 
     @Test

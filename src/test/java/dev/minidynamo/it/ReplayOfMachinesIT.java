@@ -172,8 +172,9 @@ class ReplayOfMachinesIT {
         assertThat(replay("cart/ann"))
                 .containsSubsequence(
                         "The network is split: n1 and n2 cannot reach n3, n4 and n5.",
-                        "A client writes cart/ann = milk through n1. This is stored on n2.",
-                        "A client writes cart/ann = bread through n5. This is stored on n4 and n5.",
+                        "A client writes cart/ann = milk through n1. This is stored on n2, and as a"
+                                + " hint on n1.",
+                        "A client writes cart/ann = bread through n5. This is stored on n4 and n5",
                         "All links work again.",
                         "delivers its hint to",
                         "n4 answers: cart/ann is milk + bread.");

@@ -10,15 +10,19 @@ final class Replays {
 
     private Replays() {}
 
+    /** Has the dashboard make a replay, and returns its number. */
+    static String make(RealCluster cluster, String query) {
+        return cluster.send("GET", cluster.dashboardUrl() + "/replay" + query, null)
+                .headers()
+                .firstValue("Location")
+                .orElseThrow()
+                .replaceAll(".*replay=(\\d+).*", "$1");
+    }
+
     /** Has the dashboard make a replay, and returns the sentences of its steps. */
     static List<String> steps(RealCluster cluster, String query) {
         String url = cluster.dashboardUrl();
-        String to =
-                cluster.send("GET", url + "/replay" + query, null)
-                        .headers()
-                        .firstValue("Location")
-                        .orElseThrow();
-        String number = to.replaceAll(".*replay=(\\d+).*", "$1");
+        String number = make(cluster, query);
         String told = cluster.send("GET", url + "/simulate/replay?replay=" + number, null).body();
         JsonNode steps = JsonMapper.shared().readTree(told).path("recording").path("steps");
         return steps.valueStream().map(step -> step.path("text").asString()).toList();

@@ -260,6 +260,23 @@ class SimulateIT {
         seen(pins).hasCount(acts);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1400, 1024, 360})
+    void theMenuOfAPuzzleCoversNeitherTheRingNorTheGoal(int width) {
+        Page page = open("");
+        page.setViewportSize(width, 768);
+        page.locator(".puzzles a").first().click();
+        seen(page.locator("nav [aria-current=page]")).hasText("Puzzles");
+        page.locator(".node[data-node=n1]").click();
+        var menu = page.locator("#menu").boundingBox();
+        for (String part : List.of("#stage", "#sentence")) {
+            var box = page.locator(part).boundingBox();
+            assertThat(menu.x >= box.x + box.width || menu.y >= box.y + box.height)
+                    .as(part)
+                    .isTrue();
+        }
+    }
+
     private static void act(Page page, String node, String verb) {
         page.locator(".node[data-node=" + node + "]").focus();
         page.keyboard().press("Enter");

@@ -31,10 +31,10 @@ import dev.minidynamo.storage.wal.SyncMode;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** A simulated cluster whose nodes take notes, and a dashboard that reads them every second. */
 final class NotedCluster {
@@ -45,8 +45,10 @@ final class NotedCluster {
     private static final long SHOWN_MICROS = 180_000_000;
 
     final SimCluster cluster;
-    final Archive archive = new Archive();
+    Archive archive = new Archive();
     private final Map<NodeId, Notebook> notebooks = new HashMap<>();
+    private final Map<NodeId, Map<NodeId, Note.Fault>> faults = new HashMap<>();
+    private Runnable afterEachTask = () -> {};
     private long processes;
     private @Nullable Siblings seen;
 
@@ -79,20 +81,16 @@ final class NotedCluster {
     private NodeAssembly assembly(NodeOptions options, NodePorts ports) {
         Notebook notebook = new Notebook(ports.clock(), ++processes);
         notebooks.put(options.self(), notebook);
-        return new NotingNode(options, ports, notebook, () -> faults(options.self()));
+        return new NotingNode(
+                options, ports, notebook, () -> List.copyOf(faults(options.self()).values()));
     }
 
-    private List<Note.Fault> faults(NodeId of) {
-        List<Note.Fault> faults = new ArrayList<>();
-        for (SimNode other : cluster.nodes) {
-            if (cluster.network.links().isCut(Shape.index(of), other.index)) {
-                faults.add(new Note.Fault(other.id, true, 0, 0));
-            }
-        }
-        return faults;
+    /** Returns the faults that a node injects. As in a real node, they end with its process. */
+    Map<NodeId, Note.Fault> faults(NodeId of) {
+        return faults.computeIfAbsent(of, _ -> new TreeMap<>());
     }
 
-    private long nowMicros() {
+    long nowMicros() {
         return SimClock.START_MILLIS * 1_000 + cluster.loop.nowNanos() / 1_000;
     }
 
@@ -119,11 +117,16 @@ final class NotedCluster {
     }
 
     Replay replay(@Nullable String key) {
+        return replay(key, 0);
+    }
+
+    Replay replay(@Nullable String key, long requestMicros) {
         read();
         long now = nowMicros();
         return Replays.of(
                 archive.past(),
-                new Replays.Choice(key == null ? null : Key.utf8(key), now - SHOWN_MICROS, now),
+                new Replays.Choice(
+                        key == null ? null : Key.utf8(key), now - SHOWN_MICROS, now, requestMicros),
                 Membership.of(cluster.shape.config()));
     }
 
@@ -148,8 +151,15 @@ final class NotedCluster {
     }
 
     NotedCluster run(long millis) {
-        cluster.loop.runFor(millis);
+        long end = cluster.loop.nowNanos() + millis * 1_000_000;
+        do {
+            afterEachTask.run();
+        } while (cluster.loop.runNextUntil(end));
         return this;
+    }
+
+    void afterEachTask(Runnable observer) {
+        afterEachTask = observer;
     }
 
     void kill(int node) {
@@ -160,6 +170,8 @@ final class NotedCluster {
     /** Kills a node without reading its notes; the agent notices it later. */
     void killFromOutside(int node, Past.State state, long noticedAfter) {
         node(node).endFor(SimNode.End.KILL, 600_000);
+        faults(node(node).id).clear();
+        applyFaults();
         run(noticedAfter);
         tell(node, state);
     }
@@ -176,6 +188,7 @@ final class NotedCluster {
     }
 
     void pause(int node) {
+        read();
         node(node).pause(600_000);
         tell(node, Past.State.PAUSED);
     }
@@ -188,25 +201,58 @@ final class NotedCluster {
 
     /** Cuts the links between the first nodes and the others. */
     void split(int first) {
-        for (int one = 0; one < first; one++) {
-            for (int other = first; other < cluster.nodes.size(); other++) {
-                cluster.network.links().cut(one, other, 1);
-                cluster.network.links().cut(other, one, 1);
+        for (int one = 1; one <= first; one++) {
+            for (int other = first + 1; other <= cluster.nodes.size(); other++) {
+                disturb(one, other, 0);
             }
         }
     }
 
-    void unite() {
-        for (SimNode one : cluster.nodes) {
-            cluster.nodes.forEach(other -> cluster.network.links().mend(one.index, other.index));
+    /** Delays the messages of a link, or cuts it for the delay 0, at each end that is running. */
+    void disturb(int one, int other, int delayMillis) {
+        for (SimNode end : List.of(node(one), node(other))) {
+            NodeId peer = end == node(one) ? node(other).id : node(one).id;
+            if (end.node() != null && !end.life().paused()) {
+                faults(end.id).put(peer, new Note.Fault(peer, delayMillis == 0, delayMillis, 0));
+            }
         }
+        applyFaults();
+    }
+
+    /** Ends the faults of all nodes that are not paused. */
+    void unite() {
+        cluster.nodes.stream()
+                .filter(one -> !one.life().paused())
+                .forEach(one -> faults(one.id).clear());
+        applyFaults();
+    }
+
+    private void applyFaults() {
+        SimNetwork.Links links = cluster.network.links();
+        cluster.nodes.forEach(
+                one -> cluster.nodes.forEach(other -> links.mend(one.index, other.index)));
+        faults.forEach((node, all) ->
+                all.values()
+                        .forEach(fault -> {
+                            int a = Shape.index(node);
+                            int b = Shape.index(fault.peer());
+                            links.cut(a, b, fault.cut() ? 1 : 0);
+                            links.cut(b, a, fault.cut() ? 1 : 0);
+                            links.slow(a, b, fault.delayMillis());
+                            links.slow(b, a, fault.delayMillis());
+                        }));
     }
 
     // ---- clients
 
     NotedCluster put(int node, String key, String value) {
-        Value what =
-                new Value(value.getBytes(StandardCharsets.UTF_8), Cell.DEFAULT_CONTENT_TYPE, 0);
+        return put(
+                node,
+                key,
+                new Value(value.getBytes(StandardCharsets.UTF_8), Cell.DEFAULT_CONTENT_TYPE, 0));
+    }
+
+    NotedCluster put(int node, String key, Value what) {
         OperationOptions how = new OperationOptions(2, Mode.SLOPPY, 2_000, seen);
         node(node).node().coordinator().put(Key.utf8(key), what, how, _ -> {});
         return run(400);

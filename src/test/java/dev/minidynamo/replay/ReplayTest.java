@@ -110,7 +110,10 @@ class ReplayTest {
                         "A client writes lunch = soup through n1.",
                         "A client writes lunch = fish through n3.",
                         "All links work again.")
-                .anyMatch(step -> step.matches("n\\d delivers its hint to n\\d, .*cart/ann = .*"))
+                .anyMatch(step ->
+                        step.matches(
+                                ".* hint to n\\d: cart/ann = bread. Now n\\d has cart/ann = tea ."
+                                        + " milk . bread."))
                 .anyMatch(step -> step.matches("n\\d delivers its hint to n\\d, .*lunch = fish."))
                 .last()
                 .asString()
@@ -177,7 +180,7 @@ class ReplayTest {
     }
 
     /** Returns the state of a node, which is numbered from 1, after an event. */
-    private static NodeState state(Recording recording, int event, int node) {
+    static NodeState state(Recording recording, int event, int node) {
         return recording.states().get(recording.events().get(event).states().get(node - 1));
     }
 
@@ -234,14 +237,14 @@ class ReplayTest {
         Replay replay =
                 Replays.of(
                         new Past(List.of(notes), List.of(seen)),
-                        new Replays.Choice(null, 0, 3_000_000),
+                        new Replays.Choice(null, 0, 3_000_000, 0),
                         Membership.of(NotedCluster.of(3).cluster.shape.config()));
         assertThat(replay.recording().steps())
                 .extracting(NotedCluster::text)
                 .containsExactly(
                         "This is the cluster before it happened. n2 is already down. Press Next for"
                                 + " each step.",
-                        PIZZA + " It gets no answer.");
+                        PIZZA + " No answer has been noted.");
     }
 
     @Test
@@ -261,6 +264,41 @@ class ReplayTest {
     }
 
     @Test
+    void aWriteInASplitNamesTheHintThatIsItsSecondCopy() {
+        NotedCluster nodes = NotedCluster.of(5);
+        nodes.split(2);
+        assertThat(nodes.run(4_000).put(1, "cart/ann", "milk").replay(null).recording().steps())
+                .extracting(Recording.Step::text)
+                .contains(
+                        "A client writes cart/ann = milk through n1. This is stored on n2, and as a"
+                                + " hint on n1.");
+    }
+
+    @Test
+    void theCutsOfAKilledNodeEndWithIt() {
+        NotedCluster nodes = NotedCluster.of(3).put(1, "lunch", "soup");
+        nodes.split(1);
+        nodes.run(1_000).kill(2);
+        nodes.run(1_000).unite();
+        Recording recording = nodes.run(1_000).replay(null).recording();
+        assertThat(recording.steps())
+                .extracting(Recording.Step::text)
+                .contains("All links work again.")
+                .noneMatch(step -> step.contains("is cut"));
+        assertThat(state(recording, recording.events().size() - 1, 2).cutOff()).isEmpty();
+    }
+
+    @Test
+    void aNodeThatIsKilledLongAfterASplitRunsUntilThen() {
+        NotedCluster nodes = NotedCluster.of(3).put(1, "lunch", "soup");
+        nodes.disturb(1, 2, 0);
+        nodes.run(10_000).disturb(1, 3, 700);
+        nodes.run(5_000).kill(2);
+        assertThat(String.join(" ", nodes.run(1_000).steps(null)))
+                .containsSubsequence("is slow", "n2 is killed.");
+    }
+
+    @Test
     void aPausedNode() {
         NotedCluster nodes = NotedCluster.of(3);
         nodes.put(1, "lunch", "soup").run(1_000);
@@ -273,7 +311,7 @@ class ReplayTest {
                         "n3 is paused.",
                         PIZZA,
                         "n3 has not stored lunch = pizza, so n1 keeps it as a hint for n3.",
-                        "n3 continues.",
+                        "n3 is resumed.",
                         "n1 delivers its hint to n3, which now has lunch = pizza.");
     }
 
@@ -312,12 +350,12 @@ class ReplayTest {
     @Test
     void aReplayShowsTheLastFourKeysAndThoseOfTheTrafficOnlyIfThereAreNoOthers() {
         NotedCluster nodes = NotedCluster.of(3);
-        nodes.put(1, "traffic:1", "a");
-        assertThat(nodes.keys()).containsExactly("traffic:1");
+        nodes.put(1, "traffic/1", "a");
+        assertThat(nodes.keys()).containsExactly("traffic/1");
         for (String key : new String[] {"a", "b", "c", "d", "e"}) {
             nodes.put(1, key, "x");
         }
-        nodes.put(1, "traffic:2", "a");
+        nodes.put(1, "traffic/2", "a");
         assertThat(nodes.keys()).containsExactly("e", "d", "c", "b");
         Replay replay = nodes.replay("a");
         assertThat(NotedCluster.text(replay.recording().steps().get(1)))

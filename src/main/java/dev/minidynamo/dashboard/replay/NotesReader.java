@@ -103,8 +103,8 @@ public final class NotesReader {
         }
     }
 
-    /** Reads the latest notes of all nodes, and returns everything that is known. */
-    Past past() {
+    /** Reads the latest notes of all nodes. */
+    void readAll() {
         List<Callable<Object>> reads =
                 fleet.views().stream().map(node -> Executors.callable(() -> read(node))).toList();
         try {
@@ -112,6 +112,10 @@ public final class NotesReader {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Returns everything that is known. */
+    Past past() {
         return archive.past();
     }
 

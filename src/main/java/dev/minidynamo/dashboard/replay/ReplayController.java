@@ -2,38 +2,34 @@ package dev.minidynamo.dashboard.replay;
 
 import dev.minidynamo.dashboard.ClusterWatch;
 import dev.minidynamo.dashboard.TypedKey;
+import dev.minidynamo.dashboard.replay.ReplayCache.Origin;
 import dev.minidynamo.model.Key;
 import dev.minidynamo.replay.film.Replay;
 import dev.minidynamo.replay.film.Replays;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.io.InputStreamResource;
+import org.springframework.core.io.Resource;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.bind.annotation.ResponseBody;
 import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.servlet.view.RedirectView;
 
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Makes replays of the last minutes, and serves them to the player of the lessons. */
 @Controller
 final class ReplayController {
 
-    private static final int KEPT = 20;
     private static final long LONGEST_MILLIS = 180_000;
 
     private final NotesReader notes;
     private final ClusterWatch watch;
-    private final Map<Long, Made> replays = new LinkedHashMap<>();
-
-    /** The number of the next replay. Those of an earlier process of the dashboard are lower. */
-    private long next = System.currentTimeMillis();
-
-    /** A replay, the key that was asked for, if any, and the time from which on it was made. */
-    private record Made(Replay replay, @Nullable Key key, long fromMillis) {}
+    private final ReplayCache cache = new ReplayCache();
 
     ReplayController(NotesReader notes, ClusterWatch watch) {
         this.notes = notes;
@@ -46,7 +42,7 @@ final class ReplayController {
      * @param asked can have a key, as {@code key} and {@code keyEncoded}
      * @param from the time at which the replay begins, in milliseconds since 1970
      * @param to the time at which it ends
-     * @param at opens the replay at the last request before this time
+     * @param at opens the replay at the last request before this time, and not at the latest fault
      */
     @GetMapping("/replay")
     RedirectView replay(
@@ -55,28 +51,38 @@ final class ReplayController {
             @RequestParam(required = false) @Nullable Long to,
             @RequestParam(defaultValue = "0") long at) {
         Key key = key(TypedKey.of(asked));
-        Made made = make(key, from, to == null ? Long.MAX_VALUE : to);
-        return show(made, at == 0 ? 0 : made.replay.requestAt(at));
+        Replay replay = make(key, from, to == null ? Long.MAX_VALUE : to, at);
+        int step = at == 0 ? replay.latestFaultStep() : replay.requestAt(at);
+        return show(replay, new Origin(key, from, at, replay.lastStepMillis()), step);
     }
 
     /** Makes a replay again with what has happened since, and opens it where the old one ended. */
     @GetMapping(path = "/replay", params = "again")
     RedirectView again(@RequestParam long again) {
-        Made old = made(again);
-        Made made = make(old.key, old.fromMillis, Long.MAX_VALUE);
-        return show(made, made.replay.stepAt(old.replay.lastStepMillis()));
+        Origin old = cached(again).origin();
+        Replay replay = make(old.key(), old.fromMillis(), Long.MAX_VALUE, old.requestMillis());
+        Origin origin =
+                new Origin(
+                        old.key(), old.fromMillis(), old.requestMillis(), replay.lastStepMillis());
+        return show(replay, origin, replay.stepAt(old.lastStepMillis()));
     }
 
-    private Made make(@Nullable Key key, long fromMillis, long toMillis) {
+    private Replay make(@Nullable Key key, long fromMillis, long toMillis, long atMillis) {
         long now = System.currentTimeMillis();
         long first = Math.max(fromMillis, now - LONGEST_MILLIS);
         long last = Math.min(toMillis, now);
-        Replays.Choice choice = new Replays.Choice(key, first * 1_000, last * 1_000);
-        return new Made(Replays.of(notes.past(), choice, watch.ring().members()), key, fromMillis);
+        long request = Math.clamp(atMillis, 0, now) * 1_000 + 999;
+        Replays.Choice choice = new Replays.Choice(key, first * 1_000, last * 1_000, request);
+        notes.readAll();
+        synchronized (
+                this) { // one at a time, because each needs a processor and a copy of all notes
+            return Replays.of(notes.past(), choice, watch.ring().members());
+        }
     }
 
-    private RedirectView show(Made made, int step) {
-        RedirectView view = new RedirectView("simulate?replay=" + keep(made) + "&step=" + step);
+    private RedirectView show(Replay replay, Origin origin, int step) {
+        long number = cache.add(replay, origin);
+        RedirectView view = new RedirectView("simulate?replay=" + number + "&step=" + step);
         view.setStatusCode(HttpStatus.FOUND); // otherwise the server makes the URL absolute
         return view;
     }
@@ -89,27 +95,21 @@ final class ReplayController {
         }
     }
 
-    private synchronized long keep(Made made) {
-        replays.put(++next, made);
-        replays.remove(next - KEPT);
-        return next;
-    }
-
     @GetMapping("/simulate/replay")
-    @ResponseBody
-    Replay kept(@RequestParam long replay) {
-        return made(replay).replay;
+    ResponseEntity<Resource> kept(@RequestParam long replay) {
+        return ResponseEntity.ok()
+                .contentType(MediaType.APPLICATION_JSON)
+                .body(new InputStreamResource(cached(replay).json()));
     }
 
-    private synchronized Made made(long number) {
-        Made made = replays.get(number);
-        if (made == null) {
+    private ReplayCache.CachedReplay cached(long number) {
+        ReplayCache.CachedReplay cached = cache.find(number);
+        if (cached == null) {
             throw new ResponseStatusException(
                     HttpStatus.NOT_FOUND,
-                    "This replay no longer exists. The dashboard keeps the last "
-                            + KEPT
-                            + "; to keep one for longer, save it as a file.");
+                    "This replay no longer exists. The dashboard keeps the latest ones until it"
+                            + " ends; to keep one for longer, save it as a file.");
         }
-        return made;
+        return cached;
     }
 }

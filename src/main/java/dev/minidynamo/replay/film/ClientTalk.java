@@ -77,7 +77,7 @@ final class ClientTalk {
                     new Words(
                             Words.WRITE,
                             VersionBook.label(asked.value()),
-                            asked.key() + " = " + asked.value());
+                            asked.key() + " = " + VersionBook.text(asked.value()));
         };
     }
 

@@ -7,78 +7,75 @@ import dev.minidynamo.model.Siblings;
 import dev.minidynamo.model.Version;
 import dev.minidynamo.model.protocol.Reply;
 import dev.minidynamo.model.protocol.Request;
+import dev.minidynamo.model.version.CellMerge;
 import dev.minidynamo.replay.notes.Note;
 import dev.minidynamo.replay.order.Exchange;
 import dev.minidynamo.replay.order.History;
-import dev.minidynamo.simulator.recording.Words;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
-/** Knows which value each node had at each time, and the value of each version. */
+/**
+ * Knows which copy each node had at each time, and the value of each version. Both the pictures and
+ * the sentences of a replay come from here, so that they agree.
+ */
 final class Copies {
-
-    /** The time in which a node has stored a value that was sent to it. */
-    private static final long STORING_MICROS = 5_000_000;
 
     /** The time after which a message counts as late. */
     static final long LATE_MICROS = 500_000;
 
-    private record Place(NodeId node, Key key) {}
+    /** The time of what was there before the history. */
+    static final long ALWAYS = Long.MIN_VALUE;
 
-    private record Delivered(Cell cell, long micros) {}
+    /** From this time on, a node has this copy of a key; null means nothing. */
+    record Change(long micros, NodeId node, Key key, @Nullable Cell copy) {}
 
-    private final Map<Place, TreeMap<Long, @Nullable Cell>> held = new HashMap<>();
-    private final Map<Place, Delivered> delivered = new HashMap<>();
-    private final Map<Version, Cell> cells = new HashMap<>();
+    private final Map<Key, Map<NodeId, TreeMap<Long, Change>>> held = new LinkedHashMap<>();
+    private final Map<Version, Reply.KeyCell> cells = new LinkedHashMap<>();
 
-    /** The time at which each node is first known to have stored a version. */
-    private final Map<Version, Map<NodeId, Long>> stored = new HashMap<>();
-
-    /** For each version and node: the time of the first hint or repair for that node. */
-    private final Map<Version, Map<NodeId, Long>> missed = new HashMap<>();
-
-    /** The versions that clients wrote within the history. */
-    private final Set<Version> written = new HashSet<>();
+    /** The versions that clients wrote within the history, and when they were first sent. */
+    private final Map<Version, Long> written = new HashMap<>();
 
     Copies(History history) {
-        for (Exchange one : history.exchanges()) {
-            if (one.request() instanceof Request.Write write) {
-                learn(write.cell());
-                if (write.cause() == Request.Cause.CLIENT) {
-                    written.add(write.cell().version());
+        history.exchanges().forEach(this::learn);
+        Map<Integer, Long> starts = new HashMap<>();
+        history.runs().forEach(run -> starts.put(run.process(), run.firstMicros()));
+        Set<List<Object>> looked = new HashSet<>();
+        for (History.Dated dated : history.notes()) {
+            if (dated.note() instanceof Note.Holds(var key, var copy, _)) {
+                Change noted = new Change(dated.micros(), dated.node(), key, copy);
+                if (looked.add(List.of(dated.process(), key))) {
+                    backdate(noted, starts.getOrDefault(dated.process(), noted.micros));
                 }
-                if (write.hintFor() == null && one.reply() instanceof Reply.Written) {
-                    note(stored, one.to(), write.cell().version(), one.replied());
-                    if (write.cause() != Request.Cause.CLIENT) {
-                        note(missed, one.to(), write.cell().version(), one.replied());
-                    }
-                }
-            }
-            if (one.reply() instanceof Reply.Found(Cell cell)) {
-                learn(cell);
+                add(noted);
+            } else if (dated.note() instanceof Note.Copied(var key, _, var cell)) {
+                learn(key, cell);
             }
         }
-        for (History.Dated dated : history.notes()) {
-            if (dated.note() instanceof Note.Holds holds) {
-                if (holds.copy() != null) {
-                    learn(holds.copy());
-                    note(stored, dated.node(), holds.copy().version(), dated.micros());
-                }
-                gets(dated.node(), holds.key(), holds.copy(), dated.micros());
-                holds.hints()
-                        .forEach(hint ->
-                                note(missed, hint.target(), hint.version(), dated.micros()));
-            } else if (dated.note() instanceof Note.Copied copied) {
-                learn(copied.cell());
-                note(missed, copied.to(), copied.cell().version(), dated.micros());
+        history.exchanges().stream()
+                .sorted(Comparator.comparingLong(Exchange::replied))
+                .forEach(this::addUnlessNoted);
+    }
+
+    private void learn(Exchange one) {
+        if (one.request() instanceof Request.Write write) {
+            learn(one.key(), write.cell());
+            if (write.cause() == Request.Cause.CLIENT) {
+                written.putIfAbsent(write.cell().version(), one.sent());
             }
+        }
+        if (one.reply() instanceof Reply.Found(Cell cell)) {
+            learn(one.key(), cell);
         }
     }
 
@@ -86,78 +83,106 @@ final class Copies {
      * Remembers the first cell with a version, which is the write itself. Later ones can also
      * include other siblings.
      */
-    private void learn(Cell cell) {
-        cells.putIfAbsent(cell.version(), cell);
+    private void learn(Key key, Cell cell) {
+        cells.putIfAbsent(cell.version(), new Reply.KeyCell(key, cell));
     }
 
-    private static void note(
-            Map<Version, Map<NodeId, Long>> times, NodeId node, Version version, long micros) {
-        times.computeIfAbsent(version, _ -> new TreeMap<>()).merge(node, micros, Math::min);
+    /**
+     * Adds what follows from the first look of a process at a key. It has had this copy since its
+     * start; and if nothing else is known, the node has always had it.
+     */
+    private void backdate(Change first, long startMicros) {
+        boolean unknown = timeline(first.node, first.key).isEmpty();
+        for (long from : unknown ? List.of(ALWAYS, startMicros) : List.of(startMicros)) {
+            if (first.copy == null || written.getOrDefault(first.copy.version(), ALWAYS) <= from) {
+                add(new Change(from, first.node, first.key, first.copy));
+            }
+        }
     }
 
-    /** Returns the nodes that stored a write in time, without a hint or repair. */
-    List<String> storedInTime(Version write, long answeredMicros) {
-        long late = answeredMicros + LATE_MICROS;
-        Map<NodeId, Long> lacking = missed.getOrDefault(write, Map.of());
-        return stored.getOrDefault(write, Map.of()).entrySet().stream()
-                .filter(one -> one.getValue() < late)
-                .filter(one -> lacking.getOrDefault(one.getKey(), late) >= late)
-                .map(one -> one.getKey().value())
+    /** Adds a write that a node has acknowledged, for the case that its own notes are lost. */
+    private void addUnlessNoted(Exchange one) {
+        if (one.request() instanceof Request.Write(var key, var cell, _, var hintFor)
+                && hintFor == null
+                && one.reply() instanceof Reply.Written) {
+            Cell before = at(one.to(), key, one.replied());
+            if (!includes(before, cell)) {
+                Cell now = before == null ? cell : CellMerge.join(before, cell);
+                add(new Change(one.replied(), one.to(), key, now));
+            }
+        }
+    }
+
+    private void add(Change change) {
+        held.computeIfAbsent(change.key, _ -> new TreeMap<>())
+                .computeIfAbsent(change.node, _ -> new TreeMap<>())
+                .put(change.micros, change);
+        if (change.copy != null) {
+            learn(change.key, change.copy);
+        }
+    }
+
+    private NavigableMap<Long, Change> timeline(NodeId node, Key key) {
+        return held.getOrDefault(key, Map.of()).getOrDefault(node, new TreeMap<>());
+    }
+
+    /** Returns all changes of all copies. */
+    List<Change> changes() {
+        return held.values().stream()
+                .flatMap(ofKey -> ofKey.values().stream())
+                .flatMap(timeline -> timeline.values().stream())
                 .toList();
     }
 
+    /** Returns the nodes whose copies of a key are known. */
+    Set<NodeId> nodes(Key key) {
+        return held.getOrDefault(key, Map.of()).keySet();
+    }
+
+    /** Returns the copy that a node had at a time, or null if it had none or this is unknown. */
+    @Nullable Cell at(NodeId node, Key key, long micros) {
+        Map.Entry<Long, Change> last = timeline(node, key).floorEntry(micros);
+        return last == null ? null : last.getValue().copy;
+    }
+
+    /**
+     * Returns the first time from {@code micros} on at which a node gets a copy that passes a test,
+     * or {@link Exchange#NEVER}.
+     */
+    long gets(NodeId node, Key key, long micros, Predicate<Cell> isWanted) {
+        return timeline(node, key).tailMap(micros).values().stream()
+                .filter(change -> change.copy != null && isWanted.test(change.copy))
+                .mapToLong(Change::micros)
+                .findFirst()
+                .orElse(Exchange.NEVER);
+    }
+
     /** Returns all known cells. */
-    Iterable<Cell> cells() {
+    Iterable<Reply.KeyCell> cells() {
         return cells.values();
     }
 
-    /** Returns the key with the value of a version, or the key alone if the value is unknown. */
-    String what(Key key, Version version) {
-        Cell cell = cells.get(version);
-        return cell == null ? key.toString() : Words.assignment(key, cell);
+    /** Returns the content of a hint, or null if it is unknown. */
+    @Nullable Cell cellOf(Note.Hint hint) {
+        Reply.KeyCell known = cells.get(hint.version());
+        return hint.siblings() != null ? hint.siblings() : known == null ? null : known.cell();
     }
 
     /**
-     * Returns the part of a node's first note about a key that was there before the history. A
+     * Returns the hints in a node's first note about a key that were there before the history. A
      * client's write within the history cannot have been there.
      */
-    Note.Holds earlier(Note.Holds first) {
-        Cell copy = first.copy();
-        return new Note.Holds(
-                first.key(),
-                copy == null || written.contains(copy.version()) ? null : copy,
-                first.hints().stream().filter(hint -> !written.contains(hint.version())).toList());
+    List<Note.Hint> earlierHints(Note.Holds first) {
+        return first.hints().stream().filter(hint -> !written.containsKey(hint.version())).toList();
     }
 
-    /** Records that a value was sent to a node, which will store it soon. */
-    void delivers(NodeId node, Key key, Cell cell, long micros) {
-        delivered.put(new Place(node, key), new Delivered(cell, micros));
-    }
-
-    /** Records what a node has from a time on; null means nothing. */
-    private void gets(NodeId node, Key key, @Nullable Cell cell, long micros) {
-        held.computeIfAbsent(new Place(node, key), _ -> new TreeMap<>()).put(micros, cell);
-    }
-
-    /**
-     * Returns what a node had before a time or was already being sent, if this includes the cell;
-     * otherwise null.
-     */
-    @Nullable Cell including(Cell cell, NodeId node, Key key, long micros) {
-        Delivered last = delivered.get(new Place(node, key));
-        if (last != null && micros - last.micros < STORING_MICROS && includes(last.cell, cell)) {
-            return last.cell;
+    /** Whether a copy has seen all writes of a cell. */
+    static boolean includes(@Nullable Cell copy, Cell cell) {
+        if (copy == null) {
+            return false;
         }
-        var before = held.getOrDefault(new Place(node, key), new TreeMap<>()).lowerEntry(micros);
-        return before != null && includes(before.getValue(), cell) ? before.getValue() : null;
-    }
-
-    private static boolean includes(@Nullable Cell copy, Cell cell) {
-        if (copy instanceof Siblings all) {
-            return Siblings.of(cell).values().stream()
-                            .allMatch(value -> all.hasSeen(value.version()))
-                    && all.hasSeen(cell.version());
-        }
-        return copy != null && !cell.version().isNewerThan(copy.version());
+        Siblings all = Siblings.of(copy);
+        Siblings part = Siblings.of(cell);
+        return all.hasSeen(part.floor()) && part.seen().stream().allMatch(all::hasSeen);
     }
 }

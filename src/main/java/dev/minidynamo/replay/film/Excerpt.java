@@ -19,19 +19,25 @@ record Excerpt(List<Chapter> background, List<Chapter> chapters, long fromMicros
     /** The maximum number of chapters. If there are more, the replay begins later. */
     private static final int MOST_CHAPTERS = 200;
 
-    static Excerpt of(List<Chapter> story, long fromMicros, long toMicros) {
+    /**
+     * Returns the folded chapters of a time.
+     *
+     * @param requestMicros the last request by this time is not folded
+     */
+    static Excerpt of(List<Chapter> story, long fromMicros, long toMicros, long requestMicros) {
+        boolean calm = Background.of(story, fromMicros).isEmpty();
         List<Chapter> within =
-                story.stream()
-                        .filter(one -> one.micros() >= fromMicros && one.micros() <= toMicros)
-                        .toList();
+                RepetitionFolder.fold(
+                        story.stream()
+                                .filter(one ->
+                                        one.micros() >= fromMicros && one.micros() <= toMicros)
+                                .dropWhile(one -> calm && Background.isOpening(one))
+                                .toList(),
+                        requestMicros);
         int omitted = Math.max(0, within.size() - MOST_CHAPTERS);
-        List<Chapter> last = within.subList(omitted, within.size());
-        long limit = omitted == 0 ? fromMicros : last.getFirst().micros();
-        List<Chapter> background = last.isEmpty() ? List.of() : Background.of(story, limit);
-        List<Chapter> shown =
-                background.isEmpty()
-                        ? last.stream().dropWhile(Background::isOpening).toList()
-                        : last;
+        List<Chapter> shown = within.subList(omitted, within.size());
+        long limit = omitted == 0 ? fromMicros : shown.getFirst().micros();
+        List<Chapter> background = shown.isEmpty() ? List.of() : Background.of(story, limit);
         long first = shown.isEmpty() ? toMicros : shown.getFirst().micros();
         return new Excerpt(background, shown, Math.max(first - LEAD_IN_MICROS, limit));
     }

@@ -19,29 +19,60 @@ sealed interface Happening {
      *
      * @param what the key or, for a write, the key and its new value
      * @param answer the answer of the node, or null if there is none
-     * @param storedOn the nodes that have stored a successful write in time; otherwise empty
+     * @param storedOn where a successful write is stored; otherwise {@link Storage#NOWHERE}
      */
-    record Request(
-            String node, Wish wish, String what, @Nullable Words answer, List<String> storedOn)
-            implements Happening {}
+    record Request(String node, Wish wish, String what, @Nullable Words answer, Storage storedOn)
+            implements Happening {
 
-    record HintKept(String keeper, String target, String what) implements Happening {}
+        boolean isSuccessful() {
+            return answer != null && !answer.kind().equals(Words.NO);
+        }
+    }
 
     /**
-     * A node that was away gets what another one has kept for it.
+     * The nodes that have a write in time.
      *
-     * @param already what the target already had, if this is the same or newer, for example from
-     *     anti-entropy; otherwise empty
+     * @param copies those that have stored it as their own copy
+     * @param hints those that have it only as a hint
+     * @param newer those that keep a newer value instead
      */
-    record HintDelivered(String keeper, String target, String what, String already)
+    record Storage(List<String> copies, List<String> hints, List<String> newer) {
+        static final Storage NOWHERE = new Storage(List.of(), List.of(), List.of());
+    }
+
+    /**
+     * A node keeps a hint for another one.
+     *
+     * @param needless whether the target has the write, and only its answer is missing
+     */
+    record HintKept(String keeper, String target, String what, boolean needless)
             implements Happening {}
 
-    /** A client's write reaches a node that was paused, or is behind a slow link. */
-    record LateWrite(String from, String to, String what) implements Happening {}
+    /** The ways in which a node gets a value that it has missed. */
+    enum Way {
+        HINT,
+        /** A client's write reaches a node that was paused, or is behind a slow link. */
+        LATE_WRITE,
+        READ_REPAIR,
+        ANTI_ENTROPY,
+        /** A node that does not own the key sends its copy to an owner. */
+        HANDOVER
+    }
 
-    record ReadRepair(String by, String node, String what) implements Happening {}
+    /**
+     * A node gets a value that it has missed.
+     *
+     * @param needless whether it already had this value or a newer one
+     * @param held what it has afterwards; empty if this is unknown
+     */
+    record Delivery(Way way, String from, String to, String what, boolean needless, String held)
+            implements Happening {}
 
-    record AntiEntropy(String from, String to, String what) implements Happening {}
+    /** Requests, hints and deliveries that repeat earlier ones, and are told together. */
+    record Repeated(List<Chapter> chapters) implements Happening {}
+
+    /** Something that shares its step with the repetitions after it. */
+    record Continued(Happening first, Repeated rest) implements Happening {}
 
     /**
      * The state of a node's process has changed.

@@ -4,8 +4,11 @@ import dev.minidynamo.model.NodeId;
 import dev.minidynamo.replay.film.Happening.Link;
 import dev.minidynamo.replay.notes.Note;
 import dev.minidynamo.replay.order.History.Dated;
+import dev.minidynamo.replay.order.Past;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,35 +22,75 @@ import java.util.TreeSet;
 final class LinkReports {
 
     private static final long TOGETHER_MICROS = 500_000;
+    private static final long NOT_BEGUN = Long.MIN_VALUE;
 
     private LinkReports() {}
 
-    /** Returns a chapter for each change; {@code notes} are in the order of their times. */
-    static List<Chapter> chapters(List<Dated> notes) {
-        List<Dated> reports =
-                notes.stream().filter(dated -> dated.note() instanceof Note.Links).toList();
+    /** The faults that a node injects into its links from a time on. */
+    record Report(long micros, NodeId node, List<Note.Fault> faults) {}
+
+    /**
+     * Returns the reports in the order of their times. The faults of a process end with it. Those
+     * of a silent node count again when it answers, unless it has noted others by then.
+     *
+     * @param lives the events of processes, with their corrected times
+     */
+    static List<Report> of(List<Dated> notes, List<Past.Event> lives) {
+        List<Report> noted = new ArrayList<>();
+        for (Dated dated : notes) {
+            if (dated.note() instanceof Note.Links(var faults)) {
+                noted.add(new Report(dated.micros(), dated.node(), faults));
+            }
+        }
+        List<Report> all = new ArrayList<>(noted);
+        Map<NodeId, Past.State> states = new HashMap<>();
+        for (Past.Event event : lives) {
+            Past.State before = states.put(event.node(), event.state());
+            List<Note.Fault> last = lastNoted(noted, event);
+            if (!last.isEmpty() && event.state().isDown()) {
+                all.add(new Report(event.micros(), event.node(), List.of()));
+            } else if (!last.isEmpty()
+                    && before == Past.State.SILENT
+                    && event.state() == Past.State.UP) {
+                all.add(new Report(event.micros(), event.node(), last));
+            }
+        }
+        all.sort(Comparator.comparingLong(Report::micros));
+        return all;
+    }
+
+    private static List<Note.Fault> lastNoted(List<Report> noted, Past.Event event) {
+        return noted.reversed().stream()
+                .filter(one -> one.node.equals(event.node()) && one.micros <= event.micros())
+                .map(Report::faults)
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    /** Returns a chapter for each change. */
+    static List<Chapter> chapters(List<Report> reports) {
         List<Chapter> chapters = new ArrayList<>();
         Map<NodeId, List<Note.Fault>> now = new TreeMap<>();
         Happening.Network last = new Happening.Network(List.of(), List.of());
-        long began = 0;
+        long began = NOT_BEGUN;
         for (int i = 0; i < reports.size(); i++) {
-            Dated report = reports.get(i);
-            boolean first = i == 0 || !isTogether(reports.get(i - 1), report);
-            began = first ? report.micros() : began;
-            now.put(report.node(), ((Note.Links) report.note()).faults());
-            if (i == reports.size() - 1 || !isTogether(report, reports.get(i + 1))) {
-                Happening.Network next = describe(now);
-                if (!next.equals(last)) {
+            Report report = reports.get(i);
+            now.put(report.node(), report.faults());
+            Happening.Network next = describe(now);
+            if (began == NOT_BEGUN && !next.links().equals(last.links())) {
+                began = report.micros();
+            }
+            boolean more =
+                    i + 1 < reports.size() && reports.get(i + 1).micros() - TOGETHER_MICROS < began;
+            if (!more) {
+                if (!next.links().equals(last.links())) {
                     chapters.add(new Chapter(began, null, next));
                 }
                 last = next;
+                began = NOT_BEGUN;
             }
         }
         return chapters;
-    }
-
-    private static boolean isTogether(Dated one, Dated next) {
-        return next.micros() - one.micros() < TOGETHER_MICROS;
     }
 
     /** Describes the faults that the nodes report. A link has the faults of both of its ends. */

@@ -9,6 +9,8 @@ import dev.minidynamo.replay.order.History;
 import dev.minidynamo.replay.order.Past;
 import dev.minidynamo.replay.order.Past.Event;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,6 +26,9 @@ final class Lives {
 
     /** The time of an event that happened at an unknown time before the history. */
     static final long UNKNOWN = Long.MIN_VALUE;
+
+    /** The time in which an agent notices that a paused node runs again. */
+    private static final long NOTICED_MICROS = 1_000_000;
 
     private static final String UP = "up";
 
@@ -75,8 +80,8 @@ final class Lives {
             if (before != null && before.state() == event.state()) {
                 continue;
             }
-            long since = before == null ? Long.MIN_VALUE : before.micros();
-            long time = before == null && lives.isOlder(event) ? UNKNOWN : lives.time(event, since);
+            long time =
+                    before == null && lives.isOlder(event) ? UNKNOWN : lives.time(event, before);
             Event right = new Event(time, event.node(), event.state());
             last.put(event.node(), right);
             corrected.add(right);
@@ -99,12 +104,22 @@ final class Lives {
                                         && run.firstMicros() <= first.micros());
     }
 
-    private long time(Event event, long since) {
+    private long time(Event event, @Nullable Event before) {
+        long since = before == null ? Long.MIN_VALUE : before.micros();
+        // The others get no answer from a paused node either, so this does not show its end.
+        boolean paused = before != null && before.state() == Past.State.PAUSED;
         long time =
                 switch (event.state()) {
-                    case KILLED, CRASHED, STOPPED -> end(event, lastNote(event));
+                    case KILLED, CRASHED, STOPPED ->
+                            paused ? event.micros() : end(event, lastNote(event));
                     case SILENT -> end(event, Long.MIN_VALUE); // its process may continue later
-                    case UP -> since == Long.MIN_VALUE ? event.micros() : up(event, since);
+                    case UP -> {
+                        // A message of a paused node can still be under way, and is then no sign of
+                        // life.
+                        long earliest =
+                                paused ? Math.max(since, event.micros() - NOTICED_MICROS) : since;
+                        yield since == Long.MIN_VALUE ? event.micros() : up(event, earliest);
+                    }
                     case STARTING, PAUSED -> event.micros();
                 };
         return Math.max(time, since == Long.MIN_VALUE ? time : since + 1);
@@ -125,6 +140,15 @@ final class Lives {
                 .orElse(Long.MIN_VALUE);
     }
 
+    /** Returns when a node last sent its notes, which it does even if its links are cut. */
+    private long lastRead(Event end) {
+        return history.runs().stream()
+                .filter(run -> run.node().equals(end.node()))
+                .flatMap(run -> run.readMicros().stream())
+                .filter(micros -> micros <= end.micros())
+                .reduce(Long.MIN_VALUE, Math::max);
+    }
+
     /**
      * Returns when a process ended: after its last sign of life, and before another node found out
      * that it does not answer.
@@ -132,7 +156,10 @@ final class Lives {
     private long end(Event event, long lastNote) {
         long noticed = event.micros();
         Long lastSign = signs.getOrDefault(event.node(), new TreeSet<>()).floor(noticed);
-        long alive = Math.max(lastNote, lastSign == null ? Long.MIN_VALUE : lastSign);
+        long alive =
+                Math.max(
+                        Math.max(lastNote, lastRead(event)),
+                        lastSign == null ? Long.MIN_VALUE : lastSign);
         Long doubt = doubts.getOrDefault(event.node(), new TreeSet<>()).higher(alive);
         return Math.max(alive + 1, doubt == null ? noticed : Math.min(noticed, doubt));
     }

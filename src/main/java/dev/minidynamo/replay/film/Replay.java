@@ -21,8 +21,14 @@ public record Replay(String format, long startMillis, List<Scene> scenes, Record
      *
      * @param key the index of the key that the step is about, or -1
      * @param request whether a client's request begins the step
+     * @param latestFault whether the last fault of the replay begins the step
      */
-    public record Scene(int key, boolean request) {}
+    public record Scene(int key, boolean request, boolean latestFault) {}
+
+    /** Returns the number of the step with the last fault, or 0 if there is none. */
+    public int latestFaultStep() {
+        return last(step -> scenes.get(step).latestFault());
+    }
 
     /** Returns the number of the last request that began by a time, or 0 if there is none. */
     public int requestAt(long millis) {

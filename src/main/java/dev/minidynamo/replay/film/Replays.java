@@ -58,9 +58,10 @@ public final class Replays {
     /**
      * What a replay shows.
      *
-     * @param key the key, or null for those that clients used last
+     * @param key the key, or null for those that {@link ShownKeys} chooses
+     * @param requestMicros the last request by this time has its own step, even if its key is busy
      */
-    public record Choice(@Nullable Key key, long fromMicros, long toMicros) {}
+    public record Choice(@Nullable Key key, long fromMicros, long toMicros, long requestMicros) {}
 
     private Replays(History history, List<Key> keys, Membership usual) {
         this.history = history;
@@ -70,7 +71,7 @@ public final class Replays {
         this.rings = known.isEmpty() ? List.of(new Rings.Dated(0, usual)) : known;
         this.nodes = nodes(rings, history);
         this.copies = new Copies(history);
-        copies.cells().forEach(versions::learn);
+        copies.cells().forEach(one -> versions.learn(one.key(), one.cell()));
         this.stage = new Stage(nodes, keys, versions);
         this.names = nodes.stream().map(NodeId::value).toList();
         List<String> keyNames = keys.stream().map(Key::toString).toList();
@@ -94,10 +95,10 @@ public final class Replays {
      */
     public static Replay of(Past past, Choice choice, Membership usual) {
         History all = History.of(past, _ -> true);
-        ShownKeys shown = ShownKeys.of(all, choice.key(), choice.fromMicros(), choice.toMicros());
+        ShownKeys shown = ShownKeys.of(all, choice);
         Set<Key> keys = new HashSet<>(shown.keys());
         Replays replay = new Replays(History.of(past, keys::contains), shown.keys(), usual);
-        return replay.make(shown.fromMicros(), choice.toMicros());
+        return replay.make(shown.fromMicros(), choice);
     }
 
     // ---- what changes the picture
@@ -119,23 +120,41 @@ public final class Replays {
                     });
         }
         lives.forEach(event -> at(event.micros(), () -> stage.changes(event)));
+        history.runs().forEach(run -> at(run.firstMicros(), () -> stage.beginsProcess(run.node())));
+        LinkReports.of(history.notes(), lives)
+                .forEach(one -> at(one.micros(), () -> stage.cuts(one)));
+        keys.forEach(this::planUnknownCopies);
+        copies.changes().forEach(change -> at(change.micros(), () -> stage.holds(change)));
         history.exchanges().forEach(this::plan);
+        planNotes();
+    }
+
+    /** An owner without notes about a key may have a copy, if the key is older than the history. */
+    private void planUnknownCopies(Key key) {
+        if (nodes.stream().anyMatch(node -> copies.at(node, key, Copies.ALWAYS) != null)) {
+            new Ring(rings.getFirst().members())
+                    .preferenceList(key)
+                    .primaries()
+                    .forEach(owner -> at(Copies.ALWAYS, () -> stage.holdsUnknown(owner, key)));
+        }
+    }
+
+    private void planNotes() {
         Set<List<Object>> seen = new HashSet<>();
         for (History.Dated dated : history.notes()) {
             switch (dated.note()) {
                 case Note.Holds holds -> {
                     if (seen.add(List.of(dated.node(), holds.key()))) {
                         // What a node has at the first look, it has had for longer.
-                        Note.Holds earlier = copies.earlier(holds);
-                        at(Long.MIN_VALUE, () -> stage.learns(dated.node(), earlier));
+                        List<Note.Hint> earlier = copies.earlierHints(holds);
+                        at(Copies.ALWAYS, () -> stage.keeps(dated.node(), holds.key(), earlier));
                     }
-                    at(dated.micros(), () -> stage.learns(dated.node(), holds));
+                    at(dated.micros(), () -> stage.keeps(dated.node(), holds.key(), holds.hints()));
                 }
                 case Note.Copied(var key, var to, var cell) -> {
                     int from = nodes.indexOf(dated.node());
                     Words words = Words.of(new Reply.Cells(List.of(new Reply.KeyCell(key, cell))));
                     fly(from, nodes.indexOf(to), words, dated.micros(), dated.micros() + 1);
-                    at(dated.micros() + 1, () -> stage.gets(to, key, cell));
                 }
                 case Note.Asked asked ->
                         at(
@@ -146,7 +165,9 @@ public final class Replays {
                     at(dated.micros(), () -> flight[0] = clients.hears(dated, told));
                     at(dated.micros() + ClientTalk.FLIGHT_MICROS, () -> reel.land(flight[0]));
                 }
-                default -> at(dated.micros(), () -> stage.learns(dated.node(), dated.note()));
+                case Note.Believes belief ->
+                        at(dated.micros(), () -> stage.believes(dated.node(), belief));
+                default -> {}
             }
         }
     }
@@ -163,14 +184,9 @@ public final class Replays {
             fly(to, from, Words.of(reply), one.replied(), one.heard());
         }
         if (one.isStored()
-                && one.request()
-                        instanceof Request.Write(var key, Cell cell, var cause, var hintFor)
-                && hintFor == null) {
-            at(one.replied(), () -> stage.gets(one.to(), key, cell));
-            if (cause == Request.Cause.HINT) {
-                Note.Hint hint = new Note.Hint(one.to(), cell.version());
-                at(one.heard(), () -> stage.dropsHint(one.from(), key, hint));
-            }
+                && one.request() instanceof Request.Write(var key, Cell cell, var cause, _)
+                && cause == Request.Cause.HINT) {
+            at(one.heard(), () -> stage.dropsHint(one.from(), key, one.to(), cell));
         }
     }
 
@@ -182,14 +198,21 @@ public final class Replays {
 
     // ---- the recording
 
-    private Replay make(long fromMicros, long toMicros) {
-        List<Chapter> story = Story.of(history, lives);
+    private Replay make(long fromMicros, Choice choice) {
+        long toMicros = choice.toMicros();
+        List<Chapter> story = Story.of(history, lives, copies);
         plan();
         cues.sort(Comparator.comparingLong(Cue::micros));
         long earliest = cues.get(Math.max(0, cues.size() - MOST_CUES)).micros();
-        Excerpt excerpt = Excerpt.of(story, Math.max(fromMicros, earliest), toMicros);
+        Excerpt excerpt =
+                Excerpt.of(story, Math.max(fromMicros, earliest), toMicros, choice.requestMicros());
         cues.addFirst(new Cue(excerpt.fromMicros(), reel::showMessages));
-        excerpt.all().forEach(one -> at(one.micros(), () -> reel.begin(one)));
+        LatestFault fault = LatestFault.of(story, toMicros);
+        excerpt.all()
+                .forEach(one -> {
+                    boolean opens = fault != null && one.micros() == fault.micros();
+                    at(one.micros(), () -> reel.begin(one, opens));
+                });
         cues.sort(Comparator.comparingLong(Cue::micros));
         play(excerpt, toMicros);
         long begin = excerpt.beginMicros();

@@ -7,8 +7,8 @@ import dev.minidynamo.simulator.recording.Words;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Describes each step of a replay in plain sentences, in the words of the lessons. */
 final class Sentences {
@@ -18,35 +18,15 @@ final class Sentences {
     static String of(Happening happening) {
         return switch (happening) {
             case Happening.Request request -> request(request);
-            case Happening.HintKept(var keeper, var target, var what) ->
-                    target
-                            + " has not stored "
-                            + what
-                            + ", so "
-                            + keeper
-                            + " keeps it as a hint"
-                            + " for "
-                            + target
-                            + ".";
-            case Happening.HintDelivered hint -> delivery(hint);
-            case Happening.LateWrite(var from, var to, var what) ->
-                    "The message of " + from + " reaches " + to + " late. Now it has " + what + ".";
-            case Happening.ReadRepair(var by, var node, var what) ->
-                    "A read has found that "
-                            + node
-                            + " lacks "
-                            + what
-                            + ", so "
-                            + by
-                            + " sends"
-                            + " it. This is called read repair.";
-            case Happening.AntiEntropy(var from, var to, var what) ->
-                    to
-                            + " compares its copies with those of "
-                            + from
-                            + ", and gets "
-                            + what
-                            + ". This is called anti-entropy.";
+            case Happening.HintKept(var keeper, var target, var what, var needless) ->
+                    (needless
+                                    ? "%s has not confirmed %s in time, so %s keeps it as a hint"
+                                            + " for %s."
+                                    : "%s has not stored %s, so %s keeps it as a hint for %s.")
+                            .formatted(target, what, keeper, target);
+            case Happening.Delivery delivery -> delivery(delivery);
+            case Happening.Repeated repeated -> RepetitionSummary.of(repeated);
+            case Happening.Continued(var first, var rest) -> of(first) + " " + of(rest);
             case Happening.Life(var node, var state, var before) ->
                     node + " " + process(state, before) + ".";
             case Happening.Suspicion(var observer, var nodes) ->
@@ -66,21 +46,39 @@ final class Sentences {
         };
     }
 
-    private static String delivery(Happening.HintDelivered hint) {
-        String delivers = hint.keeper() + " delivers its hint to " + hint.target();
-        if (hint.already().isEmpty()) {
-            return delivers + ", which now has " + hint.what() + ".";
+    private static String delivery(Happening.Delivery one) {
+        String from = one.from();
+        String to = one.to();
+        String result =
+                one.held().equals(one.what()) ? "" : " Now %s has %s.".formatted(to, one.held());
+        return switch (one.way()) {
+            case HINT -> hint(one);
+            case LATE_WRITE ->
+                    "The message of %s reaches %s late. Now it has %s."
+                            .formatted(from, to, one.held());
+            case READ_REPAIR ->
+                    "A read has found that %s lacks %s, so %s sends it.%s This is called read repair."
+                            .formatted(to, one.what(), from, result);
+            case ANTI_ENTROPY ->
+                    "%s compares its copies with those of %s, and gets %s.%s This is called anti-entropy."
+                            .formatted(to, from, one.what(), result);
+            case HANDOVER ->
+                    "%s is not an owner, and hands %s over to the owner %s.%s"
+                            .formatted(from, one.what(), to, result);
+        };
+    }
+
+    private static String hint(Happening.Delivery hint) {
+        String delivers = hint.from() + " delivers its hint to " + hint.to();
+        if (hint.held().equals(hint.what())) {
+            return "%s, which %s has %s."
+                    .formatted(delivers, hint.needless() ? "already" : "now", hint.what());
         }
-        return hint.already().equals(hint.what())
-                ? delivers + ", which already has " + hint.what() + "."
-                : delivers
-                        + ": "
-                        + hint.what()
-                        + ". But "
-                        + hint.target()
-                        + " already has a newer value and keeps it: "
-                        + hint.already()
-                        + ".";
+        String kept = hint.held().isEmpty() ? "" : ": " + hint.held();
+        return hint.needless()
+                ? "%s: %s. But %s already has a newer value and keeps it%s."
+                        .formatted(delivers, hint.what(), hint.to(), kept)
+                : "%s: %s. Now %s has %s.".formatted(delivers, hint.what(), hint.to(), hint.held());
     }
 
     private static String request(Happening.Request request) {
@@ -94,13 +92,27 @@ final class Sentences {
         String sentence = asked + request.what() + " through " + node + ".";
         Words answer = request.answer();
         if (answer == null) {
-            return sentence + " It gets no answer.";
+            return sentence + " No answer has been noted.";
         }
         if (request.wish() == Wish.READ || answer.kind().equals(Words.NO)) {
             return sentence + " " + node + " answers: " + answer.text() + ".";
         }
-        List<String> stored = request.storedOn();
-        return stored.isEmpty() ? sentence : sentence + " This is stored on " + list(stored) + ".";
+        return sentence + storage(request.storedOn());
+    }
+
+    private static String storage(Happening.Storage on) {
+        List<String> places = new ArrayList<>();
+        if (!on.copies().isEmpty()) {
+            places.add("on " + list(on.copies()));
+        }
+        if (!on.hints().isEmpty()) {
+            places.add("as a hint on " + list(on.hints()));
+        }
+        String stored =
+                places.isEmpty() ? "" : " This is stored " + String.join(", and ", places) + ".";
+        return on.newer().isEmpty()
+                ? stored
+                : stored + " A newer value stays on " + list(on.newer()) + ".";
     }
 
     private static String process(Past.State state, Past.@Nullable State before) {
@@ -109,7 +121,7 @@ final class Sentences {
             case UP ->
                     switch (before) {
                         case null -> "is up";
-                        case PAUSED -> "continues";
+                        case PAUSED -> "is resumed";
                         case SILENT -> "answers again";
                         default -> "is up again";
                     };
@@ -122,17 +134,23 @@ final class Sentences {
     }
 
     private static String network(Happening.Network network) {
+        List<String> sentences = new ArrayList<>();
         List<String> sides = network.sides().stream().map(Sentences::list).toList();
-        if (!sides.isEmpty()) {
-            return "The network is split: "
-                    + (sides.size() == 2
-                            ? sides.getFirst() + " cannot reach " + sides.getLast()
-                            : "it has the parts " + String.join("; ", sides))
-                    + ".";
+        if (sides.size() == 2) {
+            sentences.add("The network is split: " + String.join(" cannot reach ", sides) + ".");
+        } else if (sides.size() > 2) {
+            sentences.add(
+                    "The network is split: it has the parts " + String.join("; ", sides) + ".");
         }
-        return network.links().isEmpty()
-                ? "All links work again."
-                : network.links().stream().map(Sentences::link).collect(Collectors.joining(" "));
+        network.links().stream()
+                .filter(link -> sides.isEmpty() || isWithinASide(link, network))
+                .forEach(link -> sentences.add(link(link)));
+        return sentences.isEmpty() ? "All links work again." : String.join(" ", sentences);
+    }
+
+    private static boolean isWithinASide(Link link, Happening.Network network) {
+        return network.sides().stream()
+                .anyMatch(side -> side.contains(link.a()) && side.contains(link.b()));
     }
 
     private static String link(Link link) {

@@ -4,11 +4,11 @@ import dev.minidynamo.model.Key;
 import dev.minidynamo.replay.notes.Note;
 import dev.minidynamo.replay.order.History;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Chooses the keys of a replay, and its beginning.
@@ -21,26 +21,36 @@ record ShownKeys(List<Key> keys, long fromMicros) {
     private static final int MOST_LOOKED_AT = 100;
 
     /** The prefix of the keys that the dashboard writes for its steady traffic. */
-    private static final String TRAFFIC = "traffic:";
+    private static final String TRAFFIC = "traffic/";
 
     /**
-     * Returns the given key or, if it is null, the last ones that clients have used. Keys of the
-     * steady traffic are chosen only if there are no others.
+     * Returns the chosen key. Without one, returns those that the latest fault has affected, and
+     * then those that clients have used last. Of the steady traffic, it returns at most one key,
+     * and only if no other key would be first.
      *
      * @param all the history of all keys
      */
-    static ShownKeys of(History all, @Nullable Key wanted, long fromMicros, long toMicros) {
-        if (wanted != null) {
-            return new ShownKeys(List.of(wanted), Math.max(fromMicros, completeFrom(all, wanted)));
+    static ShownKeys of(History all, Replays.Choice choice) {
+        if (choice.key() != null) {
+            return new ShownKeys(
+                    List.of(choice.key()),
+                    Math.max(choice.fromMicros(), completeFrom(all, choice.key())));
         }
-        List<Used> used =
-                lastUsed(all, fromMicros, toMicros).stream()
-                        .map(key -> new Used(key, Math.max(fromMicros, completeFrom(all, key))))
-                        .filter(one -> one.completeFrom <= toMicros)
-                        .toList();
-        List<Used> own = used.stream().filter(one -> !isTraffic(one.key)).toList();
-        List<Used> shown = own.isEmpty() ? used.stream().limit(1).toList() : own;
-        long from = shown.isEmpty() ? fromMicros : shown.getFirst().completeFrom;
+        List<Used> affected = complete(all, affected(all, choice), choice);
+        List<Used> used = complete(all, lastUsed(all, choice), choice);
+        Set<Used> shown = new LinkedHashSet<>(withoutTraffic(affected));
+        if (shown.isEmpty()) {
+            affected.stream().limit(1).forEach(shown::add);
+        }
+        shown.addAll(withoutTraffic(used));
+        if (shown.isEmpty()) {
+            used.stream().limit(1).forEach(shown::add);
+        }
+        long from =
+                shown.stream()
+                        .mapToLong(Used::completeFrom)
+                        .findFirst()
+                        .orElse(choice.fromMicros());
         return new ShownKeys(
                 shown.stream()
                         .filter(one -> one.completeFrom <= from)
@@ -52,18 +62,39 @@ record ShownKeys(List<Key> keys, long fromMicros) {
 
     private record Used(Key key, long completeFrom) {}
 
+    private static List<Key> affected(History all, Replays.Choice choice) {
+        List<Chapter> story = Story.of(all, Lives.corrected(all), new Copies(all));
+        LatestFault fault = LatestFault.of(story, choice.toMicros());
+        return fault == null
+                ? List.of()
+                : fault.affectedKeys(story, choice.fromMicros(), choice.toMicros());
+    }
+
     /** Returns the keys that clients used within a time, the last one first. */
-    private static List<Key> lastUsed(History all, long fromMicros, long toMicros) {
+    private static List<Key> lastUsed(History all, Replays.Choice choice) {
         return all.notes().reversed().stream()
-                .filter(one -> one.micros() >= fromMicros && one.micros() <= toMicros)
+                .filter(one ->
+                        one.micros() >= choice.fromMicros() && one.micros() <= choice.toMicros())
                 .filter(one -> one.note() instanceof Note.Asked)
                 .map(one -> ((Note.Asked) one.note()).key())
                 .distinct()
-                .limit(MOST_LOOKED_AT)
                 .toList();
     }
 
-    private static boolean isTraffic(Key key) {
+    /** Returns those of the first keys about which the nodes have noted everything for a while. */
+    private static List<Used> complete(History all, List<Key> keys, Replays.Choice choice) {
+        return keys.stream()
+                .limit(MOST_LOOKED_AT)
+                .map(key -> new Used(key, Math.max(choice.fromMicros(), completeFrom(all, key))))
+                .filter(one -> one.completeFrom <= choice.toMicros())
+                .toList();
+    }
+
+    private static List<Used> withoutTraffic(List<Used> keys) {
+        return keys.stream().filter(one -> !isTraffic(one.key)).toList();
+    }
+
+    static boolean isTraffic(Key key) {
         return key.toString().startsWith(TRAFFIC);
     }
 

@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** The visible state of all nodes at the present moment of a replay. */
 final class Stage {
@@ -35,7 +36,7 @@ final class Stage {
         private boolean member;
         private Past.@Nullable State process;
         private final Integer[] copies = new Integer[keys.size()];
-        private final Map<Integer, List<Hint>> hints = new TreeMap<>();
+        private final Map<Integer, List<Note.Hint>> hints = new TreeMap<>();
         private List<Integer> cutOff = List.of();
         private final Belief[] beliefs = new Belief[nodes.size()];
 
@@ -54,6 +55,12 @@ final class Stage {
             };
         }
 
+        private List<Hint> hints() {
+            List<Hint> all = new ArrayList<>();
+            hints.forEach((key, kept) -> kept.forEach(hint -> all.add(hint(key, hint))));
+            return all;
+        }
+
         private NodeState state() {
             String condition = condition();
             if (condition.equals("absent")) {
@@ -61,13 +68,7 @@ final class Stage {
             }
             NodeState state =
                     new NodeState(
-                            condition,
-                            List.of(copies),
-                            hints.values().stream().flatMap(List::stream).toList(),
-                            "",
-                            0,
-                            cutOff,
-                            List.of(beliefs));
+                            condition, List.of(copies), hints(), "", 0, cutOff, List.of(beliefs));
             boolean running = condition.equals("up") || condition.equals("paused");
             return running ? state : state.without(condition);
         }
@@ -89,11 +90,12 @@ final class Stage {
     }
 
     void changes(Past.Event event) {
-        Actor actor = actor(event.node());
-        actor.process = event.state();
-        if (event.state() == Past.State.STARTING) {
-            Arrays.fill(actor.beliefs, new Belief("", 0)); // the new process has yet to ask them
-        }
+        actor(event.node()).process = event.state();
+    }
+
+    /** Forgets what the earlier process of a node thought of the others. */
+    void beginsProcess(NodeId node) {
+        Arrays.fill(actor(node).beliefs, new Belief("", 0));
     }
 
     void uses(Membership members) {
@@ -102,52 +104,62 @@ final class Stage {
         }
     }
 
-    void learns(NodeId node, Note note) {
-        Actor actor = actor(node);
-        switch (note) {
-            case Note.Holds(var key, var copy, var hints) -> {
-                int place = keys.indexOf(key);
-                actor.copies[place] = copy == null ? NodeState.NOTHING : numberOf(copy);
-                actor.hints.put(place, hints.stream().map(hint -> hint(place, hint)).toList());
-            }
-            case Note.Believes(var peer, var word) -> {
-                if (nodes.contains(peer)) {
-                    double suspicion = SUSPICIONS.getOrDefault(word, 0.0);
-                    actor.beliefs[nodes.indexOf(peer)] = new Belief(word, suspicion);
-                }
-            }
-            case Note.Links(var faults) ->
-                    actor.cutOff =
-                            faults.stream()
-                                    .filter(fault -> fault.cut() && nodes.contains(fault.peer()))
-                                    .map(fault -> nodes.indexOf(fault.peer()))
-                                    .toList();
-            default -> {}
+    void believes(NodeId node, Note.Believes belief) {
+        if (nodes.contains(belief.peer())) {
+            double suspicion = SUSPICIONS.getOrDefault(belief.word(), 0.0);
+            actor(node).beliefs[nodes.indexOf(belief.peer())] =
+                    new Belief(belief.word(), suspicion);
         }
     }
 
-    private Hint hint(int key, Note.Hint hint) {
-        return new Hint(key, nodes.indexOf(hint.target()), versions.numberOf(hint.version()));
+    void cuts(LinkReports.Report report) {
+        actor(report.node()).cutOff =
+                report.faults().stream()
+                        .filter(fault -> fault.cut() && nodes.contains(fault.peer()))
+                        .map(fault -> nodes.indexOf(fault.peer()))
+                        .toList();
     }
 
-    /** Shows a copy that a node must have, unless its own notes say so already. */
-    void gets(NodeId node, Key key, Cell cell) {
-        Actor actor = actor(node);
-        int place = keys.indexOf(key);
-        if (actor.copies[place] == NodeState.NOTHING) {
-            actor.copies[place] = numberOf(cell);
-        }
+    void holds(Copies.Change change) {
+        Cell copy = change.copy();
+        actor(change.node()).copies[keys.indexOf(change.key())] =
+                copy == null ? NodeState.NOTHING : numberOf(copy);
+    }
+
+    /** Shows "?" for a copy that no note describes. */
+    void holdsUnknown(NodeId node, Key key) {
+        actor(node).copies[keys.indexOf(key)] = versions.numberOf(Siblings.NOTHING);
+    }
+
+    void keeps(NodeId node, Key key, List<Note.Hint> hints) {
+        actor(node)
+                .hints
+                .put(
+                        keys.indexOf(key),
+                        hints.stream().filter(hint -> nodes.contains(hint.target())).toList());
     }
 
     /** Removes a delivered hint, unless the keeper's own notes say so already. */
-    void dropsHint(NodeId keeper, Key key, Note.Hint delivered) {
-        int place = keys.indexOf(key);
-        Hint hint = hint(place, delivered);
+    void dropsHint(NodeId keeper, Key key, NodeId target, Cell delivered) {
+        Predicate<Note.Hint> isDelivered =
+                hint ->
+                        hint.target().equals(target)
+                                && hint.version().equals(delivered.version())
+                                && (hint.siblings() == null
+                                        || Copies.includes(delivered, hint.siblings()));
         actor(keeper)
                 .hints
                 .computeIfPresent(
-                        place,
-                        (_, hints) -> hints.stream().filter(one -> !one.equals(hint)).toList());
+                        keys.indexOf(key),
+                        (_, hints) -> hints.stream().filter(isDelivered.negate()).toList());
+    }
+
+    private Hint hint(int key, Note.Hint hint) {
+        int version =
+                hint.siblings() == null
+                        ? versions.numberOf(hint.version())
+                        : numberOf(hint.siblings());
+        return new Hint(key, nodes.indexOf(hint.target()), version);
     }
 
     private int numberOf(Cell cell) {

@@ -1,5 +1,6 @@
 package dev.minidynamo.replay.film;
 
+import dev.minidynamo.model.Cell;
 import dev.minidynamo.model.Key;
 import dev.minidynamo.model.Membership;
 import dev.minidynamo.model.NodeId;
@@ -8,6 +9,8 @@ import dev.minidynamo.replay.notes.Note;
 import dev.minidynamo.replay.order.History;
 import dev.minidynamo.replay.order.History.Dated;
 import dev.minidynamo.replay.order.Past;
+import dev.minidynamo.simulator.recording.Answer;
+import dev.minidynamo.simulator.recording.VersionBook;
 import dev.minidynamo.simulator.recording.Words;
 
 import org.jspecify.annotations.Nullable;
@@ -16,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,9 +33,9 @@ final class Story {
     private final Copies copies;
     private final List<Chapter> chapters = new ArrayList<>();
 
-    private Story(History history) {
+    private Story(History history, Copies copies) {
         this.history = history;
-        this.copies = new Copies(history);
+        this.copies = copies;
     }
 
     /**
@@ -39,15 +43,15 @@ final class Story {
      *
      * @param lives the events of processes, with their corrected times
      */
-    static List<Chapter> of(History history, List<Past.Event> lives) {
-        Story story = new Story(history);
+    static List<Chapter> of(History history, List<Past.Event> lives, Copies copies) {
+        Story story = new Story(history, copies);
         story.addProcesses(lives);
         story.addRequests();
         story.addHints();
         story.addSuspicions();
         story.addRings();
         story.chapters.addAll(Deliveries.chapters(history, story.copies));
-        story.chapters.addAll(LinkReports.chapters(history.notes()));
+        story.chapters.addAll(LinkReports.chapters(LinkReports.of(history.notes(), lives)));
         story.chapters.sort(Comparator.comparingLong(Chapter::micros));
         return story.chapters;
     }
@@ -73,57 +77,72 @@ final class Story {
     }
 
     private void addRequests() {
-        Map<List<Long>, Words> answers = new HashMap<>();
-        Map<List<Long>, List<String>> stored = new HashMap<>();
+        Map<List<Long>, Dated> answers = new HashMap<>();
         for (Dated dated : history.notes()) {
-            if (dated.note() instanceof Note.Told(var call, _, var answer)) {
-                List<Long> id = List.of((long) dated.process(), call);
-                answers.put(id, answer.words());
-                if (answer.version() != null) {
-                    stored.put(id, copies.storedInTime(answer.version(), dated.micros()));
-                }
+            if (dated.note() instanceof Note.Told told) {
+                answers.put(List.of((long) dated.process(), told.call()), dated);
             }
         }
+        WriteLocator writes = new WriteLocator(history, copies);
         for (Dated dated : history.notes()) {
             if (dated.note() instanceof Note.Asked(var call, var key, var wish, var value)) {
-                String what = wish == Note.Wish.WRITE ? key + " = " + value : key.toString();
-                List<Long> id = List.of((long) dated.process(), call);
-                List<String> nodes =
-                        wish == Note.Wish.READ ? List.of() : stored.getOrDefault(id, List.of());
+                String what =
+                        wish == Note.Wish.WRITE
+                                ? key + " = " + VersionBook.text(value)
+                                : key.toString();
+                Dated end = answers.get(List.of((long) dated.process(), call));
+                Words words = null;
+                Happening.Storage storage = Happening.Storage.NOWHERE;
+                if (end != null && end.note() instanceof Note.Told(_, _, Answer answer)) {
+                    words = answer.words();
+                    if (wish != Note.Wish.READ && answer.version() != null) {
+                        storage =
+                                writes.locate(
+                                        dated.node(),
+                                        key,
+                                        answer.version(),
+                                        dated.micros(),
+                                        end.micros());
+                    }
+                }
                 String node = dated.node().value();
-                add(
-                        dated.micros(),
-                        key,
-                        new Happening.Request(node, wish, what, answers.get(id), nodes));
+                add(dated.micros(), key, new Happening.Request(node, wish, what, words, storage));
             }
         }
     }
 
     /** Adds the hints that were not there at the last look at the key. */
     private void addHints() {
-        Map<NodeId, Map<Key, List<Note.Hint>>> known = new HashMap<>();
+        Map<List<Object>, List<Note.Hint>> known = new HashMap<>();
+        Map<List<Object>, Chapter> added = new LinkedHashMap<>();
         for (Dated dated : history.notes()) {
             if (dated.note() instanceof Note.Holds holds) {
-                Key key = holds.key();
-                List<Note.Hint> hints = holds.hints();
-                List<Note.Hint> before =
-                        known.computeIfAbsent(dated.node(), _ -> new HashMap<>()).put(key, hints);
-                if (before == null) {
-                    before = copies.earlier(holds).hints();
-                }
-                for (Note.Hint hint : hints) {
+                List<Note.Hint> last = known.put(List.of(dated.node(), holds.key()), holds.hints());
+                List<Note.Hint> before = last == null ? copies.earlierHints(holds) : last;
+                for (Note.Hint hint : holds.hints()) {
                     if (!before.contains(hint)) {
-                        add(
-                                dated.micros(),
-                                key,
-                                new Happening.HintKept(
-                                        dated.node().value(),
-                                        hint.target().value(),
-                                        copies.what(key, hint.version())));
+                        // Of two hints that are stored together, the second replaces the first.
+                        List<Object> id =
+                                List.of(dated.node(), holds.key(), hint.target(), dated.micros());
+                        added.put(id, hint(dated, holds.key(), hint));
                     }
                 }
             }
         }
+        chapters.addAll(added.values());
+    }
+
+    private Chapter hint(Dated dated, Key key, Note.Hint hint) {
+        Cell cell = copies.cellOf(hint);
+        Cell ofTarget = copies.at(hint.target(), key, dated.micros());
+        return new Chapter(
+                dated.micros(),
+                key,
+                new Happening.HintKept(
+                        dated.node().value(),
+                        hint.target().value(),
+                        cell == null ? key.toString() : Words.assignment(key, cell),
+                        cell != null && Copies.includes(ofTarget, cell)));
     }
 
     /** Adds the first node that considers another one down, but not those that follow it. */

@@ -9,8 +9,11 @@ import dev.minidynamo.simulator.recording.VersionBook;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Shortens values, so that notes need little memory and a replay can show them. */
@@ -20,22 +23,51 @@ final class Brief {
     private static final int NOTE_BYTES = 200;
     private static final int VERSION_BYTES = 60;
     private static final Pattern SPACES = Pattern.compile("\\s+");
+    private static final Pattern CHARSET =
+            Pattern.compile(";\\s*charset\\s*=\\s*\"?([\\w.:+-]{1,40})", Pattern.CASE_INSENSITIVE);
+
+    /** A byte order mark, and the characters that would reverse the sentence around a value. */
+    private static final Pattern INVISIBLE =
+            Pattern.compile("[\\uFEFF\\u202A-\\u202E\\u2066-\\u2069]");
+
+    /** Texts that cannot be seen, or look like the description of another value. */
+    private static final Pattern MISTAKABLE = Pattern.compile(" ?|\\(empty\\)|\\d+ bytes?");
 
     private Brief() {}
 
-    /** Returns the beginning of a value as text, or its size if it is not text. */
-    static String text(byte[] value) {
+    /** Returns the beginning of a value as text, or its size if it is not text in its charset. */
+    static String text(byte[] value, String contentType) {
         if (value.length == 0) {
             return "(empty)";
         }
-        boolean cut = value.length > MOST_BYTES_READ;
-        byte[] read = cut ? Arrays.copyOf(value, MOST_BYTES_READ) : value;
-        String text = SPACES.matcher(new String(read, StandardCharsets.UTF_8)).replaceAll(" ");
-        String whole = cut && text.endsWith("\uFFFD") ? text.substring(0, text.length() - 1) : text;
-        if (whole.chars().anyMatch(c -> Character.isISOControl(c) || c == 0xFFFD)) {
-            return value.length + " bytes";
+        String decoded = beginning(value, charset(contentType));
+        String visible = decoded == null ? "" : INVISIBLE.matcher(decoded).replaceAll("");
+        String text = SPACES.matcher(visible).replaceAll(" ");
+        if (decoded == null || text.chars().anyMatch(Character::isISOControl)) {
+            return value.length == 1 ? "1 byte" : value.length + " bytes";
         }
-        return VersionBook.shortened(cut ? whole + "…" : whole, VersionBook.LONGEST_IN_TEXT);
+        String whole = value.length > MOST_BYTES_READ ? text + "…" : text;
+        return MISTAKABLE.matcher(whole).matches()
+                ? "“" + whole + "”"
+                : VersionBook.shortened(whole, VersionBook.LONGEST_IN_TEXT);
+    }
+
+    /** Decodes the first bytes; returns null if they are not valid in the charset. */
+    private static @Nullable String beginning(byte[] value, Charset charset) {
+        ByteBuffer bytes = ByteBuffer.wrap(value, 0, Math.min(value.length, MOST_BYTES_READ));
+        CharBuffer text = CharBuffer.allocate(2 * MOST_BYTES_READ);
+        boolean whole = value.length <= MOST_BYTES_READ;
+        return charset.newDecoder().decode(bytes, text, whole).isError()
+                ? null
+                : text.flip().toString();
+    }
+
+    /** Returns the charset of a content type; UTF-8 if it has none that Java knows. */
+    private static Charset charset(String contentType) {
+        Matcher named = CHARSET.matcher(contentType);
+        return named.find()
+                ? Charset.forName(named.group(1), StandardCharsets.UTF_8)
+                : StandardCharsets.UTF_8;
     }
 
     static Cell of(Cell cell) {
@@ -47,7 +79,7 @@ final class Brief {
     }
 
     static Cell.Live of(Cell.Live live) {
-        byte[] text = text(live.value()).getBytes(StandardCharsets.UTF_8);
+        byte[] text = text(live.value(), live.contentType()).getBytes(StandardCharsets.UTF_8);
         return new Cell.Live(live.version(), text, "", Cell.NEVER);
     }
 
@@ -94,10 +126,16 @@ final class Brief {
                     case Note.Holds holds -> holds.copy();
                     default -> null;
                 };
-        int versions =
-                cell instanceof Siblings siblings
-                        ? siblings.seen().size() + 2 * siblings.values().size()
-                        : 1;
+        int versions = versions(cell);
+        if (note instanceof Note.Holds holds) {
+            versions += holds.hints().stream().mapToInt(hint -> versions(hint.siblings())).sum();
+        }
         return NOTE_BYTES + (key == null ? 0 : key.bytes().length) + VERSION_BYTES * versions;
+    }
+
+    private static int versions(@Nullable Cell cell) {
+        return cell instanceof Siblings siblings
+                ? siblings.seen().size() + 2 * siblings.values().size()
+                : 1;
     }
 }

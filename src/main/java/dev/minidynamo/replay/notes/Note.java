@@ -4,6 +4,7 @@ import dev.minidynamo.model.Cell;
 import dev.minidynamo.model.Key;
 import dev.minidynamo.model.Membership;
 import dev.minidynamo.model.NodeId;
+import dev.minidynamo.model.Siblings;
 import dev.minidynamo.model.Version;
 import dev.minidynamo.model.protocol.Reply;
 import dev.minidynamo.model.protocol.Request;
@@ -64,7 +65,13 @@ public sealed interface Note {
      */
     record Holds(Key key, @Nullable Cell copy, List<Hint> hints) implements Note {}
 
-    record Hint(NodeId target, Version version) {}
+    /**
+     * A hint that the node keeps.
+     *
+     * @param siblings the content of the hint if its version does not identify it; otherwise null.
+     *     Nodes of older releases do not note it
+     */
+    record Hint(NodeId target, Version version, @Nullable Siblings siblings) {}
 
     /**
      * The failure detector has changed its mind about another node.

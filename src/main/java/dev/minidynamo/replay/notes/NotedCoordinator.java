@@ -1,5 +1,6 @@
 package dev.minidynamo.replay.notes;
 
+import dev.minidynamo.core.antientropy.OwnNode;
 import dev.minidynamo.core.coordinator.CoordinatorOptions;
 import dev.minidynamo.core.coordinator.CoordinatorPorts;
 import dev.minidynamo.core.coordinator.OperationOptions;
@@ -7,12 +8,12 @@ import dev.minidynamo.core.coordinator.QuorumCoordinator;
 import dev.minidynamo.core.coordinator.ReadOutcome;
 import dev.minidynamo.core.coordinator.Value;
 import dev.minidynamo.core.coordinator.WriteOutcome;
-import dev.minidynamo.core.ring.Ring;
+import dev.minidynamo.model.Cell;
 import dev.minidynamo.model.Key;
-import dev.minidynamo.model.NodeId;
 import dev.minidynamo.replay.notes.Note.Wish;
 import dev.minidynamo.simulator.recording.Answer;
 
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -21,25 +22,28 @@ final class NotedCoordinator extends QuorumCoordinator {
 
     private final Notebook notebook;
 
+    /** Notes what has changed around the node, so that a fault precedes the requests it affects. */
+    private final Runnable lookAround;
+
     NotedCoordinator(
-            NodeId self,
-            Ring ring,
+            OwnNode node,
             CoordinatorPorts ports,
             CoordinatorOptions options,
-            Notebook notebook) {
-        super(self, ring, ports, options);
+            Notebook notebook,
+            Runnable lookAround) {
+        super(node.self(), node.ring(), ports, options);
         this.notebook = notebook;
+        this.lookAround = lookAround;
     }
 
     @Override
     public void put(Key key, Value value, OperationOptions how, Consumer<WriteOutcome> done) {
-        super.put(
-                key,
-                value,
-                how,
-                notebook.isNoted(key)
-                        ? noted(key, Wish.WRITE, Brief.text(value.bytes()), Answer::of, done)
-                        : done);
+        if (notebook.isNoted(key)) {
+            String text = Brief.text(value.bytes(), value.contentType());
+            super.put(key, value, how, noted(key, Wish.WRITE, text, Answer::of, done));
+        } else {
+            super.put(key, value, how, done);
+        }
     }
 
     @Override
@@ -65,14 +69,17 @@ final class NotedCoordinator extends QuorumCoordinator {
         return switch (outcome) {
             case ReadOutcome.Value(var cell, var rounds) ->
                     Answer.of(key, new ReadOutcome.Value(Brief.of(cell), rounds));
-            case ReadOutcome.Several(var held, var alive, var rounds) ->
-                    Answer.of(key, new ReadOutcome.Several(Brief.of(held), alive, rounds));
+            case ReadOutcome.Several(var held, var alive, var rounds) -> {
+                List<Cell.Live> values = alive.stream().map(Brief::of).toList();
+                yield Answer.of(key, new ReadOutcome.Several(held.context(), values, rounds));
+            }
             default -> Answer.of(key, outcome);
         };
     }
 
     private <T> Consumer<T> noted(
             Key key, Wish wish, String value, Function<T, Answer> answer, Consumer<T> done) {
+        lookAround.run();
         long call = notebook.newCall();
         notebook.add(new Note.Asked(call, key, wish, value));
         return outcome -> {

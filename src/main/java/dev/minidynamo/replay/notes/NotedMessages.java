@@ -12,6 +12,9 @@ import java.util.function.Consumer;
 /** Passes the messages of a node on without a change, and notes those about single keys. */
 record NotedMessages(Notebook notebook) {
 
+    /** If anti-entropy fetches more copies at once, only those of recently used keys are noted. */
+    private static final int FEW_COPIES = 16;
+
     /** Returns a transport that notes what the node sends to others, and their replies. */
     Transport sending(Transport real) {
         return (to, request, priority, timeoutMillis, onReply) -> {
@@ -46,10 +49,10 @@ record NotedMessages(Notebook notebook) {
             } else if (key == null || !notebook.isNoted(key)) {
                 real.handle(from, request, onReply);
             } else if (from.equals(self)) {
-                copies.look(key);
-                real.handle(from, request, looking(copies, key, onReply));
+                copies.look(key, null);
+                real.handle(from, request, looking(copies, key, request, onReply));
             } else {
-                copies.look(key);
+                copies.look(key, null);
                 long call = notebook.newCall();
                 notebook.add(new Note.Received(call, key, from, Brief.of(request)));
                 Consumer<Reply> noted =
@@ -57,14 +60,19 @@ record NotedMessages(Notebook notebook) {
                             notebook.add(new Note.Replied(call, key, Brief.of(reply)));
                             onReply.accept(reply);
                         };
-                real.handle(from, request, looking(copies, key, noted));
+                real.handle(from, request, looking(copies, key, request, noted));
             }
         };
     }
 
-    private static Consumer<Reply> looking(HeldCopies copies, Key key, Consumer<Reply> onReply) {
+    private static Consumer<Reply> looking(
+            HeldCopies copies, Key key, Request request, Consumer<Reply> onReply) {
         return reply -> {
-            copies.look(key);
+            copies.look(
+                    key,
+                    reply instanceof Reply.Written && request instanceof Request.Write write
+                            ? write
+                            : null);
             onReply.accept(reply);
         };
     }
@@ -72,8 +80,9 @@ record NotedMessages(Notebook notebook) {
     private Consumer<Reply> noteCopies(NodeId peer, HeldCopies copies, Consumer<Reply> onReply) {
         return reply -> {
             if (reply instanceof Reply.Cells cells) {
+                boolean few = cells.cells().size() <= FEW_COPIES;
                 for (Reply.KeyCell one : cells.cells()) {
-                    if (copies.isKnown(one.key()) && notebook.isNoted(one.key())) {
+                    if ((few || copies.isKnown(one.key())) && notebook.isNoted(one.key())) {
                         notebook.add(new Note.Copied(one.key(), peer, Brief.of(one.cell())));
                     }
                 }

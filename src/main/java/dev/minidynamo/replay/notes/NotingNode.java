@@ -69,13 +69,13 @@ public final class NotingNode extends NodeAssembly {
 
     @Override
     protected QuorumCoordinator coordinator(QuorumCoordinator real, CoordinatorPorts world) {
-        return new NotedCoordinator(
-                options.self(), own.ring(), world, options.coordinator(), notebook);
+        return new NotedCoordinator(own, world, options.coordinator(), notebook, this::lookAround);
     }
 
     @Override
     protected RequestHandler handler(RequestHandler real, WalStore store, HintManager hints) {
         HeldCopies copies = new HeldCopies(notebook, store, hints);
+        copies.lookAtHints();
         lookAround();
         ports.scheduler()
                 .every(

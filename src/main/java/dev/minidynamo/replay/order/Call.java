@@ -52,6 +52,9 @@ record Call(
 
     /** Returns the exchange that both nodes have noted. */
     static Exchange both(Call sender, Call receiver) {
+        if (receiver.reply == null && sender.isAnswered()) {
+            return sender.bySender(); // the receiver was killed before its reply was read
+        }
         long received = Math.max(receiver.began, sender.began + 1);
         long replied = receiver.ended == NEVER ? NEVER : Math.max(receiver.ended, received + 1);
         boolean heard = sender.isAnswered() && replied != NEVER;

@@ -25,7 +25,13 @@ public record History(
     /** A note, and the process that took it. */
     public record Dated(long micros, NodeId node, int process, Note note) {}
 
-    public record Run(NodeId node, int process, long firstMicros, long lastMicros) {}
+    /**
+     * The times of the notes of a process.
+     *
+     * @param readMicros the latest times at which the process has sent its notes
+     */
+    public record Run(
+            NodeId node, int process, long firstMicros, long lastMicros, List<Long> readMicros) {}
 
     /** Orders the notes about the keys for which {@code isShown} is true, and those about none. */
     public static History of(Past past, Predicate<Key> isShown) {
@@ -51,7 +57,10 @@ public record History(
                                 of.node(),
                                 i,
                                 of.entries().getFirst().micros() + correction,
-                                of.entries().getLast().micros() + correction));
+                                of.entries().getLast().micros() + correction,
+                                of.readings().stream()
+                                        .map(one -> one.nodeMicros() + correction)
+                                        .toList()));
             }
         }
         notes.sort(Comparator.comparingLong(Dated::micros));

@@ -31,6 +31,11 @@ public record Past(List<Notes> processes, List<Event> events) {
         CRASHED,
         STOPPED,
         /** The node does not answer, and no agent says why, for example if its machine is down. */
-        SILENT
+        SILENT;
+
+        /** Whether the process has ended, as far as is known. */
+        public boolean isDown() {
+            return this != STARTING && this != UP && this != PAUSED;
+        }
     }
 }

@@ -4,9 +4,12 @@ import dev.minidynamo.core.coordinator.ReadOutcome;
 import dev.minidynamo.core.coordinator.WriteOutcome;
 import dev.minidynamo.model.Cell;
 import dev.minidynamo.model.Key;
+import dev.minidynamo.model.Siblings;
 import dev.minidynamo.model.Version;
 
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /**
  * The answer to a client's request, or {@link #SILENCE} if there is none.
@@ -44,7 +47,8 @@ public record Answer(Words words, boolean known, @Nullable Version version, bool
         return switch (outcome) {
             case ReadOutcome.Value(var cell, var rounds) ->
                     new Answer(found(key, cell), true, cell.version(), rounds.strict());
-            case ReadOutcome.Several several -> unknown(found(key, several.held()));
+            case ReadOutcome.Several several ->
+                    unknown(found(key, new Siblings(Siblings.NOTHING, List.of(), several.alive())));
             case ReadOutcome.NotFound(var winner, var rounds) -> {
                 Words words = new Words(Words.YES, "nothing", "there is no " + key);
                 Version version = winner == null ? null : winner.version();

@@ -33,7 +33,8 @@ public record Changes(List<String> nodes, List<String> keys, VersionBook version
             }
         }
         for (Hint hint : before.hints()) {
-            if (now.hints().stream().noneMatch(h -> h.target() == hint.target())) {
+            if (now.hints().stream()
+                    .noneMatch(h -> h.target() == hint.target() && h.key() == hint.key())) {
                 told.add(name + " no longer has a hint for " + nodes.get(hint.target()));
             }
         }
@@ -54,7 +55,7 @@ public record Changes(List<String> nodes, List<String> keys, VersionBook version
     private void addBeliefs(String name, List<Belief> before, List<Belief> now, List<String> told) {
         for (int peer = 0; peer < Math.min(before.size(), now.size()); peer++) {
             String word = now.get(peer).word();
-            if (!word.equals(before.get(peer).word())) {
+            if (!word.isEmpty() && !word.equals(before.get(peer).word())) {
                 told.add(name + " thinks that " + nodes.get(peer) + " is " + word);
             }
         }

@@ -105,9 +105,7 @@ public record Words(String kind, String label, String text) {
 
     /** Returns what a write stores, such as "lunch = pizza". */
     public static String assignment(Key key, Cell cell) {
-        return cell instanceof Cell.Tombstone
-                ? "the delete of " + key
-                : key + " = " + VersionBook.text(cell);
+        return cell.hasValue() ? key + " = " + VersionBook.text(cell) : "the delete of " + key;
     }
 
     private static String count(int number, String one) {

@@ -260,7 +260,7 @@ class Cast {
     }
 
     void pause(int place, long millis) {
-        recorder.tell(name(place) + " freezes");
+        recorder.tell(name(place) + " is paused");
         node(place).pause(millis);
         recorder.look();
     }

@@ -11,6 +11,7 @@ import dev.minidynamo.model.Key;
 import dev.minidynamo.model.Siblings;
 import dev.minidynamo.simulator.recording.Answer;
 import dev.minidynamo.simulator.recording.ClientBook;
+import dev.minidynamo.simulator.recording.VersionBook;
 import dev.minidynamo.simulator.recording.Words;
 import dev.minidynamo.simulator.sim.SimCluster;
 import dev.minidynamo.simulator.sim.SimNode;
@@ -53,7 +54,10 @@ final class Client {
         String note = how.context() == null ? "" : ", in place of what I have read";
         ask(
                 at,
-                new Words(Words.WRITE, value, key + " = " + value + note),
+                new Words(
+                        Words.WRITE,
+                        VersionBook.label(value),
+                        key + " = " + VersionBook.text(value) + note),
                 answered,
                 (node, told) ->
                         node.put(key, what, how, outcome -> told.accept(Answer.of(outcome))));

@@ -128,7 +128,7 @@ public final class Lessons {
     private static void sloppyQuorum(Story story) {
         story.step("{owners} own “lunch”. Its value is soup.");
         story.put(1, "soup");
-        story.step("{2} crashes. The other nodes notice this.");
+        story.step("{2} is killed. The other nodes notice this.");
         story.kill(2);
         story.run(3_000);
         story.step(
@@ -172,19 +172,19 @@ public final class Lessons {
                         + " send heartbeats: each one asks all others twice a second, “Are you"
                         + " there?”");
         story.run(600);
-        story.step("{3} freezes. It has not crashed, but it does not answer.");
+        story.step("{3} is paused. It is still there, but it does not answer.");
         story.pause(3, STANDSTILL_MILLIS);
         story.run(700);
         story.step(
                 "The longer {3} is silent, the higher the suspicion. Once {1} suspects {3}, it"
                         + " prefers other nodes where it has a choice.");
-        story.guess("Can {1} know whether {3} has crashed?", "Yes", "No");
+        story.guess("Can {1} know whether {3} was killed?", "Yes", "No");
         story.await(() -> story.believes(1, 3, "suspect"));
         story.step(
                 "After 2.5 seconds without an answer, {3} counts as down. {1} and {2} each decide"
                         + " this on their own.");
         story.await(() -> story.believes(1, 3, "down") && story.believes(2, 3, "down"));
-        story.step("{3} continues. After one answer, the others consider it up again.");
+        story.step("{3} is resumed. After one answer, the others consider it up again.");
         story.await(() -> !story.isPaused(3));
         story.await(() ->
                 story.believes(1, 3, "up")

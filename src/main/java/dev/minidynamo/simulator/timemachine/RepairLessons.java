@@ -105,7 +105,7 @@ final class RepairLessons {
     private static void delete(Story story) {
         story.step("{owners} store “lunch”. Its value is soup.");
         story.put(1, "soup");
-        story.step("{3} crashes.");
+        story.step("{3} is killed.");
         story.kill(3);
         story.run(3_000);
         story.step(

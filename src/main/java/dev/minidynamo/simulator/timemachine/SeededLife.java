@@ -192,8 +192,8 @@ final class SeededLife implements Clients.Invoker {
         long tenths = (fault.millis() + 50) / 100;
         String time = " for " + tenths / 10 + "." + tenths % 10 + " s";
         return switch (fault.kind()) {
-            case KILL -> node + " is down" + time + ".";
-            case PAUSE -> node + " freezes" + time + ".";
+            case KILL -> node + " is killed, and stays down" + time + ".";
+            case PAUSE -> node + " is paused" + time + ".";
             case ISOLATE -> node + " cannot reach any other node" + time + ".";
             case CUT -> node + " and " + other + " cannot reach each other" + time + ".";
             case SLOW_LINK -> "Messages from " + node + " to " + other + " are slow" + time + ".";

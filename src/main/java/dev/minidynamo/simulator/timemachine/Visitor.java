@@ -57,9 +57,9 @@ final class Visitor {
     private Runnable deed(Act act) {
         return switch (act.word(0)) {
             case "kill" -> to(act, "is killed", n -> n.endFor(SimNode.End.KILL, FOR_EVER));
-            case "start" -> to(act, "is started", SimNode::boot);
-            case "pause" -> to(act, "freezes", node -> node.pause(FOR_EVER));
-            case "resume" -> to(act, "continues", SimNode::resume);
+            case "start" -> to(act, "is restarted", SimNode::boot);
+            case "pause" -> to(act, "is paused", node -> node.pause(FOR_EVER));
+            case "resume" -> to(act, "is resumed", SimNode::resume);
             case "wipe" -> to(act, "gets a new, empty disk", Visitor::wipe);
             case "ahead" -> to(act, "has a wrong clock", node -> node.clock.jump(HOUR_MILLIS));
             case "behind" -> to(act, "has a wrong clock", node -> node.clock.jump(-1_000));
@@ -68,7 +68,7 @@ final class Visitor {
             case "join" -> this::join;
             case "cut" -> between(act, "is cut", (a, b) -> links().cut(a, b, 1));
             case "slow" -> between(act, "is slow", (a, b) -> links().slow(a, b, SLOW_MILLIS));
-            case "mend" -> between(act, "works", (a, b) -> links().mend(a, b));
+            case "mend" -> between(act, "is healed", (a, b) -> links().mend(a, b));
             case "put", "get", "delete" -> request(act);
             case "key" -> () -> {};
             default -> throw act.wrong("there is no such change");

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.replay.film.Happening.Change;
 import dev.minidynamo.replay.film.Happening.Link;
+import dev.minidynamo.replay.film.Happening.Storage;
+import dev.minidynamo.replay.film.Happening.Way;
 import dev.minidynamo.replay.notes.Note.Wish;
 import dev.minidynamo.replay.order.Past.State;
 import dev.minidynamo.simulator.recording.Words;
@@ -28,36 +30,44 @@ class SentencesTest {
         return new Happening.Network(sides, List.of(links));
     }
 
+    private static Happening hint(String what, boolean needless, String held) {
+        return new Happening.Delivery(Way.HINT, "n1", "n2", what, needless, held);
+    }
+
     static List<Arguments> sentences() {
         return List.of(
                 says(
                         new Happening.Request(
-                                "n1", Wish.WRITE, "lunch = pizza", DONE, List.of("n1", "n3")),
+                                "n1",
+                                Wish.WRITE,
+                                "lunch = pizza",
+                                DONE,
+                                new Storage(List.of("n1", "n3"), List.of(), List.of())),
                         "A client writes lunch = pizza through n1. This is stored on n1 and n3."),
                 says(
-                        new Happening.Request("n1", Wish.DELETE, "lunch", NO, List.of()),
+                        new Happening.Request("n1", Wish.DELETE, "lunch", NO, Storage.NOWHERE),
                         "A client deletes lunch through n1. n1 answers: too few replicas answer."),
                 says(
-                        new Happening.Request("n1", Wish.READ, "lunch", FOUND, List.of()),
+                        new Happening.Request("n1", Wish.READ, "lunch", FOUND, Storage.NOWHERE),
                         "A client reads lunch through n1. n1 answers: lunch is pizza."),
                 says(
-                        new Happening.Request("n1", Wish.READ, "lunch", null, List.of()),
-                        "A client reads lunch through n1. It gets no answer."),
+                        new Happening.Request("n1", Wish.READ, "lunch", null, Storage.NOWHERE),
+                        "A client reads lunch through n1. No answer has been noted."),
                 says(
-                        new Happening.HintDelivered("n1", "n2", "lunch = pizza", ""),
+                        hint("lunch = pizza", false, "lunch = pizza"),
                         "n1 delivers its hint to n2, which now has lunch = pizza."),
                 says(
-                        new Happening.HintDelivered("n1", "n2", "lunch = pizza", "lunch = pizza"),
+                        hint("lunch = pizza", true, "lunch = pizza"),
                         "n1 delivers its hint to n2, which already has lunch = pizza."),
                 says(
-                        new Happening.HintDelivered("n1", "n2", "lunch = soup", "lunch = pizza"),
+                        hint("lunch = soup", true, "lunch = pizza"),
                         "n1 delivers its hint to n2: lunch = soup. But n2 already has a newer value"
                                 + " and keeps it: lunch = pizza."),
                 says(new Happening.Life("n4", State.STARTING, null), "n4 starts."),
                 says(new Happening.Life("n4", State.UP, null), "n4 is up."),
                 says(new Happening.Life("n2", State.STARTING, State.KILLED), "n2 starts again."),
                 says(new Happening.Life("n2", State.UP, State.KILLED), "n2 is up again."),
-                says(new Happening.Life("n2", State.UP, State.PAUSED), "n2 continues."),
+                says(new Happening.Life("n2", State.UP, State.PAUSED), "n2 is resumed."),
                 says(
                         new Happening.Suspicion("n1", List.of("n2", "n3")),
                         "n1 gets no answer from n2 and n3 and considers them down."),
@@ -74,6 +84,13 @@ class SentencesTest {
                         network(List.of(), new Link("n1", "n2", false, 200, 30)),
                         "The link between n1 and n2 is slow by 200 ms and loses 30 % of its"
                                 + " messages."),
+                says(
+                        network(
+                                List.of(List.of("n1"), List.of("n2", "n3")),
+                                new Link("n1", "n2", true, 0, 0),
+                                new Link("n2", "n3", false, 200, 0)),
+                        "The network is split: n1 cannot reach n2 and n3. The link between n2 and"
+                                + " n3 is slow by 200 ms."),
                 says(network(List.of()), "All links work again."),
                 says(new Happening.Ring("n4", Change.JOINS), "n4 joins the ring."));
     }

@@ -9,6 +9,7 @@ import dev.minidynamo.model.Version;
 import dev.minidynamo.model.protocol.Reply;
 import dev.minidynamo.model.protocol.Request;
 import dev.minidynamo.model.protocol.Request.Cause;
+import dev.minidynamo.replay.film.Happening.Way;
 import dev.minidynamo.replay.notes.Note;
 import dev.minidynamo.replay.order.Exchange;
 import dev.minidynamo.replay.order.History;
@@ -40,33 +41,30 @@ class StoryTest {
         return new Cell.Live(new Version(timestamp, N1, 0), bytes, "", Cell.NEVER);
     }
 
+    private static Happening delivery(Way way, boolean needless, String held) {
+        return new Happening.Delivery(
+                way, "n1", "n2", "lunch = pizza", needless, "lunch = " + held);
+    }
+
+    private static List<Chapter> story(History history) {
+        return Story.of(history, List.of(), new Copies(history));
+    }
+
     static List<Arguments> writes() {
         return List.of(
-                Arguments.of(
-                        Cause.HINT,
-                        SOUP,
-                        List.of(new Happening.HintDelivered("n1", "n2", "lunch = pizza", ""))),
+                Arguments.of(Cause.HINT, SOUP, List.of(delivery(Way.HINT, false, "pizza"))),
                 Arguments.of(
                         Cause.HINT,
                         PIZZA, // anti-entropy was faster
-                        List.of(
-                                new Happening.HintDelivered(
-                                        "n1", "n2", "lunch = pizza", "lunch = pizza"))),
-                Arguments.of(
-                        Cause.HINT,
-                        FISH,
-                        List.of(
-                                new Happening.HintDelivered(
-                                        "n1", "n2", "lunch = pizza", "lunch = fish"))),
+                        List.of(delivery(Way.HINT, true, "pizza"))),
+                Arguments.of(Cause.HINT, FISH, List.of(delivery(Way.HINT, true, "fish"))),
                 Arguments.of(
                         Cause.READ_REPAIR,
                         null,
-                        List.of(new Happening.ReadRepair("n1", "n2", "lunch = pizza"))),
+                        List.of(delivery(Way.READ_REPAIR, false, "pizza"))),
                 Arguments.of(Cause.READ_REPAIR, PIZZA, List.of()),
                 Arguments.of(
-                        Cause.ANTI_ENTROPY,
-                        SOUP,
-                        List.of(new Happening.AntiEntropy("n1", "n2", "lunch = pizza"))),
+                        Cause.ANTI_ENTROPY, SOUP, List.of(delivery(Way.HANDOVER, false, "pizza"))),
                 Arguments.of(Cause.CLIENT, SOUP, List.of()));
     }
 
@@ -79,9 +77,7 @@ class StoryTest {
                 new Exchange(N1, N2, LUNCH, write, 100, 110, new Reply.Written(), 120, 130);
         Dated held = new Dated(50, N2, 0, new Note.Holds(LUNCH, before, List.of()));
         History history = new History(List.of(exchange), List.of(held), List.of(), List.of());
-        assertThat(Story.of(history, List.of()))
-                .extracting(Chapter::what)
-                .containsExactlyElementsOf(expected);
+        assertThat(story(history)).extracting(Chapter::what).containsExactlyElementsOf(expected);
     }
 
     @Test
@@ -93,14 +89,14 @@ class StoryTest {
                         new Dated(50, N2, 0, new Note.Holds(LUNCH, SOUP, List.of())),
                         new Dated(100, N1, 1, new Note.Copied(LUNCH, N2, PIZZA)),
                         new Dated(390, N2, 0, new Note.Holds(LUNCH, SOUP, List.of())),
-                        new Dated(800, N2, 0, new Note.Holds(LUNCH, PIZZA, List.of())));
-        assertThat(Story.of(new History(hints, notes, List.of(), List.of()), List.of()))
+                        new Dated(405, N2, 0, new Note.Holds(LUNCH, PIZZA, List.of())));
+        assertThat(story(new History(hints, notes, List.of(), List.of())))
                 .extracting(chapter -> Sentences.of(chapter.what()))
                 .containsExactly(
                         "n2 compares its copies with those of n1, and gets lunch = pizza. This is"
                                 + " called anti-entropy.",
-                        "n1 delivers its hint to n2, which already has lunch = pizza.",
-                        "n3 delivers its hint to n2, which already has lunch = pizza.");
+                        "n3 delivers its hint to n2, which already has lunch = pizza.",
+                        "n1 delivers its hint to n2, which already has lunch = pizza.");
     }
 
     @Test
@@ -120,7 +116,7 @@ class StoryTest {
         List<Exchange> both = List.of(late, hint(N1, 6_100_000, 6_100_100));
         List<Dated> notes =
                 List.of(new Dated(6_000_100, N2, 0, new Note.Holds(LUNCH, PIZZA, List.of())));
-        assertThat(Story.of(new History(both, notes, List.of(), List.of()), List.of()))
+        assertThat(story(new History(both, notes, List.of(), List.of())))
                 .extracting(chapter -> Sentences.of(chapter.what()))
                 .containsExactly(
                         "The message of n1 reaches n2 late. Now it has lunch = pizza.",
@@ -139,16 +135,16 @@ class StoryTest {
         Request write = new Request.Write(LUNCH, PIZZA, Cause.CLIENT, null);
         Exchange exchange =
                 new Exchange(N1, N2, LUNCH, write, 100, 110, new Reply.Written(), 120, 130);
-        Note.Hint old = new Note.Hint(N2, SOUP.version());
-        Note.Hint late = new Note.Hint(N3, PIZZA.version());
+        Note.Hint old = new Note.Hint(N2, SOUP.version(), null);
+        Note.Hint late = new Note.Hint(N3, PIZZA.version(), null);
         Note.Holds first = new Note.Holds(LUNCH, PIZZA, List.of(old, late));
         List<Dated> notes = List.of(new Dated(150, N1, 0, first));
         History history = new History(List.of(exchange), notes, List.of(), List.of());
-        assertThat(new Copies(history).earlier(first))
-                .isEqualTo(new Note.Holds(LUNCH, null, List.of(old)));
-        assertThat(Story.of(history, List.of()))
+        assertThat(new Copies(history).earlierHints(first)).containsExactly(old);
+        assertThat(new Copies(history).at(N1, LUNCH, 149)).isNull();
+        assertThat(story(history))
                 .extracting(Chapter::what)
-                .containsExactly(new Happening.HintKept("n1", "n3", "lunch = pizza"));
+                .containsExactly(new Happening.HintKept("n1", "n3", "lunch = pizza", false));
     }
 
     static List<Arguments> faults() {
@@ -173,7 +169,7 @@ class StoryTest {
                                 new Dated(9_000_000, N1, 0, new Note.Links(List.of())),
                                 new Dated(9_040_000, N2, 1, new Note.Links(List.of())))
                         .toList();
-        assertThat(LinkReports.chapters(notes))
+        assertThat(LinkReports.chapters(LinkReports.of(notes, List.of())))
                 .extracting(chapter -> Sentences.of(chapter.what()))
                 .containsExactly(sentence, "All links work again.");
     }
