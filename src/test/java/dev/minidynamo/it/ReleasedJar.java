@@ -17,7 +17,9 @@ enum ReleasedJar {
     SECOND("594dc67", "target", "-Dexec.skip=true"),
     /** In this and the next version, an owner of a cart assigns the version of each write. */
     THIRD("ba463cc9", "target", "-Dexec.skip=true"),
-    FOURTH("269a168b", "target", "-Dexec.skip=true");
+    FOURTH("269a168b", "target", "-Dexec.skip=true"),
+    /** A context has all entries of the version vector, however many there are. */
+    FIFTH("f78f614b", "target", "-Dexec.skip=true");
 
     private static final Path FOLDER = Path.of("target", "released").toAbsolutePath();
 

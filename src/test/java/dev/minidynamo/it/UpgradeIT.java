@@ -30,6 +30,8 @@ class UpgradeIT {
     private static final int WRITTEN_BEFORE = 500;
     private static final int WRITTEN_BETWEEN = 200;
     private static final int MISSED = 20;
+    private static final int UNREAD_WRITES = 70;
+    private static final int MAX_CONTEXT_CHARS = 3_000;
     private static final String CONTEXT = "Dynamo-Context";
     private static final String HINTS = "dynamo_hints";
 
@@ -94,9 +96,35 @@ class UpgradeIT {
     }
 
     @Test
-    @Tag("ci")
     void nodesOfTheFourthReleaseWorkInOneClusterWithNewOnes() throws Exception {
         workTogether(ReleasedJar.FOURTH.get());
+    }
+
+    @Test
+    @Tag("ci")
+    void nodesOfTheFifthReleaseWorkInOneClusterWithNewOnes() throws Exception {
+        workTogether(ReleasedJar.FIFTH.get());
+    }
+
+    @Test
+    void longContextsOfTheFifthReleaseAndShortNewOnesWorkOnBothVersions() throws Exception {
+        try (RealCluster cluster = RealCluster.of(3).jar(ReleasedJar.FIFTH.get()).start()) {
+            for (String node : cluster.ids()) {
+                for (int i = 0; i < UNREAD_WRITES; i++) {
+                    write(cluster, node, "cart/ann?w=3", node + " " + i);
+                }
+                write(cluster, node, "cart/ann?w=3", "merged", CONTEXT, context(cluster, node));
+            }
+            String ofOldNode = context(cluster, "n2");
+            assertThat(ofOldNode).hasSizeGreaterThan(MAX_CONTEXT_CHARS);
+
+            cluster.upgrade("n1");
+            write(cluster, "n1", "cart/ann", "cake", CONTEXT, ofOldNode);
+            assertThat(cart(cluster, "n2")).isEqualTo("cake");
+            assertThat(context(cluster, "n1")).hasSizeLessThanOrEqualTo(MAX_CONTEXT_CHARS);
+            eachReplacesWhatTheOtherHasRead(cluster, "n1", "n2");
+            eachReplacesWhatTheOtherHasRead(cluster, "n2", "n1");
+        }
     }
 
     private static void workTogether(Path released) throws IOException {

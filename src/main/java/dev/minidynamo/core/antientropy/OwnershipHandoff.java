@@ -24,6 +24,7 @@ final class OwnershipHandoff {
     private int underWay;
     private boolean progressed;
     private boolean stopped;
+    private boolean pausing;
 
     /** The number of copies that this node has handed over and deleted since it started. */
     long handedOver;
@@ -37,13 +38,15 @@ final class OwnershipHandoff {
         stopped = true;
     }
 
-    /** Hands over the next copies, unless some are still under way. */
+    /**
+     * Hands over the next copies, unless some are still under way or have just been handed over.
+     */
     void pass() {
-        if (underWay > 0 || tree.notOwned() == 0) {
+        if (underWay > 0 || pausing || tree.notOwned() == 0) {
             return;
         }
         BitSet strays = tree.strays();
-        for (int i = 0; i < MerkleTree.LEAVES && tokens.size() < AT_ONCE; i++) {
+        for (int i = 0; i < MerkleTree.LEAVES && tokens.size() < batchSize(); i++) {
             int leaf = cursor;
             cursor = (cursor + 1) % MerkleTree.LEAVES;
             int partition = leaf / MerkleTree.LEAVES_PER_PARTITION;
@@ -55,6 +58,10 @@ final class OwnershipHandoff {
         progressed = false;
         underWay = 1;
         next();
+    }
+
+    private int batchSize() {
+        return Math.min(AT_ONCE, node.options().maxKeysPerSecond());
     }
 
     /** Reads one copy in each task, so that a slow disk does not delay heartbeats (P12). */
@@ -88,7 +95,14 @@ final class OwnershipHandoff {
         handedOver += dropped ? 1 : 0;
         underWay--;
         if (underWay == 0 && progressed && !stopped) {
-            node.scheduler().after(PAUSE_MILLIS, this::pass);
+            pausing = true;
+            long millis = batchSize() * 1_000L / node.options().maxKeysPerSecond();
+            node.scheduler().after(Math.max(PAUSE_MILLIS, millis), this::resume);
         }
+    }
+
+    private void resume() {
+        pausing = false;
+        pass();
     }
 }

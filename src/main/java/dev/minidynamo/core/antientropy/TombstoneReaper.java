@@ -42,6 +42,10 @@ import java.util.function.Function;
 public final class TombstoneReaper {
 
     private static final int BATCH = 128;
+
+    /** Few, because pruning keeps several copies of each key in memory. */
+    private static final int PRUNED_AT_ONCE = 4;
+
     private static final int MOST_PARTITIONS_SHOWN = 100;
     private static final int MOST_TOMBSTONES_SHOWN = 10_000;
 
@@ -166,7 +170,7 @@ public final class TombstoneReaper {
                 new VectorPruning(node, Math.max(before, now - VectorPruning.MIN_AGE_MILLIS));
         node.eachPage(
                 0,
-                leaf -> running ? store.siblings(before, leaf, BATCH) : EntryPage.NONE,
+                leaf -> running ? store.siblings(before, leaf, PRUNED_AT_ONCE) : EntryPage.NONE,
                 (keys, next) -> Scheduler.forEach(keys, pruning::prune, next),
                 () -> passing = false);
     }

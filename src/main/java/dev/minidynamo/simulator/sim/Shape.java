@@ -32,7 +32,40 @@ public record Shape(
         Comparison comparison,
         SyncMode sync,
         int vnodes,
-        boolean patient) {
+        boolean patient,
+        Sizes sizes) {
+
+    /** Creates a shape with the usual sizes. */
+    public Shape(
+            int nodes,
+            int spares,
+            int n,
+            int r,
+            int w,
+            Traffic traffic,
+            int keys,
+            long activeMillis,
+            SimNetwork.Rates rates,
+            Comparison comparison,
+            SyncMode sync,
+            int vnodes,
+            boolean patient) {
+        this(
+                nodes,
+                spares,
+                n,
+                r,
+                w,
+                traffic,
+                keys,
+                activeMillis,
+                rates,
+                comparison,
+                sync,
+                vnodes,
+                patient,
+                Sizes.USUAL);
+    }
 
     /** The prefix of keys that keep both of two concurrent writes. */
     public static final String SIBLINGS = "cart/";
@@ -44,6 +77,17 @@ public record Shape(
         STRICT,
         SLOPPY,
         MIXED
+    }
+
+    /** How much data the nodes seem to have, compared to their limits; see {@link SimOptions}. */
+    public enum Sizes {
+        USUAL,
+
+        /**
+         * Copying takes as long as with very many keys, and a few writes reach the limits of a
+         * cart.
+         */
+        TIGHT
     }
 
     public enum Comparison {

@@ -149,7 +149,7 @@ public final class SimNode {
     }
 
     private void assemble(ClusterConfig config, NodePorts ports) {
-        NodeOptions options = SimOptions.node(id, config, comparison(), cluster.shape.sync());
+        NodeOptions options = SimOptions.node(id, config, comparison(), cluster.shape);
         cluster.blueprint
                 .assembly(options, ports)
                 .assemble(assembled -> run(assembled, config), this::notStarted);

@@ -6,6 +6,7 @@ import dev.minidynamo.core.hints.HintOptions;
 import dev.minidynamo.core.node.NodeOptions;
 import dev.minidynamo.model.ClusterConfig;
 import dev.minidynamo.model.NodeId;
+import dev.minidynamo.model.SiblingLimits;
 import dev.minidynamo.simulator.sim.Shape.Comparison;
 import dev.minidynamo.storage.store.StoreOptions;
 import dev.minidynamo.storage.store.StoreOptions.Upkeep;
@@ -38,7 +39,14 @@ public final class SimOptions {
     /** The number of bytes in unfinished requests at which a coordinator refuses new requests. */
     public static final int MOST_IN_FLIGHT_BYTES = 64 << 10;
 
+    private static final SiblingLimits TIGHT_LIMITS = new SiblingLimits(6, 8 << 10, 60, 240, 6);
+
     private SimOptions() {}
+
+    /** Returns the limits of keys that keep siblings. */
+    public static SiblingLimits siblingLimits(Shape shape) {
+        return shape.sizes() == Shape.Sizes.TIGHT ? TIGHT_LIMITS : SiblingLimits.DEFAULT;
+    }
 
     /**
      * Returns the factor by which hints and tombstones live longer if replicas are never compared.
@@ -63,8 +71,9 @@ public final class SimOptions {
      * @param comparison how often replicas are compared; if never, hints and tombstones outlive
      *     every scenario
      */
-    static NodeOptions node(
-            NodeId self, ClusterConfig config, Comparison comparison, SyncMode sync) {
+    static NodeOptions node(NodeId self, ClusterConfig config, Comparison comparison, Shape shape) {
+        SyncMode sync = shape.sync();
+        boolean tight = shape.sizes() == Shape.Sizes.TIGHT;
         long patience = patience(comparison);
         LogOptions log =
                 LogOptions.defaults("kv", 1)
@@ -80,8 +89,8 @@ public final class SimOptions {
                 new AntiEntropyOptions(
                         comparison.isOn(),
                         comparison == Comparison.SELDOM ? 3_000 : 500,
-                        64,
-                        2_000,
+                        tight ? 2 : 64,
+                        tight ? 4 : 2_000,
                         YOUNG_MILLIS,
                         800,
                         graceMillis(comparison),
@@ -97,10 +106,10 @@ public final class SimOptions {
                         sync,
                         SEGMENT_BYTES),
                 antiEntropy,
-                coordinator(patience * HINT_AGE_MILLIS));
+                coordinator(patience * HINT_AGE_MILLIS, siblingLimits(shape)));
     }
 
-    private static CoordinatorOptions coordinator(long maxOperationMillis) {
+    private static CoordinatorOptions coordinator(long maxOperationMillis, SiblingLimits limits) {
         CoordinatorOptions usual = CoordinatorOptions.of(MOST_IN_FLIGHT_BYTES);
         return new CoordinatorOptions(
                 usual.fallbackAfterMillis(),
@@ -108,6 +117,6 @@ public final class SimOptions {
                 usual.maxInFlightBytes(),
                 YOUNG_MILLIS,
                 maxOperationMillis,
-                usual.siblingLimits());
+                limits);
     }
 }

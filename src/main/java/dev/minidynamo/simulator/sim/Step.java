@@ -60,6 +60,11 @@ public sealed interface Step {
             return bytes.array();
         }
 
+        /** Whether the client writes a key that keeps siblings without reading it first. */
+        public boolean isBlind() {
+            return verb == Verb.PUT && id % 3 == 0;
+        }
+
         /** Returns the number of replicas that must answer, which is at most N. */
         public int quorum(ClusterConfig cluster) {
             int usual = verb == Verb.GET ? cluster.r() : cluster.w();

@@ -11,8 +11,9 @@ import java.util.List;
  *
  * @param versions the version of each write
  * @param read the writes that the client of each write had read, as bits
+ * @param mayLag whether a copy may show a replaced value until it has met the others
  */
-record CartCheck(List<Version> versions, List<Integer> read) {
+record CartCheck(List<Version> versions, List<Integer> read, boolean mayLag) {
 
     /**
      * A copy of the cart, and the writes of which it is made, as bits. {@link CartModel} makes each
@@ -39,11 +40,14 @@ record CartCheck(List<Version> versions, List<Integer> read) {
             if ((acknowledged >> k & 1) == 1 && isLost(end, k, end.made)) {
                 return "write " + k + " was acknowledged and is lost, but nothing has replaced it";
             }
+            if (isReplaced(k, end.made) && end.cell.holds(versions.get(k))) {
+                return "write " + k + " was replaced and has returned";
+            }
             for (Copy copy : copies) {
                 if ((copy.made >> k & 1) == 1 && isLost(copy, k, end.made)) {
                     return "a copy lacks write " + k + ", which nothing has replaced";
                 }
-                if (isReplaced(k, copy.made) && copy.cell.holds(versions.get(k))) {
+                if (!mayLag && isReplaced(k, copy.made) && copy.cell.holds(versions.get(k))) {
                     return "a copy still has write " + k + ", which has been replaced";
                 }
             }

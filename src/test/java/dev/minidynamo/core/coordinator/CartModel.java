@@ -1,5 +1,7 @@
 package dev.minidynamo.core.coordinator;
 
+import static dev.minidynamo.core.coordinator.CartState.with;
+
 import dev.minidynamo.core.coordinator.CartCheck.Copy;
 import dev.minidynamo.core.coordinator.CartSetting.Fault;
 import dev.minidynamo.core.coordinator.CartSetting.Kind;
@@ -121,12 +123,6 @@ final class CartModel {
                 both, _ -> copy(Siblings.of(CellMerge.join(a.cell, b.cell)), a.made | b.made));
     }
 
-    private static <T> List<T> with(List<T> list, int index, T value) {
-        List<T> changed = new ArrayList<>(list);
-        changed.set(index, value);
-        return List.copyOf(changed);
-    }
-
     // ---- events
 
     private void follow(CartState state, BiConsumer<String, CartState> found) {
@@ -157,7 +153,7 @@ final class CartModel {
             for (CartState then : arrivals(state, owner)) {
                 Copy held = then.copies().get(owner);
                 if (held != damaged) {
-                    Copy context = copy(held.cell.context(), held.made);
+                    Copy context = copy(setting.contextOf(held.cell), held.made);
                     Client client = new Client(then.clients().get(c).step(), -1, context);
                     found.accept(
                             "client " + c + " reads n" + owner,
@@ -345,18 +341,22 @@ final class CartModel {
         }
     }
 
-    /** As in VectorPruning: nothing is under way, and all owners hold the same. */
+    /** As in VectorPruning: no write up to the floor is under way, and all copies are merged. */
     private void prune(CartState state, BiConsumer<String, CartState> found) {
         CartState then = state;
-        for (int i = 0; i < OWNERS; i++) {
-            then = arrive(then, i, pending(then, i));
-        }
-        Copy held = then.copies().getFirst();
-        boolean same = then.copies().stream().allMatch(copy -> copy == held) && held != damaged;
-        if (same && !held.cell.seen().isEmpty()) {
-            Siblings pruned = new Siblings(held.cell.version(), List.of(), held.cell.values());
-            then = then.withCopies(with(then.copies(), 0, copy(pruned, held.made)));
-            found.accept("n0 prunes", then.withBudget(state.faults(), state.repeats(), 0));
+        for (int k = 0; k < state.writes().size(); k++) {
+            for (int i = 0; i < OWNERS; i++) {
+                then = arrive(then, i, pending(then, i) & 1 << k);
+            }
+            Copy all = then.copies().stream().reduce(this::join).orElseThrow();
+            Version floor = state.writes().get(k).write().version();
+            if (!then.copies().contains(damaged) && all.cell.seen().contains(floor)) {
+                Copy pruned = copy(all.cell.prunedUpTo(floor), all.made);
+                CartState after = then.withCopies(with(then.copies(), 0, pruned));
+                found.accept(
+                        "n0 prunes up to " + k,
+                        after.withBudget(state.faults(), state.repeats(), 0));
+            }
         }
     }
 
@@ -391,7 +391,8 @@ final class CartModel {
         }
         return new CartCheck(
                         writes.stream().map(Write::version).toList(),
-                        writes.stream().map(Write::read).toList())
+                        writes.stream().map(Write::read).toList(),
+                        setting.shortContexts())
                 .wrong(end, there, acknowledged);
     }
 }

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 @DisplayName("P14: in every order of events, a cart loses nothing and brings nothing back")
 class CartModelTest {
@@ -36,13 +37,24 @@ class CartModelTest {
                 faulty(Fault.LOST_DISK, 0));
     }
 
+    /** In these, a value is replaced twice, so that the last context lacks the first write. */
+    static List<CartSetting> withShortContexts() {
+        List<List<CartSetting.Kind>> kinds = List.of(List.of(ADD, REPLACE), List.of(REPLACE));
+        List<List<Integer>> apart = List.of(List.of(0, 1), List.of(2));
+        return Stream.of(Fault.values())
+                .map(fault ->
+                        new CartSetting(kinds, apart, fault, 0, fault == Fault.NONE ? 1 : 0)
+                                .withShortContexts())
+                .toList();
+    }
+
     private static CartSetting faulty(Fault fault, int repeats) {
         List<List<CartSetting.Kind>> kinds = List.of(List.of(ADD, REPLACE), List.of(ADD));
         return new CartSetting(kinds, ONE_NODE, fault, repeats, 0);
     }
 
     @ParameterizedTest
-    @MethodSource("settings")
+    @MethodSource({"settings", "withShortContexts"})
     void everyOrderOfEventsIsRight(CartSetting setting) {
         CartModel model = new CartModel(setting);
         assertThat(model.search()).isEmpty();

@@ -1,5 +1,8 @@
 package dev.minidynamo.core.coordinator;
 
+import dev.minidynamo.model.Siblings;
+import dev.minidynamo.model.Version;
+
 import java.util.List;
 
 /**
@@ -9,9 +12,37 @@ import java.util.List;
  * @param at the coordinator of each write
  * @param repeats how many writes may get a 503 and be repeated through the next coordinator
  * @param prunings how often the version vector may be shortened
+ * @param shortContexts whether a context has only the entries of the values that were read
  */
 record CartSetting(
-        List<List<Kind>> kinds, List<List<Integer>> at, Fault fault, int repeats, int prunings) {
+        List<List<Kind>> kinds,
+        List<List<Integer>> at,
+        Fault fault,
+        int repeats,
+        int prunings,
+        boolean shortContexts) {
+
+    CartSetting(
+            List<List<Kind>> kinds,
+            List<List<Integer>> at,
+            Fault fault,
+            int repeats,
+            int prunings) {
+        this(kinds, at, fault, repeats, prunings, false);
+    }
+
+    CartSetting withShortContexts() {
+        return new CartSetting(kinds, at, fault, repeats, prunings, true);
+    }
+
+    /** Returns the context of a read. A short one is the least that a real context includes. */
+    Siblings contextOf(Siblings held) {
+        List<Version> seen =
+                held.seen().stream()
+                        .filter(one -> !shortContexts || held.isEntryOfAValue(one))
+                        .toList();
+        return new Siblings(held.floor(), seen, List.of());
+    }
 
     /** What a client does: it writes without a read, or reads and replaces what it has read. */
     enum Kind {

@@ -4,6 +4,7 @@ import dev.minidynamo.core.coordinator.CartCheck.Copy;
 import dev.minidynamo.model.Version;
 import dev.minidynamo.model.version.Chains;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -37,6 +38,13 @@ record CartState(
      * @param context what the client has read, or an empty copy
      */
     record Client(int step, int waits, Copy context) {}
+
+    /** Returns a list with another value at one index. */
+    static <T> List<T> with(List<T> list, int index, T value) {
+        List<T> changed = new ArrayList<>(list);
+        changed.set(index, value);
+        return List.copyOf(changed);
+    }
 
     CartState withCopies(List<Copy> now) {
         return new CartState(clock, now, chains, writes, clients, faults, repeats, prunings);

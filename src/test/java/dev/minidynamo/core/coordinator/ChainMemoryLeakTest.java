@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.Random;
 
-/** Chains.withdraw drops a chain, but ChainMemory.update does not lower its count. */
+/** A chain that is withdrawn no longer counts toward the limit of the memory. */
 class ChainMemoryLeakTest {
 
     private final ChainMemory memory = new ChainMemory(new Random(1), SiblingLimits.DEFAULT);

@@ -1,5 +1,9 @@
 package dev.minidynamo.simulator.sim;
 
+import dev.minidynamo.core.coordinator.CoordinatorOptions;
+import dev.minidynamo.core.node.NodeOptions;
+import dev.minidynamo.model.SiblingLimits;
+
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -87,6 +91,11 @@ public final class Scenarios {
         return copies(scenario).count() > 1;
     }
 
+    /** Returns how many times as long as usual the nodes may take to converge. */
+    public static int slowness(Scenario scenario) {
+        return scenario.shape().sizes() == Shape.Sizes.TIGHT ? 3 : 1;
+    }
+
     /** The highest N that it has. */
     public static int highestN(Scenario scenario) {
         return copies(scenario).mapToInt(Step.Copies::n).max().orElseThrow();
@@ -95,6 +104,24 @@ public final class Scenarios {
     /** The highest W that it has. */
     public static int highestW(Scenario scenario) {
         return copies(scenario).mapToInt(Step.Copies::w).max().orElseThrow();
+    }
+
+    /** Returns the options of a node with other limits for keys that keep siblings. */
+    public static NodeOptions withLimits(NodeOptions o, SiblingLimits limits) {
+        CoordinatorOptions c = o.coordinator();
+        return new NodeOptions(
+                o.self(),
+                o.cluster(),
+                o.store(),
+                o.hints(),
+                o.antiEntropy(),
+                new CoordinatorOptions(
+                        c.fallbackAfterMillis(),
+                        c.maxDriftMillis(),
+                        c.maxInFlightBytes(),
+                        c.youngMillis(),
+                        c.maxOperationMillis(),
+                        limits));
     }
 
     public static String describe(Scenario scenario) {

@@ -94,7 +94,9 @@ public final class ScenarioGenerator {
      * added. They can be of any kind.
      */
     public static Scenario of(long seed, Set<FaultKind> menu) {
-        return new ScenarioGenerator(seed).generate(menu);
+        return seed >= TightScenarios.FIRST_SEED
+                ? TightScenarios.of(seed, menu)
+                : new ScenarioGenerator(seed).generate(menu);
     }
 
     private Scenario generate(Set<FaultKind> all) {

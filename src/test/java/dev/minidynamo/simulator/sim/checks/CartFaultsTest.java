@@ -164,6 +164,19 @@ class CartFaultsTest {
         assertThat(script.runUntil(() -> !compacted[0].isEmpty(), 10_000)).isTrue();
     }
 
+    @ParameterizedTest(name = "{0} times, {1} bytes")
+    @CsvSource({"100, 4", "500, 4", "3, 600000"})
+    void equalValuesDoNotFillACart(int times, int bytes) {
+        cluster(7, 0);
+        for (int i = 0; i < times; i++) {
+            isWritten(i % 7, "m".repeat(bytes), null);
+        }
+
+        isWritten(0, "bread", null);
+
+        assertThat(held(1).shownAt(0)).extracting(Cell.Live::valueBytes).containsExactly(bytes, 5);
+    }
+
     /** The ring change does not even move the cart. */
     @Test
     void aValueThatWasReplacedAfterAJoinDoesNotComeBack() {

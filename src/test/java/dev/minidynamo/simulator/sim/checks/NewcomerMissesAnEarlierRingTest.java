@@ -21,9 +21,8 @@ import java.util.stream.IntStream;
 
 /**
  * P5, P3, without any fault. nodes.json adds n4 and n5. While these still copy, the next nodes.json
- * replaces n1 by n6 and n7. That counts as the removal of a dead member, so it does not wait. n6
- * and n7 never hear of the first ring. They copy from n4 and n5, which have nothing yet, and then
- * answer.
+ * replaces n1 by n6 and n7. If n6 and n7 joined at once, they would never hear of the first ring.
+ * They would copy from n4 and n5, which have nothing yet, and then answer.
  */
 class NewcomerMissesAnEarlierRingTest {
 

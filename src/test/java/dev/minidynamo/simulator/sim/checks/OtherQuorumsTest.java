@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.core.coordinator.Mode;
 import dev.minidynamo.core.coordinator.ReadOutcome;
 import dev.minidynamo.core.coordinator.WriteOutcome;
+import dev.minidynamo.core.node.Node;
+import dev.minidynamo.model.ClusterConfig;
 import dev.minidynamo.model.Key;
 import dev.minidynamo.model.Version;
 import dev.minidynamo.simulator.sim.Shape;
 import dev.minidynamo.simulator.sim.SimNode;
+import dev.minidynamo.storage.wal.SyncMode;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -68,6 +71,41 @@ class OtherQuorumsTest {
         assertThat(script.get(2, KEY, 1, Mode.STRICT).rounds().strict()).isFalse();
         ReadOutcome read = script.get(2, KEY, 2, Mode.STRICT);
         assertThat(((ReadOutcome.Value) read).cell().version()).isEqualTo(last);
+    }
+
+    @Test
+    @DisplayName("Sloppy requests follow the file at once, even if the other members are lost")
+    void sloppyRequestsFollowTheFileAtOnce() {
+        List.of(1, 2).forEach(lost -> script.node(lost).endFor(SimNode.End.KILL, 100_000));
+        script.giveOtherQuorums(0, 1, 1);
+        script.node(0).endFor(SimNode.End.KILL, 100);
+        script.run(5_000);
+
+        Node last = script.node(0).node();
+        assertThat(last.rings().sloppyConfig())
+                .extracting(ClusterConfig::r, ClusterConfig::w)
+                .containsExactly(1, 1);
+        assertThat(last.ring().members().config())
+                .extracting(ClusterConfig::r, ClusterConfig::w)
+                .containsExactly(2, 2);
+        assertThat(last.status().events())
+                .anyMatch(event -> event.text().contains("only sloppy requests use"));
+    }
+
+    @Test
+    @DisplayName(
+            "A member that joined without a file follows the quorums on which the others agree")
+    void aMemberWithoutAFileFollowsTheOthers() {
+        SimScript four = new SimScript(4, 1, 3, 2, 2, Shape.Comparison.ALWAYS, SyncMode.ALWAYS);
+        four.node(3).bootAsNewcomer();
+        four.run(2_000);
+        assertThat(four.change(0, now -> now.with(Shape.member(3)))).isEmpty();
+
+        four.restart(ALL, ALL, 3, 1, 3);
+
+        Node joined = four.node(3).node();
+        assertThat(four.runUntil(() -> joined.ring().members().config().w() == 3, 30_000)).isTrue();
+        assertThat(joined.rings().sloppyConfig().w()).isEqualTo(3);
     }
 
     /** Whether all nodes have agreed on a ring with this {@code r} and {@code w}. */

@@ -18,8 +18,8 @@ import java.util.List;
 /**
  * P1. An owner and a fallback acknowledge a write with W=2 during a split, and are then down for
  * longer than the grace. No disk is lost, nobody is removed, nothing is deleted. While the owner
- * catches up, it refuses reads; the fallback takes that for "nobody holds it" and drops its hint.
- * Then the owner finds that nobody else holds the value, and deletes it.
+ * catches up, it refuses reads. If the fallback took that for "nobody holds it", it would drop its
+ * hint. Then the owner would find that nobody else holds the value, and delete it.
  */
 class OwnerAndFallbackAwayTest {
 

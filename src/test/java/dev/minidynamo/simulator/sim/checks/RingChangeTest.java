@@ -207,6 +207,29 @@ class RingChangeTest {
     }
 
     @Test
+    @DisplayName(
+            "A file replaces a dead member although the change before it waits for that member")
+    void aFileReplacesADeadMemberDuringAChange() {
+        SimScript five = new SimScript(5, 2, 3, 2, 2, Shape.Comparison.ALWAYS, SyncMode.ALWAYS);
+        five.cluster.restartWith(new Step.NewRing(0, 0b01111, 0));
+        assertThat(
+                        five.runUntil(
+                                () ->
+                                        five.node(1).node() != null
+                                                && five.node(1).node().ring().nodes().size() == 4,
+                                30_000))
+                .isTrue();
+
+        five.cluster.restartWith(new Step.NewRing(0, 0b11110, 0));
+
+        assertThat(
+                        five.runUntil(
+                                () -> five.cluster.hasWishedRing() && five.isSettled(1, 2, 3, 4),
+                                60_000))
+                .isTrue();
+    }
+
+    @Test
     @DisplayName("Old files do not take out a node that joined without one")
     void oldFilesDoNotTakeOutWhoJoined() {
         join();

@@ -10,12 +10,14 @@ import dev.minidynamo.model.Cell;
 import dev.minidynamo.model.Key;
 import dev.minidynamo.model.Siblings;
 import dev.minidynamo.model.Version;
+import dev.minidynamo.model.protocol.ContextCodec;
 import dev.minidynamo.simulator.sim.Scenario;
 import dev.minidynamo.simulator.sim.Scenarios;
 import dev.minidynamo.simulator.sim.Shape;
 import dev.minidynamo.simulator.sim.SimClock;
 import dev.minidynamo.simulator.sim.SimCluster;
 import dev.minidynamo.simulator.sim.SimNode;
+import dev.minidynamo.simulator.sim.SimOptions;
 import dev.minidynamo.simulator.sim.Step;
 
 import java.nio.charset.StandardCharsets;
@@ -42,6 +44,7 @@ import java.util.stream.Collectors;
  *   <li>S3: every value was written to this key, and was not rejected; a value that one client
  *       wrote is there once, however often it was repeated.
  *   <li>S4: no client is shown a value that has expired by the right time.
+ *   <li>S5: no context is longer than its limit; {@link SiblingBounds} checks the stored copies.
  * </ul>
  */
 final class SiblingHistory {
@@ -102,6 +105,7 @@ final class SiblingHistory {
 
     private final SimCluster cluster;
     private final Answers answers;
+    private final int maxContextChars;
     private final Map<Integer, Write> writes = new TreeMap<>();
     private final Set<Integer> writtenTwice = new HashSet<>();
     private int acknowledged;
@@ -111,6 +115,7 @@ final class SiblingHistory {
     SiblingHistory(SimCluster cluster) {
         this.cluster = cluster;
         this.answers = new Answers(cluster);
+        this.maxContextChars = SimOptions.siblingLimits(cluster.shape).maxContextChars();
     }
 
     Answers answers() {
@@ -150,7 +155,7 @@ final class SiblingHistory {
 
     private void begin(QuorumCoordinator coordinator, Step.Request request) {
         Key key = key(request.key());
-        if (request.verb() == Step.Verb.PUT && request.id() % 3 == 0) {
+        if (request.isBlind()) {
             int value = request.id() % 5 == 0 ? anotherValueOf(key, request.id()) : request.id();
             Write write = new Write(request, key, value, false, Siblings.NONE);
             write(coordinator, write, null, request.node());
@@ -179,9 +184,40 @@ final class SiblingHistory {
         }
         if (request.verb() != Step.Verb.GET) {
             boolean deletes = request.verb() == Step.Verb.DELETE;
-            Write write = new Write(request, key, request.id(), deletes, held);
-            write(coordinator, write, held.context(), request.node());
+            Siblings context = sentBack(key, contexts(request.node()).ofRead(key, held));
+            Write write = new Write(request, key, request.id(), deletes, replacedBy(context, held));
+            write(coordinator, write, context, request.node());
         }
+    }
+
+    private ContextCodec contexts(int node) {
+        return new ContextCodec(
+                cluster.nodes
+                        .get(node)
+                        .last()
+                        .options()
+                        .coordinator()
+                        .siblingLimits()
+                        .maxContextChars());
+    }
+
+    /** S5. Returns what a node makes of the context that a client has got. */
+    private Siblings sentBack(Key key, String context) {
+        Violation.check(
+                context.length() <= maxContextChars,
+                "S5",
+                () -> "a context of " + key + " has " + context.length() + " characters");
+        return ContextCodec.decode(key, context);
+    }
+
+    /** A context includes all values that were read, unless there are more than a key may have. */
+    private Siblings replacedBy(Siblings context, Siblings held) {
+        List<Cell.Live> replaced =
+                held.values().stream().filter(value -> context.hasSeen(value.version())).toList();
+        int owed =
+                Math.min(held.values().size(), SimOptions.siblingLimits(cluster.shape).maxValues());
+        Violation.check(replaced.size() >= owed, "S2", () -> context + " lacks values of " + held);
+        return new Siblings(held.floor(), held.seen(), replaced);
     }
 
     /** S4, as long as most clocks are right and the node knows one of them. */
@@ -246,8 +282,9 @@ final class SiblingHistory {
         write.outcome = outcome;
         acknowledged += write.isAcknowledged() ? 1 : 0;
         cluster.trace.add(60, write.id, () -> write + ": " + outcome);
-        Siblings context = repeatWith(outcome);
-        if (context != null) {
+        Siblings failed = repeatWith(outcome);
+        if (failed != null) {
+            Siblings context = sentBack(write.key, contexts(node).ofFailedWrite(write.key, failed));
             write.mayHaveTakenPlace = true;
             if (write.attempts < MOST_ATTEMPTS) {
                 int next = (node + 1) % cluster.nodes.size();

@@ -46,6 +46,7 @@ final class SiblingSimulation {
     private final TraceHash trace;
     private final FaultInjector injector;
     private final Upkeep upkeep;
+    private final SiblingBounds bounds;
 
     SiblingSimulation(Scenario scenario, Blueprint blueprint, boolean verbose) {
         this.scenario = scenario;
@@ -53,6 +54,8 @@ final class SiblingSimulation {
         this.trace = new TraceHash(cluster.loop, verbose);
         cluster.trace = trace;
         this.history = new SiblingHistory(cluster);
+        this.bounds = new SiblingBounds(cluster, keys());
+        cluster.observe(bounds);
         this.injector = new FaultInjector(cluster);
         this.upkeep = new Upkeep(cluster);
     }
@@ -117,7 +120,7 @@ final class SiblingSimulation {
     }
 
     private void converge() {
-        long end = cluster.loop.nowMillis() + QUIET_MILLIS;
+        long end = cluster.loop.nowMillis() + QUIET_MILLIS * Scenarios.slowness(scenario);
         for (String left = pending(); !left.isEmpty(); left = pending()) {
             String pending = left;
             Violation.check(
@@ -128,6 +131,9 @@ final class SiblingSimulation {
 
     /** What still keeps the owners from holding the same; empty if nothing does. */
     private String pending() {
+        if (!cluster.hasWishedRing()) {
+            return "the ring is not yet as wished";
+        }
         for (SimNode member : cluster.members()) {
             Node node = member.node();
             if (node == null || node.antiEntropy().mayAnswer() != MayAnswer.YES) {
@@ -136,6 +142,9 @@ final class SiblingSimulation {
             node.antiEntropy().setEnabled(true);
             if (node.hints().status().count() > 0) {
                 return member.id + " holds hints";
+            }
+            if (node.antiEntropy().status().strays() > 0) {
+                return member.id + " has yet to hand over copies";
             }
         }
         for (Key key : keys()) {
@@ -174,7 +183,7 @@ final class SiblingSimulation {
 
     /** Deletes are forgotten, and so is who wrote what is left. */
     private void forgets() {
-        long end = cluster.loop.nowMillis() + QUIET_MILLIS;
+        long end = cluster.loop.nowMillis() + QUIET_MILLIS * Scenarios.slowness(scenario);
         for (Key key : keys()) {
             while (copies(key).stream().anyMatch(SiblingSimulation::remembers)) {
                 Violation.check(
@@ -194,7 +203,7 @@ final class SiblingSimulation {
     private void runFor(long millis) {
         long end = cluster.loop.nowNanos() + millis * 1_000_000;
         while (cluster.loop.runNextUntil(end)) {
-            // each event is one task
+            bounds.afterEvent();
         }
     }
 }

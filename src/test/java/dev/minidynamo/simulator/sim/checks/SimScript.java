@@ -17,6 +17,7 @@ import dev.minidynamo.model.ClusterConfig;
 import dev.minidynamo.model.Key;
 import dev.minidynamo.model.Membership;
 import dev.minidynamo.model.NodeId;
+import dev.minidynamo.model.SiblingLimits;
 import dev.minidynamo.model.Siblings;
 import dev.minidynamo.model.ports.NodePorts;
 import dev.minidynamo.model.protocol.Reply;
@@ -25,6 +26,7 @@ import dev.minidynamo.model.protocol.Transport;
 import dev.minidynamo.simulator.sim.Blueprint;
 import dev.minidynamo.simulator.sim.FaultKind;
 import dev.minidynamo.simulator.sim.Scenario;
+import dev.minidynamo.simulator.sim.Scenarios;
 import dev.minidynamo.simulator.sim.Shape;
 import dev.minidynamo.simulator.sim.SimCluster;
 import dev.minidynamo.simulator.sim.SimNetwork;
@@ -50,6 +52,7 @@ public final class SimScript {
         private ClusterConfig config;
         private NodeId only;
         private NodeId older;
+        private SiblingLimits limits;
 
         private NodePorts talkingToOlder(NodePorts ports) {
             Transport real = ports.remote();
@@ -69,7 +72,8 @@ public final class SimScript {
         }
 
         @Override
-        public NodeAssembly assembly(NodeOptions o, NodePorts real) {
+        public NodeAssembly assembly(NodeOptions given, NodePorts real) {
+            NodeOptions o = limits == null ? given : Scenarios.withLimits(given, limits);
             NodePorts ports = talkingToOlder(real);
             if (config == null || (only != null && !only.equals(o.self()))) {
                 return new Production(o, ports);
@@ -193,6 +197,13 @@ public final class SimScript {
     /** Restarts these nodes with a ring of them alone. */
     void restartAlone(List<Integer> members, int n, int r, int w) {
         restart(members, members, n, r, w);
+    }
+
+    /** Restarts all nodes with other limits for carts, and waits until they know each other. */
+    void restartWithLimits(SiblingLimits limits) {
+        rings.limits = limits;
+        cluster.nodes.forEach(node -> node.endFor(SimNode.End.KILL, 100));
+        run(6_000);
     }
 
     /** Gives one node a file with another r and w, from its next start on. */

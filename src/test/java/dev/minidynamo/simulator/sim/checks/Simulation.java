@@ -172,7 +172,7 @@ public final class Simulation {
     }
 
     private void converge() {
-        long end = cluster.loop.nowMillis() + QUIET_MILLIS;
+        long end = cluster.loop.nowMillis() + QUIET_MILLIS * Scenarios.slowness(scenario);
         String pending = "not looked yet";
         while (!pending.isEmpty()) {
             mayStillBe(pending, end);

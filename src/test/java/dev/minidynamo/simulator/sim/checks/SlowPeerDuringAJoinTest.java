@@ -16,9 +16,7 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/**
- * P12. The newcomer copies from the slow n1 first, and waits for it, although n2 and n3 suffice.
- */
+/** P12. A newcomer does not wait for the slow n1, because n2 and n3 suffice. */
 class SlowPeerDuringAJoinTest {
 
     private final SimScript script =
@@ -57,5 +55,8 @@ class SlowPeerDuringAJoinTest {
         assertThat(script.change(1, now -> now.with(Shape.member(3)))).isEmpty();
         script.run(10_000);
         assertThat(slowReads(read)).as("of 60 reads, ten seconds into the join").isZero();
+        assertThat(script.node(3).node().antiEntropy().partitionsToCompare().cardinality())
+                .as("partitions left to copy")
+                .isZero();
     }
 }
