@@ -31,8 +31,8 @@ spec:
     matchLabels: {app: dynamo}
   # Nodes need no order. With an ordered policy, Kubernetes could not remove two nodes that have left the ring, because they are not ready.
   podManagementPolicy: Parallel
-  # Gives a restarted node time to receive its hints before the next one is restarted.
-  minReadySeconds: 10
+  # A rolling update restarts the next node as soon as the readiness probe of the last one passes. Hints are on disk and can
+  # arrive later. (With this policy, Kubernetes before 1.37 ignores minReadySeconds.)
   template:
     metadata:
       labels: {app: dynamo}
@@ -78,7 +78,7 @@ spec:
             - --addr=$(POD).dynamo:9001
             - --listen=0.0.0.0:9001
             - --data-dir=/data
-            # A node that stops or leaves is not ready at once, but serves requests until no clients are sent to it any more.
+            # A node that stops or leaves reports at once that it is not ready, but serves requests until no clients are sent to it any more.
             - --drain=6s
           env:
             - name: POD

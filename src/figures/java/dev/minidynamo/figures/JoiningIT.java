@@ -10,10 +10,13 @@ import dev.minidynamo.it.RealCluster;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -33,6 +36,7 @@ class JoiningIT {
     private static final int WARM_UP_SECONDS = 30;
     private static final int SLICE_SECONDS = 5;
     private static final int LONGEST_SECONDS = 300;
+    private static final int MAX_STALL_SECONDS = 30;
 
     private static void report(String format, Object... values) {
         System.out.printf(Locale.ROOT, "FIGURE " + format + "%n", values);
@@ -54,6 +58,50 @@ class JoiningIT {
                     cluster.kill("n1");
                     cluster.restart("n1");
                 });
+    }
+
+    /** Without clients, and with heaps of 256 MiB. The dashboard shows the same progress. */
+    @ParameterizedTest
+    @ValueSource(ints = {100_000, 1_000_000})
+    void timeAndMemoryGrowWithTheKeys(int keys) {
+        try (RealCluster cluster = Load.plan(3).start()) {
+            Load.of(cluster, Workload.W).keys(keys).store(cluster);
+            Duration cpuBefore = Load.cpu(cluster);
+            long start = System.nanoTime();
+            cluster.join("n4");
+            double longestStall = awaitZero(cluster, "dynamo_pending_partitions");
+            double copied = since(start);
+            longestStall = Math.max(longestStall, awaitZero(cluster, "dynamo_strays_keys"));
+            report(
+                    "%,d keys: n4 has its data after %.0f s, the others have handed over after %.0f"
+                        + " s; %d s of CPU; at most %.1f s without progress; %.0f MiB for keys and"
+                        + " %d MiB resident, of four nodes",
+                    keys,
+                    copied,
+                    since(start),
+                    Load.cpu(cluster).minus(cpuBefore).toSeconds(),
+                    longestStall,
+                    cluster.metric("dynamo_key_memory_bytes") / (1 << 20),
+                    Load.residentMebibytes(cluster));
+            assertThat(cluster.metric("dynamo_keys")).isEqualTo(3.0 * keys);
+        }
+    }
+
+    /** Waits until a metric is 0; returns the most seconds for which it stayed the same. */
+    private static double awaitZero(RealCluster cluster, String metric) {
+        double longest = 0;
+        double before = Double.NaN;
+        long changed = System.nanoTime();
+        for (double left = cluster.metric(metric); left > 0; left = cluster.metric(metric)) {
+            changed = left == before ? changed : System.nanoTime();
+            before = left;
+            longest = Math.max(longest, since(changed));
+            assertThat(longest)
+                    .as("seconds without progress of " + metric)
+                    .isLessThan(MAX_STALL_SECONDS);
+            LockSupport.parkNanos(500_000_000);
+        }
+        return longest;
     }
 
     /** What happens in the middle of a change. */

@@ -4,7 +4,7 @@ package dev.minidynamo.simulator.sim;
 public enum FaultGroup {
     MESSAGES("Messages are lost, duplicated or late"),
     PARTITIONS("Links are cut"),
-    PROCESSES("Nodes crash or freeze"),
+    PROCESSES("Nodes are killed or paused"),
     DISKS("Disks are full, slow, broken or lost"),
     CLOCKS("Clocks are wrong");
 
