@@ -9,6 +9,9 @@ final class BrokenPromise extends AssertionError {
     /** A sentence about what the student's code was handling; empty if it was not running. */
     String situation = "";
 
+    /** Whether the cause lies in earlier messages, which the story does not show. */
+    boolean needsMessages;
+
     BrokenPromise(String title, String sentence) {
         super("Broken promise \"" + title + "\": " + sentence);
     }

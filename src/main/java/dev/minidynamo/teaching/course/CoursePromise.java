@@ -35,6 +35,8 @@ enum CoursePromise {
      */
     @SuppressWarnings("AnnotateFormatMethod") // the annotation is in a library
     BrokenPromise broken(String sentence, Object... values) {
-        return new BrokenPromise(title, sentence.formatted(values));
+        BrokenPromise broken = new BrokenPromise(title, sentence.formatted(values));
+        broken.needsMessages = this == CONVERGENCE || this == HANDOFF || this == RIGHT_PLACES;
+        return broken;
     }
 }

@@ -43,7 +43,7 @@ record RingCheck(int nodes) implements CourseCheck {
             if (keys > MAX_SHARE * SAMPLES / nodes) {
                 throw BALANCE.broken(
                         "Of %s nodes, %s is the first in the list for %s of %s keys, but a fair"
-                                + " share is %s.",
+                                + " share is %s. Does each node have enough virtual nodes?",
                         nodes, node, keys, SAMPLES, SAMPLES / nodes);
             }
         }

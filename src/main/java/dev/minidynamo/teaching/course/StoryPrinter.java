@@ -5,12 +5,20 @@ import dev.minidynamo.teaching.course.CourseNode.Copy;
 import org.jspecify.annotations.Nullable;
 
 import java.io.PrintStream;
+import java.util.LinkedHashSet;
 import java.util.Locale;
+import java.util.SequencedSet;
 
 /** Prints a failed run while it happens, so that the student's own output appears in between. */
 final class StoryPrinter implements RunObserver {
 
+    private static final int MAX_MESSAGES = 8;
+
     private final PrintStream out;
+
+    /** The messages in the order of their arrival. A repeated one has only its last place. */
+    private final SequencedSet<String> messages = new LinkedHashSet<>();
+
     private @Nullable CourseCluster cluster;
 
     StoryPrinter(PrintStream out) {
@@ -26,6 +34,22 @@ final class StoryPrinter implements RunObserver {
     public void acted(String sentence) {
         String time = cluster == null ? "" : cluster.loop.nowMillis() + " ms";
         out.printf(Locale.ROOT, "%10s  %s%n", time, sentence);
+    }
+
+    @Override
+    public Runnable sent(CourseNetwork.Transfer transfer) {
+        String message =
+                transfer.from()
+                        + (transfer.answerTo() == null ? " asks " : " answers ")
+                        + transfer.to()
+                        + ": "
+                        + transfer.content();
+        String lost = message + " (has not arrived)";
+        messages.addLast(lost);
+        return () -> {
+            messages.remove(lost);
+            messages.addLast(message);
+        };
     }
 
     /** Ends the story with the broken promise, and with what is on the disks at that moment. */
@@ -44,6 +68,13 @@ final class StoryPrinter implements RunObserver {
                     out.println("  " + machine + " (" + role + "): " + diskOf(machine, key));
                 }
             }
+        }
+        if (broken.needsMessages && !messages.isEmpty()) {
+            out.println();
+            out.println("The last messages:");
+            messages.stream()
+                    .skip(Math.max(0, messages.size() - MAX_MESSAGES))
+                    .forEach(message -> out.println("  " + message));
         }
     }
 

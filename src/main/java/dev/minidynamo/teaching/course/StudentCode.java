@@ -70,13 +70,18 @@ final class StudentCode {
         BrokenPromise broken =
                 known instanceof StackOverflowError
                         ? NO_ENDLESS_LOOPS.broken("A method calls itself without end.")
-                        : NO_EXCEPTIONS.broken("Your code throws %s", known);
+                        : NO_EXCEPTIONS.broken("Your code throws %s", describe(known));
         if (broken.at(known.getStackTrace()).studentLine().isEmpty()
                 && known instanceof ClassCastException) {
             // Java casts the answer before it enters the callback, so there is no line.
             return NO_EXCEPTIONS.broken("The callback of ask expects an answer of another type.");
         }
         return broken;
+    }
+
+    /** Java compiles a source file without the names of its variables, and numbers them. */
+    private static String describe(Throwable thrown) {
+        return thrown.toString().replaceAll("\"<local\\d+>\"", "a variable");
     }
 
     /**

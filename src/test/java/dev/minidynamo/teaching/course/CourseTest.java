@@ -109,6 +109,16 @@ class CourseTest {
     }
 
     @Test
+    void copiesThatStayDifferentComeWithTheAnswersOfTheLastRead() throws Exception {
+        String output =
+                grade(solutionWith("BY_VERSION.compare(copy, newest) < 0", "false"), 0).output;
+
+        assertThat(output.lines().dropWhile(line -> !line.equals("The last messages:")))
+                .anyMatch(line -> line.matches("  n\\d asks n\\d: Read\\[key=lunch]"))
+                .anyMatch(line -> line.matches("  n\\d answers n\\d: null"));
+    }
+
+    @Test
     void anExceptionNamesTheLineOfTheStudent() throws Exception {
         String right = "newest == null ? null : newest.value()";
         long line =
