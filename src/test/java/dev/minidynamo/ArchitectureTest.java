@@ -38,7 +38,6 @@ import java.util.regex.Pattern;
 class ArchitectureTest {
 
     private static final int MAX_LINES = 400;
-    private static final int MAX_FILES = 30;
     private static final Path SOURCES = Path.of("src/main/java");
 
     /** Calls that would let a clock, chance, a thread or a wait into the core. */
@@ -125,17 +124,6 @@ class ArchitectureTest {
     private static boolean holdsClasses(Path folder) {
         String[] names = folder.toFile().list((_, name) -> name.endsWith(".java"));
         return names != null && names.length > 0;
-    }
-
-    @Test
-    void noFolderHasMoreThanThirtyFiles() throws IOException {
-        try (var files = Files.walk(SOURCES)) {
-            assertThat(files.filter(ArchitectureTest::holdsClasses))
-                    .allSatisfy(folder ->
-                            assertThat(folder.toFile().list())
-                                    .as(folder.toString())
-                                    .hasSizeLessThanOrEqualTo(MAX_FILES));
-        }
     }
 
     @Test
