@@ -239,8 +239,8 @@ public final class Fleet implements AutoCloseable {
     }
 
     /**
-     * Calls {@code listener} with each node that is about to be killed or restarted. The node waits
-     * for the listener.
+     * Calls {@code listener} with each node that is about to be killed, restarted or paused. The
+     * node waits for the listener.
      */
     public void beforeEnd(Consumer<NodeProcessView> listener) {
         beforeEnd.add(listener);
@@ -250,7 +250,7 @@ public final class Fleet implements AutoCloseable {
     public NodeProcessView act(NodeId id, Action action) {
         NodeControl node = node(id);
         boolean ends = action == Action.KILL || action == Action.RESTART;
-        if (ends && node.view().state() == NodeState.UP) {
+        if ((ends || action == Action.PAUSE) && node.view().state() == NodeState.UP) {
             beforeEnd.forEach(listener -> listener.accept(node.view()));
         }
         return node.act(action);
