@@ -83,7 +83,7 @@ function build() {
       get: (s) => s.hints[id] ?? 0,
     })),
   );
-  chart("divergence", [{ label: "keys", stroke: colour("ink"), get: (s) => s.divergence }]);
+  chart("divergence", [{ label: "keys", stroke: colour("ink"), get: (s) => (s.divergenceKnown || s.divergence ? s.divergence : null) }]);
 }
 
 // A point between two gaps has no line to it.

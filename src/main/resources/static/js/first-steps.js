@@ -43,7 +43,7 @@ function finish(step) {
 }
 
 function show(steps) {
-  steps.hidden = done.has("closed");
   steps.dataset.next = STEPS.find((step) => !done.has(step)) ?? "";
+  steps.hidden = done.has("closed") || !steps.dataset.next;
   for (const item of steps.querySelectorAll("li")) item.toggleAttribute("data-done", done.has(item.dataset.step));
 }

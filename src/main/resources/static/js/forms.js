@@ -8,12 +8,12 @@ const busy = new WeakSet();
 export function startForms() {
   document.addEventListener("submit", (event) => {
     const form = event.target;
+    if (event.defaultPrevented) return;
     if (form.dataset.part) send(event, form, part);
     else if (form.dataset.act) send(event, form, act);
   });
   document.addEventListener("keydown", storeByEnter);
   document.addEventListener("click", copy);
-  document.addEventListener("click", look);
 }
 
 // As in a field of one line; Shift+Enter begins another one.
@@ -96,17 +96,4 @@ async function copy(event) {
     getSelection().selectAllChildren(code); // browsers give the clipboard only to pages that are encrypted or local
     toast("The command is selected. Copy it with your keyboard.");
   }
-}
-
-// A key in the browser is looked up in place.
-function look(event) {
-  const link = event.target.closest("[data-lookup]");
-  if (!link || event.ctrlKey || event.metaKey || event.shiftKey) return;
-  event.preventDefault();
-  for (const form of ["lookup", "console"]) {
-    document.getElementById(`${form}-key`).value = link.dataset.lookup;
-    document.getElementById(`${form}-encoded`).value = link.dataset.encoded;
-  }
-  document.getElementById("lookup-key").form.requestSubmit();
-  document.getElementById("lookup").scrollIntoView({ block: "nearest" });
 }

@@ -1,8 +1,8 @@
 // Everything by keyboard; "?" shows the keys. Letters act only outside of fields and dialogs.
 import { keyName } from "./key-names.js";
 
-const JUMPS = { k: "console-key", l: "lookup-key" };
-const SECTIONS = { c: "#scenarios button", e: "#events" };
+const JUMPS = { k: "console-key" };
+const SECTIONS = { c: "#scenarios .now button, #scenarios:not(:has(.now)) button", e: "#events" };
 const ACTIONS = { x: ["kill"], s: ["pause", "resume"], r: ["restart"] };
 
 export function startKeyboard() {
@@ -28,6 +28,8 @@ function press(event) {
   else if (key === "a") document.getElementById("add-node")?.click();
   else if (key === "w") document.getElementById("traffic")?.click();
   else if (key === "d") document.activeElement.closest(".node")?.querySelector(".remove button:enabled")?.click();
+  else if (key === "l") document.getElementById("show-key").click();
+  else if (key === "c" && !document.getElementById("scenarios").offsetParent) document.querySelector("[data-nav=scenarios]").click();
   else if (key === "t") document.getElementById("theme").click();
   else if (key === "m") document.getElementById("everything").click();
   else if (key === "v") location.hash = document.body.matches(":target") ? "main" : "hall";

@@ -23,12 +23,14 @@ export async function fetchPart(url, place, options = {}) {
   tell("part", place);
 }
 
-// Takes these parts from the page as the server renders it now.
-export async function renew(...places) {
-  const answer = await fetch("./", { signal: AbortSignal.timeout(PATIENCE) });
+// Takes these parts from a page as the server renders it now.
+export async function renew(url, ...places) {
+  const answer = await fetch(url, { signal: AbortSignal.timeout(PATIENCE) });
   if (!answer.ok) throw new Error(`Status ${answer.status}`);
   const page = new DOMParser().parseFromString(await answer.text(), "text/html");
-  for (const place of places) change(document.getElementById(place), page.getElementById(place));
+  for (const place of places) {
+    if (page.getElementById(place)) change(document.getElementById(place), page.getElementById(place));
+  }
 }
 
 // What is the same stays as it is, with its focus, its selection, and the pointer over it.

@@ -8,6 +8,7 @@ const versions = new Map();
 let waiting;
 let refreshing = false;
 let refreshed = 0;
+let started = false;
 
 export function startParts() {
   localTimes(document);
@@ -15,6 +16,8 @@ export function startParts() {
   on("snapshot", ({ parts }) => catchUp(parts));
   on("delta", refresh);
   on("part", (place) => place === "console-result" && awaitLateAnswers());
+  on("part", (place) => place === "scenarios-part" && followSteps());
+  document.addEventListener("submit", ({ target }) => (started = target.matches(".scenario-list")));
   document.addEventListener("click", choose);
   document.getElementById("figures-view").addEventListener("toggle", (event) => {
     if (event.target.open) fetchPart("parts/figures", "figures");
@@ -41,6 +44,17 @@ function catchUp(parts) {
   for (const part of new Set([...versions.keys(), ...Object.keys(parts)])) {
     if (versions.get(part) !== parts[part]) changed(part, parts[part]);
   }
+}
+
+// The report of a running scenario shows its last step, and that of a finished one its verdict.
+function followSteps() {
+  const report = document.querySelector(".report");
+  const running = report.dataset.state === "running";
+  report.scrollTop = running ? report.scrollHeight : 0;
+  if (!running) return;
+  document.body.dataset.view = "scenarios";
+  if (started) report.focus({ preventScroll: true }); // the button that started it is hidden now
+  started = false;
 }
 
 function choose(event) {

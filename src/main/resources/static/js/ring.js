@@ -1,12 +1,10 @@
-// The pointer on a node of the ring dims the others, as long as all is quiet; a looked-up key is marked on the ring.
+// The pointer on a node of the ring dims the others, as long as all is quiet.
 import { on } from "./bus.js";
 import { fetchPart } from "./part.js";
 
 export function startRing() {
   document.addEventListener("pointerover", ({ target }) => light(target.closest?.(".ring [data-node]")));
-  on("part", (part) => part === "lookup-result" && mark());
   on("part", (part) => part === "plan-result" && showPlan());
-  on("members", mark);
   on("members", dropPlan);
 }
 
@@ -18,13 +16,6 @@ function light(element) {
   for (const part of ring.querySelectorAll(".arcs, .disc")) {
     part.toggleAttribute("data-on", part.dataset.node === node);
   }
-}
-
-function mark() {
-  const place = document.getElementById("lookup-place");
-  const pointer = document.getElementById("key-mark");
-  pointer.setAttribute("visibility", place ? "visible" : "hidden");
-  if (place) pointer.setAttribute("transform", `rotate(${place.dataset.angle} 280 280)`);
 }
 
 // The arcs that would change hands are marked; whoever asked goes on where it is told.

@@ -63,13 +63,13 @@ function take(all) {
   tell("snapshot", all);
 }
 
-// Nodes came or went, which changes the ring, the cards, and where nodes can be chosen.
+// Nodes came or went, which changes the ring, the table, and where nodes can be chosen.
 async function changeMembers() {
   if (changing) return;
   changing = true;
   const page = value("page");
   try {
-    await renew("ring-head", "ring", "nodes", "console-node");
+    await renew("./", "ring-head", "ring", "node-table", "console-node", "links", "actions");
     document.body.dataset.page = page;
     applyAll();
     tell("members");

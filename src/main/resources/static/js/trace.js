@@ -2,7 +2,7 @@
 import { on } from "./bus.js";
 
 const SVG = "http://www.w3.org/2000/svg";
-const CENTRE = { x: 280, y: 280 };
+const CENTRE = { x: 400, y: 400 };
 const FAST = 350;
 const SLOW = 1200;
 
@@ -101,7 +101,7 @@ function travel(one, duration) {
   const from = place(one.from);
   const to = place(one.to);
   const dot = document.createElementNS(SVG, "circle");
-  dot.setAttribute("r", one.from && one.to ? 7 : 9);
+  dot.setAttribute("r", one.from && one.to ? 10 : 13);
   if (one.kind === "lost") dot.setAttribute("class", "bad");
   else if (!one.from || !one.to) dot.setAttribute("class", "client");
   document.getElementById("messages").append(dot);

@@ -20,20 +20,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Records the moving picture of the README from a real cluster: a node dies and comes back, and the
- * replay shows how it got what it missed: {@code ./mvnw -Pfigures verify -Dit.test=RecordingIT}. It
- * needs {@code img2webp}, which Debian has in the package webp.
+ * Records the moving picture of the README from a real cluster: a node is killed, the others keep
+ * hints for it, and it gets them after its restart: {@code ./mvnw -Pfigures verify
+ * -Dit.test=RecordingIT}. It needs {@code img2webp}, which Debian has in the package webp.
  */
 @Tag("figures")
 class RecordingIT {
 
     private static final Path PICTURE = Path.of("docs", "images", "dashboard.webp");
-    private static final int WIDTH = 1120;
-    private static final int HEIGHT = 720;
+    private static final int WIDTH = 1200;
+    private static final int HEIGHT = 700;
     private static final long MOST_BYTES = 2_000_000;
-    private static final long FRAME_MILLIS = 200;
+    private static final long FRAME_MILLIS = 80;
     private static final long LONGEST_MILLIS = 400;
-    private static final int MOST_STEPS = 30;
 
     @TempDir private Path folder;
     private final List<Path> frames = new ArrayList<>();
@@ -44,7 +43,7 @@ class RecordingIT {
         try (RealCluster cluster = RealCluster.of(3).asDelivered().startWithDashboard();
                 Chromium chromium = new Chromium()) {
             String url = cluster.dashboardUrl();
-            cluster.send("POST", url + "/control/samples", "", "Origin", url);
+            cluster.put("n1", "lunch", "soup");
             Page page =
                     chromium.open(
                             url + "/",
@@ -52,37 +51,24 @@ class RecordingIT {
                                     .setColorScheme(ColorScheme.LIGHT)
                                     .setViewportSize(WIDTH, HEIGHT));
             seen(page.locator("#stream")).hasAttribute("data-state", "live");
-            record(page, 2);
+            page.locator("#close-steps").click();
             page.locator("#traffic").click();
-            record(page, 3);
+            seen(page.locator("#copies tr")).hasCount(6);
+            record(page, 4);
             page.getByLabel("Kill n2").click();
-            record(page, 3);
-            assertThat(cluster.put("n1", "lunch", "pizza")).isEqualTo(204);
-            record(page, 2);
+            record(page, 4);
+            page.locator("#console-key").fill("lunch");
+            page.locator("#console-value").fill("fish");
+            record(page, 1);
+            page.locator("#console-form [value=put]").click();
+            record(page, 4);
             page.getByLabel("Restart n2").click();
-            while (!page.locator(".sentence").textContent().contains("3 of 3 nodes up")) {
-                record(page, 0);
-            }
-            record(page, 3);
-            replay(page);
+            record(page, 2);
+            seen(page.locator("#node-n2")).hasAttribute("data-condition", "up");
+            record(page, 5);
+            seen(page.locator("#headline")).containsText("n2 is back");
         }
         write();
-    }
-
-    /** Steps through the replay until n2 has the write that it missed. */
-    private void replay(Page page) throws IOException {
-        page.locator("#replay").click();
-        seen(page.locator("#count")).containsText(" of ");
-        for (int step = 0; step < MOST_STEPS && !tells(page, "delivers its hint"); step++) {
-            page.keyboard().press("ArrowRight");
-            record(page, 1);
-        }
-        assertThat(tells(page, "delivers its hint")).isTrue();
-        record(page, 3);
-    }
-
-    private static boolean tells(Page page, String words) {
-        return page.locator("#sentence").textContent().contains(words);
     }
 
     /** Goes on for so many seconds, and takes one picture at least. */

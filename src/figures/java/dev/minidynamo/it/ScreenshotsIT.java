@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * Takes the pictures of the documentation, of a real cluster: {@code ./mvnw -Pfigures verify
@@ -29,10 +30,9 @@ class ScreenshotsIT {
 
     private static final Path IMAGES = Path.of("docs", "images");
     private static final int WIDTH = 1280;
-    private static final int HEIGHT = 1080;
+    private static final int HEIGHT = 800;
     private static final double SHARPNESS = 1.5;
-    private static final int WRITES = 600;
-    private static final int MISSED = 12;
+    private static final List<String> KEYS = List.of("hello", "lunch", "tea", "fruit", "bread");
 
     private static RealCluster cluster;
     private static Chromium chromium;
@@ -41,13 +41,20 @@ class ScreenshotsIT {
     static void start() {
         cluster = RealCluster.of(3).asDelivered().startWithDashboard();
         chromium = new Chromium();
-        String url = cluster.dashboardUrl();
-        cluster.send("POST", url + "/control/samples", "", "Origin", url);
-        for (int i = 0; i < WRITES; i++) {
-            assertThat(cluster.put("n" + (1 + i % 3), "order:" + i % 100, "paid")).isEqualTo(204);
-        }
+        write("old", "first", "second", "third");
         for (String id : cluster.ids()) {
             cluster.send("POST", cluster.url(id) + "/admin/snapshot", "");
+        }
+        write("world", "soup", "black", "mango", "rye");
+        cluster.put("n1", "cart/ann", "milk");
+        cluster.put("n2", "cart/ann", "eggs");
+    }
+
+    /** Writes twenty values, to the keys in turn. */
+    private static void write(String... values) {
+        for (int i = 0; i < 20; i++) {
+            assertThat(cluster.put("n1", KEYS.get(i % KEYS.size()), values[i % values.length]))
+                    .isEqualTo(204);
         }
     }
 
@@ -85,9 +92,11 @@ class ScreenshotsIT {
     @Test
     void thePicturesOfTheDashboard() throws IOException {
         cluster.kill("n2");
-        for (int i = 0; i < MISSED; i++) {
-            assertThat(cluster.put("n1", "order:" + i, "while n2 is dead")).isEqualTo(204);
-        }
+        cluster.awaitDown("n1", "n2");
+        cluster.awaitDown("n3", "n2");
+        cluster.put("n3", "tea", "green");
+        cluster.send("DELETE", cluster.url("n3") + "/kv/bread", null);
+        cluster.put("n1", "hello", "again");
         take(withHints(ColorScheme.LIGHT), "hints.png");
         take(withHints(ColorScheme.DARK), "hints-dark.png");
     }
@@ -109,14 +118,9 @@ class ScreenshotsIT {
     private static Page withHints(ColorScheme theme) {
         Page page = page(theme);
         seen(page.locator("#node-n2")).hasAttribute("data-condition", "down");
-        seen(page.locator("#node-n1 .field.hints dd")).hasText("n2: " + MISSED);
-        lookUp(page, "order:7");
+        seen(page.locator("#copies .tag")).hasCount(3);
+        seen(page.locator("#copies .why")).hasCount(0);
+        page.locator("#close-steps").click();
         return page;
-    }
-
-    private static void lookUp(Page page, String key) {
-        page.locator("#lookup-key").fill(key);
-        page.locator("#lookup-key").press("Enter");
-        seen(page.locator("#lookup-result tbody tr")).hasCount(3);
     }
 }

@@ -43,6 +43,7 @@ public record Explained(
     public Explained {
         siblings = siblings == null ? List.of() : siblings;
         replicas = replicas == null ? List.of() : replicas;
+        hinted = hinted == null ? List.of() : hinted;
         rounds = rounds == null ? List.of(new Round("", 0, replicas)) : rounds;
     }
 

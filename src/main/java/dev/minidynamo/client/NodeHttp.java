@@ -145,7 +145,8 @@ public final class NodeHttp {
             header(request, "Content-Type", body.contentType());
         }
         header(request, "Dynamo-Context", context);
-        boolean values = path.startsWith("/kv") || path.startsWith("/notes");
+        boolean values =
+                path.startsWith("/kv") || path.startsWith("/notes") || path.startsWith("/copies");
         String token = values ? apiToken : secret;
         header(request, "Authorization", token == null ? "" : "Bearer " + token);
         if (path.startsWith("/control/")) { // dashboards accept commands only from their own pages

@@ -3,6 +3,7 @@ package dev.minidynamo.dashboard;
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.core.ring.PreferenceList;
 import dev.minidynamo.core.ring.Ring;
+import dev.minidynamo.dashboard.copies.ClusterCopies;
 import dev.minidynamo.model.ClusterConfig;
 import dev.minidynamo.model.ClusterConfig.Member;
 import dev.minidynamo.model.NodeId;
@@ -33,7 +34,16 @@ import java.util.stream.Stream;
  *     yet
  */
 public record ClusterSnapshot(
-        long atMillis, Ring ring, List<NodeSnapshot> nodes, List<Link> links) {
+        long atMillis,
+        Ring ring,
+        List<NodeSnapshot> nodes,
+        List<Link> links,
+        ClusterCopies copies) {
+
+    /** Creates a snapshot that knows nothing about copies. */
+    public ClusterSnapshot(long atMillis, Ring ring, List<NodeSnapshot> nodes, List<Link> links) {
+        this(atMillis, ring, nodes, links, ClusterCopies.NONE);
+    }
 
     /**
      * A fault on the link between two nodes, as one of them reports it. The fault ends by itself at
@@ -87,12 +97,46 @@ public record ClusterSnapshot(
         return nodes.stream().filter(NodeSnapshot::reads);
     }
 
+    private Stream<NodeSnapshot> writers() {
+        return running()
+                .filter(node -> node.healthy() || node.condition() == Condition.CUT_OFF)
+                .filter(node -> !node.report().store().log().spaceShort());
+    }
+
     long up() {
         return healthy().count();
     }
 
     long hintsFor(String node) {
         return nodes.stream().mapToLong(keeper -> keeper.report().hintsFor(node)).sum();
+    }
+
+    /** Returns the nodes that keep hints for {@code node}. */
+    List<String> keepersFor(String node) {
+        return nodes.stream()
+                .filter(keeper -> keeper.report().hintsFor(node) > 0)
+                .map(NodeSnapshot::id)
+                .toList();
+    }
+
+    List<String> shortOfMemory() {
+        return nodes.stream()
+                .filter(node -> node.report().store().isMemoryShort())
+                .map(NodeSnapshot::id)
+                .toList();
+    }
+
+    /**
+     * Whether the last comparisons of anti-entropy say how many keys differ. They do not while
+     * nodes may miss writes, or have not compared their copies.
+     */
+    boolean isDivergenceKnown() {
+        return up() == nodes.size()
+                && links.isEmpty()
+                && hints() == 0
+                && copies.differing() == 0
+                && catchingUp().isEmpty()
+                && (nodes.size() == 1 || nodes.stream().allMatch(NodeSnapshot::compares));
     }
 
     /** Returns the number of keys on the node that has most of them. */
@@ -152,12 +196,20 @@ public record ClusterSnapshot(
         return nodes.stream().filter(node -> node.answering() && !node.condition().stopped());
     }
 
-    /** Returns the running nodes that refuse writes, because they reach too few other nodes. */
+    /**
+     * Returns the running nodes that refuse writes, because they reach too few other nodes. Nodes
+     * that are cut off from the majority can still store the writes of their own side.
+     */
     List<String> refusingWrites() {
         return running()
-                .filter(node -> reached(node, healthy()).size() < config().w())
+                .filter(node -> reached(node, writers()).size() < config().w())
                 .map(NodeSnapshot::id)
                 .toList();
+    }
+
+    List<String> takingWrites() {
+        List<String> refusing = refusingWrites();
+        return running().map(NodeSnapshot::id).filter(id -> !refusing.contains(id)).toList();
     }
 
     /**

@@ -6,7 +6,10 @@ import dev.minidynamo.client.RingReport;
 import dev.minidynamo.core.ring.Ring;
 import dev.minidynamo.dashboard.ClusterSnapshot.Link;
 import dev.minidynamo.dashboard.NodeSnapshot.Told;
+import dev.minidynamo.dashboard.copies.ClusterCopies;
+import dev.minidynamo.dashboard.copies.CopyPoller;
 import dev.minidynamo.model.ClusterConfig;
+import dev.minidynamo.model.Key;
 import dev.minidynamo.model.Membership;
 import dev.minidynamo.model.NodeId;
 import dev.minidynamo.processes.Fleet;
@@ -33,7 +36,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Asks every node for its state once a second, and immediately after an event of a node's process.
+ * Asks every node for its state and its copies once a second, and immediately after an event of a
+ * node's process.
  *
  * <p>All nodes are asked in parallel with a short timeout, so that dead nodes delay the result by
  * less than a second. For a node that does not answer, the page shows the last report and its age,
@@ -55,6 +59,7 @@ public final class ClusterWatch {
     private final Ring ring;
     private final NodeHttp http;
     private final Fleet fleet;
+    private final CopyPoller copies;
     private final Map<NodeId, Told> told = new ConcurrentHashMap<>();
     private final List<Consumer<ClusterSnapshot>> listeners = new CopyOnWriteArrayList<>();
     private final AtomicBoolean soon = new AtomicBoolean();
@@ -64,6 +69,7 @@ public final class ClusterWatch {
         this.ring = new Ring(cluster);
         this.fleet = fleet;
         this.http = http;
+        this.copies = new CopyPoller(http);
         this.snapshot = new ClusterSnapshot(0, ring, List.of(), List.of());
         this.snapshot = assemble();
         fleet.onEvent(event -> lookSoon());
@@ -92,11 +98,24 @@ public final class ClusterWatch {
         }
     }
 
+    /** Includes a key in the next requests for copies. */
+    void choose(Key key) {
+        copies.choose(key);
+    }
+
+    /** Asks one node for its copies, and waits for the answer. The next snapshot has them. */
+    void askForCopies(NodeProcessView node) {
+        copies.ask(node.id(), node.address(), TIMEOUT);
+    }
+
     @Scheduled(fixedDelay = 1000)
     synchronized void look() {
         soon.set(false);
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            fleet.views().forEach(node -> threads.execute(() -> ask(node)));
+            for (NodeProcessView node : fleet.views()) {
+                threads.execute(() -> ask(node));
+                threads.execute(() -> askForCopies(node));
+            }
         }
         followRing();
         ClusterSnapshot seen = assemble();
@@ -159,7 +178,10 @@ public final class ClusterWatch {
                             .orElse(now);
             nodes.add(new NodeSnapshot(view, condition, since, told(view.id())));
         }
-        return new ClusterSnapshot(now, new Ring(ring), nodes, links);
+        Ring fixed = new Ring(ring);
+        ClusterCopies held =
+                copies.assemble(views.stream().map(NodeProcessView::id).toList(), fixed, now);
+        return new ClusterSnapshot(now, fixed, nodes, links, held);
     }
 
     /**

@@ -61,6 +61,16 @@ record ControlController(
         return done(control.act(id, what));
     }
 
+    @PostMapping("/nodes/{id}/snapshot")
+    Object snapshot(@PathVariable String id) {
+        return done(control.maintain(id, "snapshot"));
+    }
+
+    @PostMapping("/nodes/{id}/compact")
+    Object compact(@PathVariable String id) {
+        return done(control.maintain(id, "compact"));
+    }
+
     /**
      * Adds a node to the cluster; the field {@code id} can give its name. With the field {@code
      * count}, adds nodes until the cluster has that many. The JSON answer also has the addresses of
@@ -152,7 +162,7 @@ record ControlController(
         }
         scenarios.requireNoneRunning();
         traffic.start();
-        return done("Traffic is on: ten requests a second, for at most ten minutes.");
+        return done("Traffic is on: two reads and two writes a second, for at most ten minutes.");
     }
 
     /** Starts a scenario. With the field {@code wait}, it waits for the user before each step. */

@@ -18,6 +18,8 @@ import dev.minidynamo.processes.NodeState;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
+import tools.jackson.databind.JsonNode;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,11 +73,31 @@ public final class ControlService {
     String act(String node, Action action) {
         NodeId id = fleet.node(new NodeId(node)).id();
         hub.doing(node, action.doing);
+        if (watch.snapshot().runs(node)) { // the table shows these copies while the node is away
+            watch.askForCopies(fleet.node(id).view());
+        }
         try {
             Long pid = fleet.act(id, action).pid();
             return node + action.done + (pid == null ? "." : " (process " + pid + ").");
         } finally {
             hub.doing(node, "");
+            watch.lookSoon();
+        }
+    }
+
+    /** Makes a node run {@code snapshot} or {@code compact}; returns its sentence about it. */
+    String maintain(String node, String command) {
+        String address = fleet.node(new NodeId(node)).view().address();
+        try {
+            Answer answer = http.send("POST", address, "/admin/" + command, null, CHANGING);
+            JsonNode result = answer.as(JsonNode.class);
+            if (!answer.ok() || result == null) {
+                throw new ControlException(answer.refusal(node));
+            }
+            return node + ": " + result.path("outcome").asString("Done.");
+        } catch (IOException e) {
+            throw new ControlException(node + " did not answer in time.", e);
+        } finally {
             watch.lookSoon();
         }
     }

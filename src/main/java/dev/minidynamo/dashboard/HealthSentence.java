@@ -3,7 +3,9 @@ package dev.minidynamo.dashboard;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The state of the cluster in one sentence. */
+/**
+ * The state of the cluster as a list of facts, which All controls shows below the {@link Headline}.
+ */
 record HealthSentence(ClusterSnapshot snapshot) {
 
     String sentence() {
@@ -24,7 +26,7 @@ record HealthSentence(ClusterSnapshot snapshot) {
                 snapshot.up() == snapshot.nodes().size()
                         && snapshot.links().isEmpty()
                         && snapshot.hints() == 0
-                        && shortOfMemory().isEmpty()
+                        && snapshot.shortOfMemory().isEmpty()
                         && snapshot.onAnotherRing().isEmpty()
                         && snapshot.spare() >= snapshot.spareThen();
         return whole ? "ok" : "degraded";
@@ -50,7 +52,7 @@ record HealthSentence(ClusterSnapshot snapshot) {
                 parts.add(moving ? words + " " + Words.duration(lasted) : words);
             }
         }
-        List<String> full = shortOfMemory();
+        List<String> full = snapshot.shortOfMemory();
         if (!full.isEmpty()) {
             parts.add(Words.list(full) + " almost out of memory for keys");
         }
@@ -69,20 +71,9 @@ record HealthSentence(ClusterSnapshot snapshot) {
         if (!snapshot.takesWrites()) {
             return "writes refused";
         }
-        List<String> refusing = snapshot.refusingWrites();
-        List<String> taking =
-                snapshot.running()
-                        .map(NodeSnapshot::id)
-                        .filter(id -> !refusing.contains(id))
-                        .toList();
-        return refusing.isEmpty() ? "writes OK" : "writes only through " + Words.list(taking);
-    }
-
-    private List<String> shortOfMemory() {
-        return snapshot.nodes().stream()
-                .filter(node -> node.report().store().isMemoryShort())
-                .map(NodeSnapshot::id)
-                .toList();
+        return snapshot.refusingWrites().isEmpty()
+                ? "writes OK"
+                : "writes only through " + Words.list(snapshot.takingWrites());
     }
 
     /**

@@ -1,9 +1,11 @@
 package dev.minidynamo.dashboard;
 
+import dev.minidynamo.client.HintPage;
 import dev.minidynamo.client.KeyLookup;
 import dev.minidynamo.client.KeyPage;
 import dev.minidynamo.client.NodeHttp;
 import dev.minidynamo.client.NodeHttp.Answer;
+import dev.minidynamo.dashboard.copies.NodeCopies.Status;
 import dev.minidynamo.model.ClusterConfig;
 import dev.minidynamo.model.NodeId;
 
@@ -76,6 +78,22 @@ public record KeyValueService(ClusterWatch watch, NodeHttp http, Environment set
         String path = "/kv?limit=" + PAGE + "&prefix=" + TypedKey.encode(prefix);
         String from = cursor.isEmpty() ? "" : "&cursor=" + TypedKey.encode(cursor);
         return ask(path + from, KeyPage.class);
+    }
+
+    /** Returns a page of the hints that {@code node} keeps for {@code target}. */
+    HintPage hints(String node, String target, String cursor) throws IOException {
+        NodeSnapshot keeper =
+                watch.snapshot()
+                        .node(node)
+                        .filter(NodeSnapshot::answering)
+                        .orElseThrow(() -> new IOException(node + " does not answer."));
+        if (watch.snapshot().copies().of(keeper.view().id()).status() == Status.UNSUPPORTED) {
+            throw new IOException(node + " has an older version, which does not list its hints.");
+        }
+        String path =
+                "/copies/hints?target=%s&cursor=%s"
+                        .formatted(TypedKey.encode(target), TypedKey.encode(cursor));
+        return http.ask(keeper.view().address(), path, HintPage.class, LOOK);
     }
 
     private <T> T ask(String path, Class<T> kind) throws IOException {

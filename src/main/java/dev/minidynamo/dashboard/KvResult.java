@@ -7,9 +7,12 @@ import dev.minidynamo.model.ClusterConfig;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -49,14 +52,48 @@ public record KvResult(
     /** The answer of one replica, as a word and as a phrase. */
     public record Row(Replica replica, String answer, String meaning) {}
 
+    /** Returns the format of a merged value: the chosen one, or hex if a sibling is not text. */
+    public ValueFormat mergeFormat(ValueFormat chosen) {
+        boolean binary =
+                told != null
+                        && told.siblings().stream()
+                                .anyMatch(one ->
+                                        chosen.fallsBackToHex(one.bytes(), one.contentType()));
+        return binary ? ValueFormat.HEX : chosen;
+    }
+
     /** Returns all distinct siblings, as a proposal for the merged value. */
-    public String merged(ValueFormat format) {
+    public String merged(ValueFormat chosen) {
+        ValueFormat format = mergeFormat(chosen);
         return told == null
                 ? ""
                 : told.siblings().stream()
-                        .map(each -> format.show(each.bytes()))
+                        .map(each -> format.show(each.bytes(), each.contentType()))
                         .distinct()
-                        .collect(Collectors.joining("\n"));
+                        .collect(Collectors.joining(format == ValueFormat.TEXT ? ", " : "\n"));
+    }
+
+    /** Says for which nodes a write has left hints, and where; empty if it has left none. */
+    public String hints() {
+        if (told == null) {
+            return "";
+        }
+        List<String> sentences = new ArrayList<>();
+        Set<String> others = new TreeSet<>(told.hinted());
+        for (Replica fallback : fallbacks(told)) {
+            sentences.add(
+                    fallback.node() + " stored it as a hint for " + fallback.standsFor() + ".");
+            others.remove(fallback.standsFor());
+        }
+        others.forEach(node -> sentences.add("A hint was stored for " + node + "."));
+        return String.join(" ", sentences);
+    }
+
+    /** Returns the fallbacks that have acknowledged a write. They store it as a hint. */
+    private static List<Replica> fallbacks(Explained told) {
+        return told.replicas().stream()
+                .filter(one -> one.standsFor() != null && one.answer().equals("ack"))
+                .toList();
     }
 
     /** Creates the result of a request that could not be sent or got no valid answer. */
@@ -84,7 +121,7 @@ public record KvResult(
                 mayBeOld,
                 headline,
                 told,
-                value == null ? null : form.format().show(value),
+                value == null ? null : form.format().show(value, told.contentType()),
                 rounds,
                 curl,
                 RequestTrace.of(form, told.place(), rounds, headline));
@@ -161,7 +198,7 @@ public record KvResult(
     private static String headline(KvForm form, Explained told) {
         String done = form.puts() ? "stored" : "deleted";
         String why = String.valueOf(told.why());
-        String acks = Words.count(good(told), "replica");
+        String acks = Words.count(good(told), fallbacks(told).isEmpty() ? "replica" : "node");
         return switch (told.outcome()) {
             case "written" -> "%s on %s (W=%d).".formatted(capital(done), acks, told.required());
             case "found" ->
@@ -197,6 +234,9 @@ public record KvResult(
         if (answer.equals("down") && cluster.runs(replica.node())) {
             String meaning = "from " + form.node() + ", so it was not asked";
             return new Row(replica, "unreachable", meaning);
+        }
+        if (answer.equals("ack") && replica.standsFor() != null) {
+            return new Row(replica, answer, "stored it on disk as a hint");
         }
         int answered = answered(told).size();
         if (answer.equals("newest") && answered < cluster.config().n() && !isStrict(told)) {

@@ -1,10 +1,12 @@
 package dev.minidynamo.dashboard;
 
+import dev.minidynamo.client.CopiesReport;
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.core.antientropy.AntiEntropyStatus;
 import dev.minidynamo.core.hints.HintStatus;
 import dev.minidynamo.core.ring.Ring;
 import dev.minidynamo.dashboard.ClusterSnapshot.Link;
+import dev.minidynamo.dashboard.copies.NodeCopies;
 import dev.minidynamo.model.NodeId;
 import dev.minidynamo.processes.NodeState;
 import dev.minidynamo.storage.store.StoreStatus;
@@ -51,6 +53,7 @@ final class LiveValues {
 
     private void health() {
         HealthSentence health = new HealthSentence(snapshot);
+        values.put("health.headline", new Headline(snapshot).text());
         values.put("health.sentence", health.sentence());
         values.put("health.announcement", health.announcement());
         values.put("health.level", health.level());
@@ -88,8 +91,8 @@ final class LiveValues {
         values.put(id + "hint-count", hints == 0 ? "" : Words.number(hints));
     }
 
-    /** Returns the figures of a node's card, from its last report. */
-    private static Map<String, String> figures(NodeReport node, long now) {
+    /** Returns the figures of a node, from its last report. */
+    private Map<String, String> figures(NodeReport node, long now) {
         StoreStatus store = node.store();
         String segments = Words.count(store.log().segments(), "segment");
         Map<String, String> figures = new TreeMap<>();
@@ -100,7 +103,7 @@ final class LiveValues {
         figures.put("sync", Words.micros(store.log().syncP99Nanos() / 1000));
         figures.put("snapshot", Words.ago(store.snapshot().atMillis(), now));
         figures.put("ae", antiEntropy(node.antiEntropy(), now));
-        figures.put("divergence", Words.number(node.differing()));
+        figures.put("divergence", divergence(node));
         figures.put("clock", Words.signedMillis(node.clock().offsetMillis()));
         figures.put("uptime", Words.duration(now - node.startedMillis()));
         return figures;
@@ -129,15 +132,24 @@ final class LiveValues {
         return lasted + (young ? " · not yet synchronised" : received(node));
     }
 
-    /** Returns how many hints the others have delivered to a node since they started, if any. */
+    private String divergence(NodeReport node) {
+        if (snapshot.isDivergenceKnown()) {
+            return Words.number(node.differing());
+        }
+        long differing =
+                snapshot.copies().rows().stream()
+                        .filter(row -> row.differs() && row.owners().contains(node.node()))
+                        .count();
+        return differing == 0 ? "unknown" : "at least " + Words.number(differing);
+    }
+
+    /** Returns how many hints a node has received since it started, if any. */
     private String received(NodeSnapshot node) {
-        long hints =
-                snapshot.nodes().stream()
-                        .flatMap(other -> other.report().hints().targets().stream())
-                        .filter(target -> node.view().id().equals(target.target()))
-                        .mapToLong(HintStatus.Target::delivered)
-                        .sum();
-        return hints == 0 ? "" : " · got " + Words.count(hints, "hint");
+        NodeCopies copies = snapshot.copies().of(node.view().id());
+        CopiesReport report = copies.report();
+        return report == null || !copies.isCurrent() || report.hintsReceived() == 0
+                ? ""
+                : " · got " + Words.count(report.hintsReceived(), "hint");
     }
 
     /**

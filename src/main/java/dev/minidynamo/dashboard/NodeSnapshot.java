@@ -36,6 +36,16 @@ public record NodeSnapshot(NodeProcessView view, Condition condition, long since
         return told.answering();
     }
 
+    /** Returns how long the process had run at its last report. */
+    long uptimeMillis() {
+        return report().clock().wallMillis() - report().startedMillis();
+    }
+
+    /** Whether anti-entropy is on, and has run since the node started. */
+    boolean compares() {
+        return report().antiEntropy().enabled() && report().antiEntropy().lastRunMillis() > 0;
+    }
+
     /** Whether the node serves reads and writes. */
     boolean healthy() {
         return condition == Condition.UP;

@@ -1,6 +1,8 @@
 package dev.minidynamo.dashboard;
 
+import dev.minidynamo.client.HintPage;
 import dev.minidynamo.dashboard.scenario.ScenarioService;
+import dev.minidynamo.model.Key;
 import dev.minidynamo.processes.ControlException;
 
 import org.jspecify.annotations.Nullable;
@@ -15,6 +17,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
@@ -50,6 +53,7 @@ record PageController(
                 .addAttribute("categories", Timeline.CATEGORIES)
                 .addAttribute("scenarios", scenarios.all())
                 .addAttribute("shown", scenarios.shown(asked.get("scenario")))
+                .addAttribute("view", asked.containsKey("scenario") ? "scenarios" : "live")
                 .addAttribute("readOnly", headers.readOnly);
     }
 
@@ -58,7 +62,64 @@ record PageController(
         plan(asked, model);
         lookup(asked, model);
         keys(asked, model);
+        hints(asked, model);
+        Key chosen = choose(asked);
+        if (chosen != null && !watch.snapshot().copies().covers(chosen)) {
+            watch.look();
+        }
+        table(asked, model);
         return "index";
+    }
+
+    /** Returns the parts of the table and the ring that change with the copies. */
+    @GetMapping("/parts/live")
+    String table(@RequestParam Map<String, String> request, Model model) {
+        Key chosen = choose(request);
+        ClusterSnapshot snapshot = watch.snapshot();
+        model.addAttribute("table", LiveTable.of(snapshot, chosen))
+                .addAttribute("chosen", chosen == null ? null : TypedKey.of(chosen))
+                .addAttribute("ring", RingPicture.of(snapshot.shown(), snapshot.ring()));
+        return "parts/live";
+    }
+
+    /** Makes the nodes report the key of a request; returns null if it has no valid key. */
+    private @Nullable Key choose(Map<String, String> request) {
+        try {
+            Key key = TypedKey.of(request).key();
+            watch.choose(key);
+            return key;
+        } catch (IllegalArgumentException noKey) {
+            return null;
+        }
+    }
+
+    /** One line of the list of hints. */
+    public record ListedHint(TypedKey key, List<ValueLabel> values, long writtenMillis) {
+
+        static ListedHint of(HintPage.Entry hint) {
+            return new ListedHint(
+                    TypedKey.of(Key.of(hint.key())),
+                    ValueLabel.of(hint.cell()),
+                    hint.cell().version().wallMillis());
+        }
+    }
+
+    /** Lists a page of the hints that the node {@code keeper} keeps for the node {@code target}. */
+    @GetMapping("/hints")
+    String hints(@RequestParam Map<String, String> request, Model model) {
+        String keeper = request.getOrDefault("keeper", "");
+        String target = request.getOrDefault("target", "");
+        if (!keeper.isEmpty()) {
+            model.addAttribute("keeper", keeper).addAttribute("target", target);
+            try {
+                HintPage page = keys.hints(keeper, target, request.getOrDefault("from", "0"));
+                model.addAttribute("hints", page.hints().stream().map(ListedHint::of).toList())
+                        .addAttribute("nextHints", page.cursor());
+            } catch (IOException e) {
+                model.addAttribute("hintsProblem", e.getMessage());
+            }
+        }
+        return "parts/hints :: result";
     }
 
     @PostMapping("/console")
@@ -74,9 +135,14 @@ record PageController(
         } catch (IllegalArgumentException e) {
             model.addAttribute("result", KvResult.refused(String.valueOf(e.getMessage()), ""));
         }
+        choose(given);
         if (fragment != null) {
+            watch.lookSoon();
             return "parts/console :: result";
         }
+        watch.look();
+        table(given, model);
+        lookup(given, model);
         keys(Map.of(), model);
         return "index";
     }
@@ -124,7 +190,8 @@ record PageController(
     }
 
     @GetMapping("/parts/ring")
-    String ring() {
+    String ring(@RequestParam Map<String, String> request, Model model) {
+        table(request, model);
         return "parts/ring :: ring";
     }
 

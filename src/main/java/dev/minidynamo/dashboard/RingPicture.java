@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
  */
 record RingPicture(List<Node> nodes, List<Line> lines) {
 
-    private static final double CENTRE = 280;
-    private static final double RADIUS = 128;
+    private static final double CENTRE = 400;
+    private static final double RADIUS = 186;
     private static final double GAP = 0.14;
     private static final int COLOURS = 8;
 
@@ -38,7 +38,7 @@ record RingPicture(List<Node> nodes, List<Line> lines) {
 
         /** Returns the name, shortened in the middle if it does not fit into the disc. */
         public String label() {
-            return id.length() <= 8 ? id : id.substring(0, 3) + "…" + id.substring(id.length() - 4);
+            return Words.shortened(id, 8);
         }
     }
 
@@ -90,6 +90,19 @@ record RingPicture(List<Node> nodes, List<Line> lines) {
         return Set.copyOf(slots).size() == slots.size()
                 ? slots
                 : IntStream.range(0, ids.size()).boxed().toList();
+    }
+
+    /** Returns the factor by which the discs shrink, so that they do not touch. */
+    public double scale() {
+        return Math.min(1, 5.6 / nodes.size());
+    }
+
+    /** Returns the position of the label of a key at this angle, for {@code transform} in SVG. */
+    public String labelAt(double degrees) {
+        double angle = Math.toRadians(degrees);
+        double x = Math.clamp(CENTRE + 376 * Math.sin(angle), 110, 690);
+        return String.format(
+                Locale.ROOT, "translate(%.0f %.0f)", x, CENTRE - 376 * Math.cos(angle));
     }
 
     /** Returns the slot that determines the colour of a node. */

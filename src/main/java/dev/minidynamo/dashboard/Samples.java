@@ -22,6 +22,8 @@ public final class Samples {
     /**
      * One point: the requests per second of all nodes together, and the highest latencies of any
      * node in ms, which are null if there were no requests.
+     *
+     * @param divergenceKnown if false, {@code divergence} is only a lower bound
      */
     public record Sample(
             long t,
@@ -30,7 +32,8 @@ public final class Samples {
             @Nullable Double p50,
             @Nullable Double p99,
             Map<String, Long> hints,
-            long divergence) {}
+            long divergence,
+            boolean divergenceKnown) {}
 
     public record Mark(long t, String node, String what) {}
 
@@ -75,6 +78,7 @@ public final class Samples {
                 }
             }
         }
+        boolean known = snapshot.isDivergenceKnown();
         return new Sample(
                 snapshot.atMillis(),
                 ops,
@@ -82,7 +86,8 @@ public final class Samples {
                 ops > 0 ? (Double) (p50 / 1000.0) : null,
                 ops > 0 ? (Double) (p99 / 1000.0) : null,
                 hints,
-                divergence);
+                known ? divergence : snapshot.copies().differing(),
+                known);
     }
 
     /** Whether both reports are from the same process, and {@code now} is the later one. */

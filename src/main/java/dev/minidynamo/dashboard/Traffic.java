@@ -14,13 +14,18 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A steady load that shows what a fault does to clients: it writes a few keys through all nodes in
- * turn, and reads each key through the next node.
+ * A load that people can follow: twice a second, it reads one of a few keys and writes the next
+ * word into it. Each key goes through its own node, so that only one node keeps a hint for it.
+ *
+ * <p>Its values have a content type of their own. If the read finds another client's value, the
+ * traffic leaves the key alone and continues with another name, such as {@code traffic/tea-2}.
  *
  * <p>A request that gets no answer is repeated through another node, as client libraries do. It
  * fails if a node refuses it, or if no node answers.
@@ -28,9 +33,27 @@ import java.util.concurrent.atomic.AtomicLong;
 @Service
 public final class Traffic {
 
-    private static final Duration PAUSE = Duration.ofMillis(100);
-    private static final int REQUESTS_IN_TEN_MINUTES = 6_000;
-    private static final int KEYS = 10;
+    static final String PREFIX = "traffic/";
+    static final String CONTENT_TYPE = "text/plain; charset=utf-8; writer=traffic";
+
+    private static final Duration PAUSE = Duration.ofMillis(500);
+    private static final int WRITES_IN_TEN_MINUTES = 1_200;
+
+    /** A key, and the words that it gets in turn. */
+    private record Subject(String name, List<String> words) {
+
+        Subject(String name, String words) {
+            this(name, List.of(words.split(" ")));
+        }
+    }
+
+    private static final List<Subject> SUBJECTS =
+            List.of(
+                    new Subject("tea", "green black mint chai white sage rose"),
+                    new Subject("fruit", "pear plum kiwi fig lime date apple"),
+                    new Subject("bread", "rye pita naan bagel toast spelt roll"),
+                    new Subject("herb", "basil dill chive sorrel cress anise bay"),
+                    new Subject("color", "red blue pink gold gray teal olive"));
 
     /**
      * The maximum time to wait for an answer. A running node answers every request within two
@@ -47,21 +70,21 @@ public final class Traffic {
 
     private final ClusterWatch watch;
     private final NodeHttp http;
-    private final int requests;
+    private final int writes;
     private final Duration pause;
     private @Nullable Run run;
     private volatile boolean closing;
 
     @Autowired
     public Traffic(ClusterWatch watch, NodeHttp http, Fleet fleet) {
-        this(watch, http, REQUESTS_IN_TEN_MINUTES, PAUSE);
+        this(watch, http, WRITES_IN_TEN_MINUTES, PAUSE);
         fleet.beforeClose(this::close);
     }
 
-    Traffic(ClusterWatch watch, NodeHttp http, int requests, Duration pause) {
+    Traffic(ClusterWatch watch, NodeHttp http, int writes, Duration pause) {
         this.watch = watch;
         this.http = http;
-        this.requests = requests;
+        this.writes = writes;
         this.pause = pause;
     }
 
@@ -109,7 +132,7 @@ public final class Traffic {
     /** Returns how many keys the traffic may have in the store now. */
     int keys() {
         Run last = last();
-        return last != null && last.thread.isAlive() ? KEYS : 0;
+        return last != null && last.thread.isAlive() ? SUBJECTS.size() : 0;
     }
 
     /**
@@ -129,13 +152,12 @@ public final class Traffic {
                 last == null ? "" : last.failure);
     }
 
-    /**
-     * A run of the traffic, from switching it on to switching it off. Each run has its own keys.
-     */
+    /** A run of the traffic, from switching it on to switching it off. */
     private final class Run {
 
-        private final String prefix =
-                "traffic:" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX) + ":";
+        /** The number in the name of a subject's key, if other clients use the names before. */
+        private final Map<Subject, Integer> numbers = new ConcurrentHashMap<>();
+
         private final AtomicLong succeeded = new AtomicLong();
         private final AtomicLong failed = new AtomicLong();
         private final Thread thread =
@@ -145,16 +167,15 @@ public final class Traffic {
 
         String counts() {
             String good = Words.number(succeeded.get());
-            String counts = good + " succeeded, " + Words.number(failed.get()) + " failed";
-            return on ? counts : counts + "; its keys are removed";
+            return good + " succeeded, " + Words.number(failed.get()) + " failed";
         }
 
         private void go() {
             try {
                 try (ExecutorService threads = Executors.newCachedThreadPool()) {
-                    for (int i = 0; on && i < requests; i++) {
+                    for (int i = 0; on && i < writes; i++) {
                         int number = i;
-                        threads.execute(() -> request(number));
+                        threads.execute(() -> readAndWrite(number));
                         Thread.sleep(pause);
                     }
                     on = false;
@@ -165,17 +186,21 @@ public final class Traffic {
             }
         }
 
-        /** Writes a key if the number is even, and reads the same key if it is odd. */
-        private void request(int number) {
-            int pair = number / 2;
-            String path = path(pair % KEYS);
+        private void readAndWrite(int turn) {
+            int index = turn % SUBJECTS.size();
+            Subject subject = SUBJECTS.get(index);
+            int number = numbers.getOrDefault(subject, 1);
+            String path = path(subject, number);
             try {
-                if (number % 2 == 0) {
-                    Body value = Body.of("text/plain", "write " + pair);
-                    send(pair, "PUT", path + "&ttl=" + TTL.toSeconds(), value);
-                } else {
-                    send(pair + 1, "GET", path, null);
+                Answer read = send(index, "GET", path, null, "");
+                succeeded.incrementAndGet();
+                if (read.status() != HttpStatus.NOT_FOUND.value() && !isOwn(read)) {
+                    numbers.put(subject, number + 1);
+                    return;
                 }
+                String word = subject.words.get(turn / SUBJECTS.size() % subject.words.size());
+                String expiring = path + "&ttl=" + TTL.toSeconds();
+                send(index, "PUT", expiring, Body.of(CONTENT_TYPE, word), context(read));
                 succeeded.incrementAndGet();
             } catch (IOException e) {
                 failure = "Last failure: " + e.getMessage();
@@ -183,32 +208,51 @@ public final class Traffic {
             }
         }
 
-        private String path(int key) {
-            return "/kv?key=" + TypedKey.encode(prefix + key);
-        }
-
-        /** Deletes the keys. Repeats a failed delete until the time to live of the keys is over. */
+        /**
+         * Deletes the keys. Repeats a failed delete until the time to live of the keys is over, or
+         * until another run has taken the keys over.
+         */
         private void removeKeys() throws InterruptedException {
             long deadline = System.nanoTime() + TTL.toNanos();
-            for (int key = 0; key < KEYS && System.nanoTime() < deadline; ) {
+            int turn = 0;
+            while (turn < SUBJECTS.size() && System.nanoTime() < deadline && equals(last())) {
+                Subject subject = SUBJECTS.get(turn);
+                String path = path(subject, numbers.getOrDefault(subject, 1));
                 try {
-                    send(key, "DELETE", path(key), null);
-                    key++;
+                    Answer read = send(turn, "GET", path, null, "");
+                    if (isOwn(read)) {
+                        send(turn, "DELETE", path, null, context(read));
+                    }
+                    turn++;
                 } catch (IOException e) {
                     if (closing) {
                         return;
                     }
-                    Thread.sleep(pause.multipliedBy(10));
+                    Thread.sleep(pause.multipliedBy(2));
                 }
             }
         }
+    }
+
+    private static String path(Subject subject, int number) {
+        String key = PREFIX + subject.name + (number == 1 ? "" : "-" + number);
+        return "/kv?key=" + TypedKey.encode(key);
+    }
+
+    private static boolean isOwn(Answer read) {
+        return read.ok() && String.valueOf(read.header("Content-Type")).endsWith("writer=traffic");
+    }
+
+    /** Returns the context of a read, which is empty unless the key keeps siblings. */
+    private static String context(Answer read) {
+        return Objects.requireNonNullElse(read.header("Dynamo-Context"), "");
     }
 
     /**
      * Sends a request through the node whose turn it is. If that node does not answer, tries the
      * next one. If the request fails, throws an exception with a sentence for the page.
      */
-    private void send(int turn, String method, String path, @Nullable Body body)
+    private Answer send(int turn, String method, String path, @Nullable Body body, String context)
             throws IOException {
         List<NodeSnapshot> nodes =
                 watch.snapshot().nodes().stream()
@@ -218,14 +262,14 @@ public final class Traffic {
             NodeSnapshot node = nodes.get((turn + i) % nodes.size());
             Answer answer;
             try {
-                answer = http.send(method, node.view().address(), path, body, PATIENCE);
+                answer = http.send(method, node.view().address(), path, body, context, PATIENCE);
             } catch (IOException e) {
                 continue;
             }
-            if (!answer.ok() && answer.status() != HttpStatus.NOT_FOUND.value()) {
+            if (answer.status() >= 400 && answer.status() != HttpStatus.NOT_FOUND.value()) {
                 throw new IOException(answer.refusal(node.id()));
             }
-            return;
+            return answer;
         }
         throw new IOException("No node answers.");
     }

@@ -34,6 +34,11 @@ public record TypedKey(String text, String encoded) {
         return new TypedKey(text, encode(text));
     }
 
+    public static TypedKey of(Key key) {
+        return new TypedKey(
+                key.toString(), encode(new String(key.bytes(), ISO_8859_1), ISO_8859_1));
+    }
+
     /** Returns the key; throws {@link IllegalArgumentException} if it is too long or empty. */
     public Key key() {
         return Key.of(URLDecoder.decode(encoded, ISO_8859_1).getBytes(ISO_8859_1));

@@ -1,6 +1,8 @@
 package dev.minidynamo.dashboard;
 
-import dev.minidynamo.client.SiblingValue;
+import dev.minidynamo.client.ValueText;
+
+import org.jspecify.annotations.Nullable;
 
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
@@ -67,9 +69,14 @@ public enum ValueFormat {
         }
     }
 
-    /** Converts bytes to this format, or to hex if they are not text. */
-    public String show(byte[] bytes) {
-        String text = this == HEX ? null : SiblingValue.text(bytes);
+    /** Whether a value is shown in hex although this is not the format, because it is not text. */
+    public boolean fallsBackToHex(byte[] bytes, @Nullable String type) {
+        return this != HEX && ValueText.decode(bytes, type) == null;
+    }
+
+    /** Converts a value with this content type to this format, or to hex if it is not text. */
+    public String show(byte[] bytes, @Nullable String type) {
+        String text = this == HEX ? null : ValueText.decode(bytes, type);
         if (text == null) {
             return HexFormat.ofDelimiter(" ").formatHex(bytes);
         }

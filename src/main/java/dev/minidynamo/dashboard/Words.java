@@ -52,6 +52,17 @@ public final class Words {
                 : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
     }
 
+    /** Shortens a text in its middle to at most {@code max} characters. */
+    public static String shortened(String text, int max) {
+        if (text.codePointCount(0, text.length()) <= max) {
+            return text;
+        }
+        int head = (max - 1) / 2;
+        return text.substring(0, text.offsetByCodePoints(0, head))
+                + "…"
+                + text.substring(text.offsetByCodePoints(text.length(), head + 1 - max));
+    }
+
     /** Formats a number with separators: 1,204. */
     public static String number(long value) {
         return String.format(Locale.ROOT, "%,d", value);
@@ -63,9 +74,12 @@ public final class Words {
             return bytes + " B";
         }
         double size = bytes / 1024.0;
-        return size < 1024
-                ? String.format(Locale.ROOT, "%.1f KiB", size)
-                : String.format(Locale.ROOT, "%.1f MiB", size / 1024);
+        if (size < 1024) {
+            return String.format(Locale.ROOT, "%.1f KiB", size);
+        }
+        return size < 1024 * 1024
+                ? String.format(Locale.ROOT, "%.1f MiB", size / 1024)
+                : String.format(Locale.ROOT, "%.1f GiB", size / 1024 / 1024);
     }
 
     /** Formats a duration in microseconds: 0.8 ms, 12 ms, 1.2 s. */

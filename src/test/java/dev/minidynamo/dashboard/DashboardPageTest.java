@@ -69,6 +69,20 @@ class DashboardPageTest extends DashboardTest {
         return Long.parseLong(number) + 1;
     }
 
+    /** The fake nodes answer 404 to {@code /copies}, as those of older versions do. */
+    @Test
+    void aNodeThatCannotReportItsCopiesIsShownWithoutThem() throws Exception {
+        assertThat(body(get("/").param("key", "lunch")))
+                .contains("n2 has an older version, which does not report its copies.")
+                .contains("data-state=\"unknown\"", "Log: 11.8 MiB");
+        assertThat(body(get("/hints?keeper=n1&target=n2"))).contains("does not list its hints");
+    }
+
+    @Test
+    void theLinksOfTheFooterAreSeparated() throws Exception {
+        assertThat(body(get("/"))).contains("API of n1</a>, <a ");
+    }
+
     /** A proxy can serve the dashboard below a path that the dashboard does not know. */
     @Test
     void noLinkOrRequestOfThePagesBeginsAtTheRootOfTheServer() throws IOException {

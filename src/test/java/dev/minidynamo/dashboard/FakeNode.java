@@ -35,7 +35,8 @@ final class FakeNode implements AutoCloseable {
     private final List<String> all;
     private final HttpServer server;
     private final long started = System.currentTimeMillis();
-    private final Map<String, byte[]> values = new ConcurrentSkipListMap<>();
+    final Map<String, byte[]> values = new ConcurrentSkipListMap<>();
+    final Map<String, String> contentTypes = new ConcurrentSkipListMap<>();
     final AtomicInteger hints = new AtomicInteger();
 
     /** How many faults of links it was told. */
@@ -253,12 +254,19 @@ final class FakeNode implements AutoCloseable {
         }
         boolean read = e.getRequestMethod().equals("GET");
         if (e.getRequestMethod().equals("PUT")) {
+            contentTypes.put(key, String.valueOf(e.getRequestHeaders().getFirst("Content-Type")));
             values.put(key, e.getRequestBody().readAllBytes());
         } else if (!read) {
             values.remove(key);
         }
-        Map<String, Object> told = new TreeMap<>(explain(key));
         byte[] value = values.get(key);
+        if (read && !query.containsKey("explain")) {
+            e.getResponseHeaders()
+                    .set("Content-Type", contentTypes.getOrDefault(key, "text/plain"));
+            answer(e, value == null ? 404 : 200, value == null ? new byte[1] : value);
+            return;
+        }
+        Map<String, Object> told = new TreeMap<>(explain(key));
         told.put("outcome", read ? value == null ? "not found" : "found" : "written");
         if (read && value != null) {
             told.put("valueBase64", Base64.getEncoder().encodeToString(value));

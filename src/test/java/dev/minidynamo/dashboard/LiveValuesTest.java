@@ -27,10 +27,15 @@ class LiveValuesTest {
     }
 
     @Test
-    void aNodeThatIsBackShowsTheHintsThatItGot() {
+    void hintsThatWereDeliveredToAnEarlierProcessAreNotCounted() {
         Map<String, String> live = values(hinted(0, Condition.UP, Condition.UP, Condition.UP));
-        assertThat(live.get("n2.detail")).endsWith(" · got 5 hints");
-        assertThat(live.get("n3.detail")).doesNotContain("hint");
+        assertThat(live.get("n2.detail")).doesNotContain("hint");
+    }
+
+    @Test
+    void theDivergenceIsUnknownWhileANodeIsDown() {
+        assertThat(values(snapshot(Condition.UP, Condition.DOWN, Condition.UP)))
+                .containsEntry("n1.divergence", "unknown");
     }
 
     @Test

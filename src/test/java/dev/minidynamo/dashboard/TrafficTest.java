@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** A run of twenty requests, which writes and reads each of the ten keys once. */
+/** A run of five turns, which reads and writes each of the five keys once. */
 class TrafficTest {
 
     private final FakeNodes nodes = new FakeNodes();
@@ -49,7 +49,7 @@ class TrafficTest {
             watch.look();
             return watch.snapshot().up() == 3;
         });
-        traffic = new Traffic(watch, http, 20, Duration.ofMillis(1));
+        traffic = new Traffic(watch, http, 5, Duration.ofMillis(1));
     }
 
     @AfterEach
@@ -74,33 +74,46 @@ class TrafficTest {
     void itEndsByItselfAndRemovesItsKeys() {
         assertThat(value("on")).isEqualTo("false");
         traffic.start();
-        await().until(() -> keys("DELETE").size() == 10);
+        await().until(() -> keys("DELETE").size() == 5);
 
         assertThat(value("on")).isEqualTo("false");
-        assertThat(value("text")).isEqualTo("20 succeeded, 0 failed; its keys are removed");
+        assertThat(value("text")).isEqualTo("10 succeeded, 0 failed");
         assertThat(keys("DELETE")).isEqualTo(keys("PUT")).isEqualTo(keys("GET"));
-        assertThat(nodes.all()).allSatisfy(node -> assertThat(node.asked).hasSizeGreaterThan(8));
+        assertThat(nodes.all()).allSatisfy(node -> assertThat(node.asked).hasSizeGreaterThan(3));
     }
 
     @Test
     void aRequestThatGetsNoAnswerGoesToAnotherNode() {
         nodes.all().get(1).close();
         traffic.start();
-        await().until(() -> keys("DELETE").size() == 10);
+        await().until(() -> keys("DELETE").size() == 5);
 
-        assertThat(value("text")).isEqualTo("20 succeeded, 0 failed; its keys are removed");
+        assertThat(value("text")).isEqualTo("10 succeeded, 0 failed");
     }
 
     @Test
     void aRefusedRequestFailsAndKeysAreRemovedOnceANodeAllowsIt() {
+        FakeNode n1 = nodes.all().getFirst();
+        n1.contentTypes.put("traffic/tea", Traffic.CONTENT_TYPE);
+        n1.values.put("traffic/tea", new byte[] {'x'});
         nodes.all().forEach(node -> node.refuses = true);
         traffic.start();
-        await().until(() -> !keys("DELETE").isEmpty());
+        await().until(() -> n1.asked.size() > 3);
 
-        assertThat(value("text")).isEqualTo("0 succeeded, 20 failed; its keys are removed");
+        assertThat(value("text")).isEqualTo("0 succeeded, 5 failed");
         assertThat(value("failure")).matches("Last failure: n\\d says: too few replicas");
         nodes.all().forEach(node -> node.refuses = false);
-        await().until(() -> keys("DELETE").size() == 10);
+        await().until(n1.values::isEmpty);
+    }
+
+    @Test
+    void itLeavesTheKeyOfAnotherClientAlone() {
+        nodes.all().getFirst().values.put("traffic/tea", new byte[] {'x'});
+        new Traffic(watch, http, 10, Duration.ofMillis(100)).start();
+        await().until(() -> keys("DELETE").contains(" traffic/color"));
+
+        assertThat(keys("PUT")).contains(" traffic/tea-2").doesNotContain(" traffic/tea");
+        assertThat(keys("DELETE")).isEqualTo(keys("PUT"));
     }
 
     @Test
@@ -109,6 +122,6 @@ class TrafficTest {
         await().until(() -> !keys("PUT").isEmpty());
         fleet.close();
 
-        assertThat(keys("DELETE")).hasSize(10).containsAll(keys("PUT"));
+        assertThat(keys("DELETE")).isEqualTo(keys("PUT"));
     }
 }

@@ -78,7 +78,8 @@ class ConsoleIT {
             seen(page.locator("#stream")).hasAttribute("data-state", "live");
             seen(page.locator(".read-only")).isVisible();
             seen(page.locator("#heal")).hasCount(0);
-            seen(page.locator(".node form")).hasCount(0);
+            seen(page.locator(".node form, .upkeep")).hasCount(0);
+            seen(page.locator("#copies [data-key=kept] .copy").first()).hasText("as it was");
             seen(page.locator(".writes >> visible=true")).hasCount(0);
 
             page.locator("#console-key").fill("kept");

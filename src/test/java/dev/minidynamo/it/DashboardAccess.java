@@ -33,6 +33,11 @@ abstract class DashboardAccess {
                         "new MutationObserver(() => document.body.dataset.moved ="
                                 + " '').observe(document.getElementById('messages'), {childList:"
                                 + " true})");
+        page.page()
+                .evaluate(
+                        "new MutationObserver(() => document.body.dataset.moved ="
+                                + " '').observe(requests, {childList: true})");
+        page.succeed("get", "calm", "");
         page.find(".trace summary").click();
         page.find("[data-trace-slow]").uncheck();
         page.find("[data-trace-do=play]").click();
@@ -94,9 +99,12 @@ abstract class DashboardAccess {
         seen(page.find("#stream")).isHidden();
 
         page.operate("put", "plain", "form");
+        seen(page.cell("plain", "n1")).containsText("form");
+        page.find("#everything").check();
         seen(page.result().locator("[data-answer=ack]").nth(1)).isVisible();
         page.operate("get", "plain", "");
         seen(page.result().locator(".value")).hasText("form");
+        page.find("#everything").check();
         page.lookUp("plain");
 
         page.labelled("Kill n3").press("Enter");

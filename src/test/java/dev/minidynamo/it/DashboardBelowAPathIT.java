@@ -40,19 +40,21 @@ class DashboardBelowAPathIT extends DashboardCluster {
                 .isBetween(200.0, 600.0);
         page.succeed("put", "behind", "a proxy");
         page.lookUp("behind");
+        seen(page.cell("behind", "n2")).containsText("a proxy");
         page.find("#add-node").click();
         seen(page.find("#plan-result")).containsText("n4 will take");
         page.labelled("Kill n3").click();
         page.isIn("n3", "down");
         page.find("#heal").click();
         page.isIn("n3", "up");
+        page.find("[data-nav=scenarios]").click();
         page.find("[data-scenario=tombstone]").click();
         seen(page.find("#scenario-tombstone")).isVisible();
 
         page.page().getByText("Lessons").first().click();
         page.page().getByText("N, R and W").click();
         seen(page.find("#count")).containsText("1 of ");
-        page.page().getByText("Live cluster").click();
+        page.find("[data-nav=live]").click();
         seen(page.find("#stream")).hasAttribute("data-state", "live");
     }
 
@@ -64,6 +66,7 @@ class DashboardBelowAPathIT extends DashboardCluster {
                                 proxy.url() + "/",
                                 new Browser.NewContextOptions().setJavaScriptEnabled(false)));
         page.operate("put", "plain", "form");
+        page.find("#everything").check();
         page.lookUp("plain");
         page.labelled("Kill n3").press("Enter");
         seen(page.find("#toasts")).containsText("n3 was killed");

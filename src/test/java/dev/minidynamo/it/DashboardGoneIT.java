@@ -69,7 +69,7 @@ class DashboardGoneIT {
             seen(page.locator("#gone")).isHidden();
             console.kill();
             seen(page.locator("#gone")).containsText("The dashboard does not answer");
-            seen(page.locator(".sentence")).isHidden();
+            seen(page.locator("#headline")).isHidden();
             console = console(5);
             seen(page.locator(".disc")).hasCount(5);
             seen(page.locator("#gone")).isHidden();

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.TestClassOrder;
 
-/** The dashboard in a real browser. Its three groups of tests share one cluster of real nodes. */
+/** The dashboard in a real browser. Its groups of tests share one cluster of real nodes. */
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
 class DashboardIT extends DashboardCluster {
 
@@ -13,6 +13,9 @@ class DashboardIT extends DashboardCluster {
     @Nested
     @Order(1)
     class Use extends DashboardUse {}
+
+    @Nested
+    class Table extends DashboardTable {}
 
     @Nested
     class Access extends DashboardAccess {}

@@ -44,6 +44,7 @@ class DashboardOfFiveIT {
     @Test
     void theHintsOfTheScenarioWaitOnTheFallback() {
         DashboardPage page = live();
+        page.find("[data-nav=scenarios]").click();
         page.labelled("Run Sloppy quorum and hinted handoff").click();
         Locator report = page.find(".report");
         seen(report).hasAttribute("data-state", "running");

@@ -35,6 +35,11 @@ record DashboardPage(Page page) {
         return find("#node-" + node);
     }
 
+    /** Returns the cell of the table that shows what a node has of a key. */
+    Locator cell(String key, String node) {
+        return find("#copies [data-key='" + key + "'] [data-node=" + node + "]");
+    }
+
     Locator result() {
         return find("#console-result");
     }
@@ -57,11 +62,11 @@ record DashboardPage(Page page) {
         seen(result().locator(".outcome")).hasAttribute("data-good", "true");
     }
 
-    /** Looks a key up, on a cluster of three. */
+    /** Chooses a key without reading it, on a cluster of three with all controls. */
     void lookUp(String key) {
-        find("#lookup-key").fill(key);
-        find("#lookup-key").press("Enter");
-        answered("#lookup-result");
+        find("#console-key").fill(key);
+        find("#show-key").press("Enter");
+        seen(find("#lookup-result .facts b")).hasText(key);
         seen(find("#lookup-result tbody tr")).hasCount(3);
     }
 

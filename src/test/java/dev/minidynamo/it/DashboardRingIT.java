@@ -46,7 +46,7 @@ class DashboardRingIT extends DashboardCluster {
         seen(page.find("#plan")).hasCount(0);
         seen(page.find(".arcs")).hasCount(4);
         seen(page.find("#console-node option")).hasCount(4);
-        seen(page.card("n4").locator(".field.keys dd")).not().hasText("0");
+        seen(page.find("[data-figure='n4.keys']")).not().hasText("0");
         assertThat(violations(page.page())).isEmpty();
 
         page.labelled("Remove n4").click();

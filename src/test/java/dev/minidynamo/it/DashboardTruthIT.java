@@ -46,8 +46,8 @@ class DashboardTruthIT extends DashboardCluster {
               while (texts.nextNode()) {
                 const place = texts.currentNode.parentElement;
                 if (!texts.currentNode.data.trim() || !place.checkVisibility()) continue;
-                if (place.closest('option, .sr, title, desc')) continue;
-                const scale = place.getScreenCTM?.().a ?? 1;
+                if (place.closest('option, .sr, title, desc') || !place.getBoundingClientRect().width) continue;
+                const scale = place.closest('svg :is(text, foreignObject)')?.getScreenCTM().a ?? 1;
                 seen.push([scale * parseFloat(getComputedStyle(place).fontSize), texts.currentNode.data]);
               }
               return seen.filter(([size]) => size < 20).map(one => one.join(' ')).join('; ');
@@ -78,11 +78,12 @@ class DashboardTruthIT extends DashboardCluster {
     }
 
     @Test
-    void theBigScreenHasRingConsoleAndScenarioAtOnceInLettersForTheLastRow() {
+    void theBigScreenHasRingConsoleAndTableAtOnceInLettersForTheLastRow() {
         DashboardPage page = live(new Browser.NewContextOptions().setViewportSize(1024, 768));
         page.press("v");
         page.succeed("put", "lunch", "soup");
-        for (String part : List.of("#ring", "#console-result table", ".scenario-list", "#heal")) {
+        seen(page.find("#key-mark")).hasText("lunch");
+        for (String part : List.of("#ring", "#console-result", "#copies", "#heal")) {
             seen(page.find(part))
                     .isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
         }
@@ -156,8 +157,8 @@ class DashboardTruthIT extends DashboardCluster {
         DashboardPage page = live();
         page.find("#keys-prefix").fill("living");
         page.find("#keys-prefix").press("Enter");
-        page.find("#lookup-key").fill("living");
-        page.find("#lookup-key").press("Enter");
+        page.lookUp("living");
+        page.find("#lookup").scrollIntoViewIfNeeded();
         seen(page.find("#lookup-result [data-answer=missing]")).hasCount(3);
         cluster.put("n2", "living", "value");
         seen(page.find("#lookup-result [data-answer=newest]")).hasCount(3);
@@ -239,6 +240,10 @@ class DashboardTruthIT extends DashboardCluster {
     @Test
     void eachPromiseExplainsItself() {
         DashboardPage page = live();
+        page.find("[data-nav=scenarios]").click();
+        page.find("a[data-scenario=shopping-cart]").click();
+        seen(page.find(".report .promise")).hasText(new String[] {"P14"});
+        seen(page.find("#promise-P14")).containsText("Keys that keep both");
         page.find("a[data-scenario=tombstone]").click();
         page.find(".report .promise").getByText("P7").click();
         seen(page.find("#promise-P7")).containsText("none of them brings the old value back");

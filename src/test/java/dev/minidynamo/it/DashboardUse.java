@@ -20,6 +20,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** What users do on the dashboard: keys, faults and events. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -74,14 +75,16 @@ abstract class DashboardUse {
     void aKeyIsLookedUpAndMarkedOnTheRing() {
         cluster.put("n1", "cat", "miaow");
         DashboardPage page = live();
-        seen(page.find("#key-mark")).hasAttribute("visibility", "hidden");
 
         page.lookUp("cat");
 
         assertThat(page.find("#lookup-result tbody td:first-child").allTextContents())
                 .containsExactly("1", "2", "3");
         seen(page.find("#lookup-result [data-answer=newest]").first()).isVisible();
-        seen(page.find("#key-mark")).hasAttribute("visibility", "visible");
+        seen(page.find("#key-mark")).hasText("cat");
+        seen(page.find(".held .copy")).hasText(new String[] {"miaow", "miaow", "miaow"});
+        String first = page.find("#lookup-result tbody tr").first().getAttribute("data-node");
+        seen(page.find(".held[data-node=" + first + "] .order")).hasText("1");
     }
 
     @Test
@@ -160,7 +163,8 @@ abstract class DashboardUse {
         seen(listed).hasText(ODD);
         listed.press("Enter");
 
-        seen(page.find("#lookup-key")).hasValue(ODD);
+        seen(page.find("#console-key")).hasValue(ODD);
+        seen(page.find("#copies [data-shown] .copy").first()).hasText(ODD);
         seen(page.find("#lookup-result [data-answer=newest]").first()).isVisible();
         assertThat(page.find("main img").count()).isZero();
     }
@@ -206,7 +210,7 @@ abstract class DashboardUse {
         for (int i = 1; i < 7; i++) {
             assertThat(cluster.put("n1", "missed-" + i, "while n2 was dead")).isEqualTo(204);
         }
-        seen(page.card("n1").locator(".field.hints dd")).hasText("n2: 7");
+        seen(page.find(".hints [data-node=n1] button")).hasText("keeps 7 for n2");
         seen(page.find(".sentence")).containsText("7 hints waiting");
         assertThat(cluster.send("GET", cluster.url("n1") + "/debug/hints", null).body())
                 .contains("\"count\":7");
@@ -219,7 +223,8 @@ abstract class DashboardUse {
 
         page.labelled("Restart n2").click();
         page.isIn("n2", "up");
-        seen(page.card("n1").locator(".field.hints dd")).hasText("none");
+        seen(page.find(".hints [data-node=n1]")).hasText(Pattern.compile("keeps none|received"));
+        seen(page.find("[data-figure='n2.detail']")).containsText("got 7 hints");
         seen(page.find(".sentence")).containsText("no hints waiting");
         assertThat(cluster.processOf("n2").orElseThrow().pid()).isNotEqualTo(pid);
         assertThat(cluster.get("n2", "missed-6")).isEqualTo("while n2 was dead");
@@ -236,12 +241,12 @@ abstract class DashboardUse {
         page.labelled("Kill n2").click();
         page.isIn("n2", "down");
         int before = page.succeededRequests();
-        cluster.await("requests succeed", () -> page.succeededRequests() > before + 20);
+        cluster.await("requests succeed", () -> page.succeededRequests() > before + 12);
         seen(page.find(".traffic span")).containsText("succeeded, 0 failed");
 
         page.find("#traffic").click();
         seen(page.find("#traffic")).hasAttribute("aria-checked", "false");
-        String keys = cluster.url("n1") + "/kv?prefix=traffic:";
+        String keys = cluster.url("n1") + "/kv?prefix=traffic/";
         cluster.await(
                 "the keys are gone",
                 () -> cluster.send("GET", keys, null).body().startsWith("{\"keys\":[]"));

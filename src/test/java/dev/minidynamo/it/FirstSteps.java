@@ -20,10 +20,10 @@ abstract class FirstSteps {
 
     private static final int MOST_CONTROLS = 20;
 
-    /** The names of all controls that can be seen without scrolling. */
+    /** The names of all controls that can be seen without scrolling, but not links. */
     private static final String CONTROLS =
             """
-            () => [...document.querySelectorAll('a, button, input, select, textarea, summary')]
+            () => [...document.querySelectorAll('button, input, select, textarea, summary')]
               .filter(each => each.checkVisibility({ visibilityProperty: true }))
               .filter(each => {
                 const { top, bottom, width } = each.getBoundingClientRect();
@@ -59,7 +59,7 @@ abstract class FirstSteps {
     }
 
     @Test
-    void threeStepsLeadThroughTheFirstFailureAndCanBeClosedForGood() {
+    void threeStepsLeadThroughTheFirstFailureAndThenDisappear() {
         Page page = newcomer(1400, 900);
         assertThat((List<?>) page.evaluate(CONTROLS)).hasSizeLessThanOrEqualTo(MOST_CONTROLS);
         assertThat(violations(page)).isEmpty();
@@ -69,10 +69,14 @@ abstract class FirstSteps {
         page.getByLabel("Kill n2").click();
         seen(page.locator("[data-step=kill][data-done]")).isVisible();
         page.getByLabel("Restart n2").click();
-        seen(page.locator("[data-step=restart][data-done]")).isVisible();
+        seen(page.locator("#first-steps")).isHidden();
         seen(page.locator(".traffic span")).containsText("succeeded, 0 failed");
         page.locator("#traffic").click();
+    }
 
+    @Test
+    void theFirstStepsCanBeClosedForGood() {
+        Page page = newcomer(1400, 900);
         page.locator("#close-steps").click();
         seen(page.locator("#first-steps")).isHidden();
         page.reload();

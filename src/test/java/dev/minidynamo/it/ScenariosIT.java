@@ -78,19 +78,20 @@ class ScenariosIT {
     @Test
     void aScenarioPassesFromThePageAndItsReportCanBeSaved() throws IOException {
         try (Chromium chromium = new Chromium()) {
-            Page page = chromium.open(cluster.dashboardUrl() + "/");
+            Page page = chromium.open(cluster.dashboardUrl() + "/?scenario=");
             seen(page.locator("#stream")).hasAttribute("data-state", "live");
             Locator report = page.locator(".report");
             page.locator(".wait input").check();
             page.getByLabel("Run Sloppy quorum and hinted handoff").press("Enter");
             seen(report).hasAttribute("data-state", "running");
-            seen(page.getByLabel("Run Sloppy quorum and hinted handoff")).isFocused();
+            seen(report).isFocused();
+            seen(page.locator("#ring")).isInViewport();
+            seen(page.locator("#copies")).isInViewport();
             seen(page.locator("#next-step")).isVisible();
             page.evaluate("import('/js/toast.js').then(({ toast }) => toast('A message.'))");
             BoundingBox message = page.locator(".toast").boundingBox();
-            assertThat(message.y + message.height)
-                    .as("it hides no step")
-                    .isLessThan(page.locator(".now").boundingBox().y);
+            BoundingBox step = page.locator(".now").boundingBox();
+            assertThat(message.x).as("it hides no step").isGreaterThan(step.x + step.width);
             assertThat(violations(page)).isEmpty();
             while ("running".equals(report.getAttribute("data-state"))) {
                 page.keyboard().press("n");

@@ -218,7 +218,7 @@ class Cluster extends ClusterClient {
 
     void kill(String... nodes) {
         together(Action.KILL, nodes);
-        evidence(String.join(" and ", nodes) + (nodes.length == 1 ? " is dead" : " are dead"));
+        evidence(String.join(" and ", nodes) + (nodes.length == 1 ? " is down" : " are down"));
     }
 
     void start(String... nodes) throws InterruptedException {

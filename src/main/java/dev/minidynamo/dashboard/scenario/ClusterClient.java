@@ -97,7 +97,7 @@ class ClusterClient {
                         ? Stream.ofNullable(told.valueBase64())
                         : told.siblings().stream().map(SiblingValue::bytes);
         return new Read(
-                values.map(ValueFormat.TEXT::show).sorted().toList(),
+                values.map(value -> ValueFormat.TEXT.show(value, null)).sorted().toList(),
                 Objects.requireNonNullElse(told.context(), ""));
     }
 

@@ -33,7 +33,7 @@ final class Failures {
         run.kill(victim);
 
         run.step("Continue to write");
-        keys.put(writer, "written while " + victim + " was dead");
+        keys.put(writer, "soup");
 
         run.step("Check that a hint is stored for each write");
         run.await("a hint for each key", () -> run.hintsFor(victim) >= KEYS);
@@ -310,7 +310,7 @@ final class Failures {
                         + ", but must be at most "
                         + Words.micros(bound)
                         + ".");
-        keys.put(other, "while " + victim + " was paused");
+        keys.put(other, "soup");
 
         run.step("Resume " + victim + " and wait until it has caught up");
         run.node(victim).act(Action.RESUME);

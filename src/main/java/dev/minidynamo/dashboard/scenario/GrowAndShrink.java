@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 final class GrowAndShrink {
 
     private static final int KEYS = 200;
-    private static final String VALUE = "written before";
+    private static final String VALUE = "soup";
 
     private GrowAndShrink() {}
 

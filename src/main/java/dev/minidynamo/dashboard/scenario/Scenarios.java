@@ -10,15 +10,15 @@ final class Scenarios {
                     new Scenario(
                             "handoff",
                             "Sloppy quorum and hinted handoff",
-                            "Writes succeed while a replica is dead. Another node keeps them as"
-                                    + " hints on its disk, which survive a crash, and delivers them"
+                            "Writes succeed while a replica is down. Another node keeps them as"
+                                    + " hints on its disk, which survive a kill, and delivers them"
                                     + " when the replica is back.",
                             List.of("P2", "P3", "P4"),
                             Failures::handoff),
                     new Scenario(
                             "tombstone",
                             "A delete stays a delete",
-                            "A replica that was dead during a delete comes back with the old"
+                            "A replica that was down during a delete comes back with the old"
                                     + " values. Handoff, read repair and anti-entropy do not spread"
                                     + " them: the keys stay deleted.",
                             List.of("P4", "P7"),
@@ -75,7 +75,7 @@ final class Scenarios {
                             "One client adds milk on one side of a split network, another adds"
                                     + " bread on the other side. A cart keeps both until a client"
                                     + " merges them. An ordinary key loses one write.",
-                            List.of("P4", "P6"),
+                            List.of("P14"),
                             ShoppingCart::run));
 
     private Scenarios() {}

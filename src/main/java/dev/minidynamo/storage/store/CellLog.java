@@ -10,6 +10,9 @@ import dev.minidynamo.model.protocol.Reply;
 import dev.minidynamo.model.protocol.Reply.KeyCell;
 import dev.minidynamo.storage.store.Bucket.Slot;
 import dev.minidynamo.storage.store.KeyIndex.Place;
+import dev.minidynamo.storage.wal.LogLayout;
+import dev.minidynamo.storage.wal.LogLayoutBuilder;
+import dev.minidynamo.storage.wal.LogMark;
 import dev.minidynamo.storage.wal.LogOptions;
 import dev.minidynamo.storage.wal.LogStatus;
 import dev.minidynamo.storage.wal.OpenRequest;
@@ -21,7 +24,9 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -35,6 +40,9 @@ import java.util.function.Supplier;
  */
 public final class CellLog {
 
+    /** With more keys, {@link #layout} estimates where the live records lie. */
+    private static final int MAX_LOCATED_RECORDS = 512;
+
     final Ports ports;
     final SegmentedLog log;
     final KeyIndex index;
@@ -43,6 +51,9 @@ public final class CellLog {
     final Compactor compactor = new Compactor(this);
     private Consumer<StoredMeta> damaged = entry -> {};
     boolean closed;
+
+    /** The point up to which a snapshot of the index covers the log. */
+    LogMark snapshotMark = LogMark.START;
 
     /** The number of intact records whose format this program does not know. */
     long unknownRecords;
@@ -184,12 +195,12 @@ public final class CellLog {
 
     /** Reads a cell; returns null if it is damaged, without reporting the damage. */
     @Nullable KeyCell read(Slot slot) {
-        return decode(slot, log.read(slot.position(), slot.frameBytes()));
+        return decode(slot.hash(), log.read(slot.position(), slot.frameBytes()));
     }
 
-    private @Nullable KeyCell decode(Slot slot, @Nullable ByteBuffer payload) {
+    private @Nullable KeyCell decode(long hash, @Nullable ByteBuffer payload) {
         List<CellRecord> records = payload == null ? List.of() : form.readKnown(payload);
-        if (records.isEmpty() || records.getFirst().hash() != slot.hash()) {
+        if (records.isEmpty() || records.getFirst().hash() != hash) {
             return null;
         }
         return new KeyCell(records.getFirst().key(), records.getFirst().cell());
@@ -216,7 +227,7 @@ public final class CellLog {
                     List<KeyCell> cells = new ArrayList<>();
                     for (int i = 0; i < places.size(); i++) {
                         Slot slot = index.find(places.get(i));
-                        KeyCell cell = slot == null ? null : decode(slot, payloads.get(i));
+                        KeyCell cell = slot == null ? null : decode(slot.hash(), payloads.get(i));
                         if (cell != null) {
                             cells.add(cell);
                         } else if (slot != null) {
@@ -225,6 +236,31 @@ public final class CellLog {
                     }
                     done.accept(cells);
                 });
+    }
+
+    /**
+     * Reads cells on a worker, as they are at the time of this call. Leaves out cells that are
+     * missing or damaged. Does not report damage, so that it starts no repair.
+     */
+    public void peek(List<Key> keys, Consumer<Map<Key, Cell>> done) {
+        List<Slot> slots =
+                keys.stream().map(index::find).filter(s -> s != null && !s.damaged()).toList();
+        List<Long> hashes = slots.stream().map(Slot::hash).toList();
+        List<Supplier<@Nullable ByteBuffer>> records =
+                slots.stream().map(at -> log.reading(at.position(), at.frameBytes())).toList();
+        ports.reader.submit(
+                () -> {
+                    Map<Key, Cell> cells = new HashMap<>();
+                    for (int i = 0; i < records.size(); i++) {
+                        KeyCell stored = decode(hashes.get(i), records.get(i).get());
+                        if (stored != null) {
+                            cells.put(stored.key(), stored.cell());
+                        }
+                    }
+                    return cells;
+                },
+                done,
+                impossible -> done.accept(Map.of()));
     }
 
     /** Reads records on a worker. The result contains null for each record that cannot be read. */
@@ -272,6 +308,22 @@ public final class CellLog {
 
     public LogStatus log() {
         return log.status();
+    }
+
+    /** Returns where the live records lie. The cost does not grow with the number of keys. */
+    public LogLayout layout() {
+        LogLayoutBuilder layout = new LogLayoutBuilder(log);
+        if (index.entries > MAX_LOCATED_RECORDS) {
+            long average = index.liveBytes / index.entries;
+            layout.addSegments(segment -> index.recordsIn(segment) * average);
+        } else {
+            for (int leaf = index.nextLeaf(0);
+                    leaf < KeyIndex.LEAVES;
+                    leaf = index.nextLeaf(leaf + 1)) {
+                index.slots(leaf).forEach(at -> layout.addRecord(at.position(), at.frameBytes()));
+            }
+        }
+        return layout.build(snapshotMark, index.entries);
     }
 
     /** Frees disk space if much of the log is no longer needed; see {@link Compactor}. */

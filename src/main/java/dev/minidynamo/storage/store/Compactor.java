@@ -103,7 +103,7 @@ final class Compactor {
         leaf = 0;
         refusal = null;
         if (segment > last || !(all || tooMuchIsDead())) {
-            end("Compacted " + segmentsDone + " segments since the start.");
+            end("Compacted the log to " + cells.log.recordBytes() + " bytes.");
         } else if (segment < cells.log.end().segment()) {
             copySome();
         } else {

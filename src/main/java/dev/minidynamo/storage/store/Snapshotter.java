@@ -29,6 +29,7 @@ final class Snapshotter {
     private final NodePorts ports;
     private final Worker worker;
     private final StoreOptions options;
+    private final CellLog cells;
     private final SegmentedLog log;
     private final KeyIndex index;
     private final String path;
@@ -41,7 +42,6 @@ final class Snapshotter {
     private long written;
     private long startedNanos;
 
-    private LogMark lastMark;
     private long lastAtMillis;
     private long lastMillis;
     private long lastBytes;
@@ -54,10 +54,11 @@ final class Snapshotter {
         this.ports = cells.ports.node();
         this.worker = ports.backgroundWorker();
         this.options = options;
+        this.cells = cells;
         this.log = cells.log;
         this.index = cells.index;
         this.path = path(options);
-        this.lastMark = lastMark;
+        cells.snapshotMark = lastMark;
     }
 
     static String path(StoreOptions options) {
@@ -71,8 +72,8 @@ final class Snapshotter {
 
     /** Returns the number of log bytes that a start would replay on top of the last snapshot. */
     private long logBytesSince() {
-        long segments = log.end().segment() - lastMark.segment();
-        long offset = log.end().offset() - lastMark.offset();
+        long segments = log.end().segment() - cells.snapshotMark.segment();
+        long offset = log.end().offset() - cells.snapshotMark.offset();
         return Math.min(log.bytes(), segments * options.log().segmentBytes() + offset);
     }
 
@@ -177,7 +178,7 @@ final class Snapshotter {
     }
 
     private void finish() {
-        lastMark = mark;
+        cells.snapshotMark = mark;
         lastBytes = bytes;
         lastAtMillis = ports.clock().wallMillis();
         lastMillis = (ports.clock().monotonicNanos() - startedNanos) / 1_000_000;

@@ -76,6 +76,7 @@ final class StoreOpener {
                         new BitSet(),
                         new BitSet());
         readSnapshot();
+        Long snapshotKeys = from.equals(LogMark.START) ? null : index.entries;
         OpenRequest request = new OpenRequest(from, clock.durable(), ports.progress());
         CellLog found = new CellLog(cells, options.log(), new CellRecord.Form() {}, index, request);
         if (!judge(found.log, damage) || isWritten(damageFile, damage)) {
@@ -89,7 +90,8 @@ final class StoreOpener {
         }
         notes.forEach(ports.progress());
         long millis = (ports.clock().monotonicNanos() - begun) / 1_000_000;
-        StoreStatus.Start start = new StoreStatus.Start(millis, found.log.recovery(), notes);
+        StoreStatus.Start start =
+                new StoreStatus.Start(millis, snapshotKeys, found.log.recovery(), notes);
         return new Found(identity, clock, from, found, damage, complete, start);
     }
 

@@ -3,6 +3,8 @@ package dev.minidynamo.storage.store;
 import dev.minidynamo.storage.wal.LogStatus;
 import dev.minidynamo.storage.wal.Recovery;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 
 /**
@@ -35,8 +37,11 @@ public record StoreStatus(
 
     /**
      * What the store found on disk when it last started. The notes are sentences for the operator.
+     *
+     * @param snapshotKeys the number of keys in the snapshot; null if no snapshot was loaded
      */
-    public record Start(long millis, Recovery recovery, List<String> notes) {}
+    public record Start(
+            long millis, @Nullable Long snapshotKeys, Recovery recovery, List<String> notes) {}
 
     /** The last snapshot since the start, and the bytes of log that it does not cover. */
     public record Snapshot(

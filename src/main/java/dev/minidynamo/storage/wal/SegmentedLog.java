@@ -45,7 +45,7 @@ public final class SegmentedLog {
     private final List<Runnable> afterRotation = new ArrayList<>();
     private final List<Runnable> afterSync = new ArrayList<>();
     private Scheduler.@Nullable Timer syncTimer;
-    private Manifest manifest;
+    Manifest manifest;
     private LogMark end;
     private LogMark durable;
     private long appended;

@@ -1,0 +1,37 @@
+package dev.minidynamo.dashboard.copies;
+
+import dev.minidynamo.core.ring.Ring;
+import dev.minidynamo.model.Key;
+import dev.minidynamo.model.NodeId;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What the nodes have reported about their copies, at one moment.
+ *
+ * @param rows the keys of the table, in its order
+ */
+public record ClusterCopies(Map<NodeId, NodeCopies> nodes, List<KeyComparison> rows) {
+
+    public static final ClusterCopies NONE = new ClusterCopies(Map.of(), List.of());
+
+    public NodeCopies of(NodeId node) {
+        return nodes.getOrDefault(node, NodeCopies.NONE);
+    }
+
+    public KeyComparison compare(Key key, Ring ring) {
+        return KeyComparison.of(key, ring.preferenceList(key).primaries(), nodes);
+    }
+
+    /** Whether every node that answers has said what it has of a key. */
+    public boolean covers(Key key) {
+        return nodes.values().stream()
+                .allMatch(node -> !node.isCurrent() || node.keys().containsKey(key));
+    }
+
+    /** Returns the number of rows whose copies are known to differ. */
+    public long differing() {
+        return rows.stream().filter(KeyComparison::differs).count();
+    }
+}

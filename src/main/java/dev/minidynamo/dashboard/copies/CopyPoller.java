@@ -1,0 +1,122 @@
+package dev.minidynamo.dashboard.copies;
+
+import dev.minidynamo.client.CopiesReport;
+import dev.minidynamo.client.Json;
+import dev.minidynamo.client.NodeHttp;
+import dev.minidynamo.client.NodeHttp.Answer;
+import dev.minidynamo.client.NodeHttp.Body;
+import dev.minidynamo.core.ring.Ring;
+import dev.minidynamo.dashboard.copies.NodeCopies.Status;
+import dev.minidynamo.model.Key;
+import dev.minidynamo.model.NodeId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Asks each node for its own copies and hints of the table's keys. All pages share the answers, so
+ * the number of requests does not depend on the number of pages.
+ */
+public final class CopyPoller {
+
+    static final int MAX_CHOSEN = CopiesReport.Query.MAX_KEYS - RowSelector.MAX_ROWS;
+
+    /** An open page chooses its key again every second or, if it polls, every three seconds. */
+    private static final long CHOSEN_MILLIS = 10_000;
+
+    private final NodeHttp http;
+    private final RowSelector rows = new RowSelector();
+    private final Map<NodeId, NodeCopies> nodes = new HashMap<>();
+    private final Map<Key, Long> chosenUntil = new HashMap<>();
+
+    public CopyPoller(NodeHttp http) {
+        this.http = http;
+    }
+
+    /** Includes a key in the requests of the next seconds, unless too many keys are chosen. */
+    public synchronized void choose(Key key) {
+        if (chosenUntil.size() < MAX_CHOSEN || chosenUntil.containsKey(key)) {
+            chosenUntil.put(key, System.currentTimeMillis() + CHOSEN_MILLIS);
+        }
+    }
+
+    /** Asks one node, and waits for its answer. */
+    public void ask(NodeId node, String address, Duration timeout) {
+        long now = System.currentTimeMillis();
+        Body query = Body.of("application/json", Json.MAPPER.writeValueAsString(query()));
+        try {
+            Answer answer = http.send("POST", address, "/copies", query, timeout);
+            take(node, now, answer.ok() ? answer.as(CopiesReport.class) : null, failure(answer));
+        } catch (IOException e) {
+            take(node, now, null, Status.SILENT);
+        }
+    }
+
+    private static Status failure(Answer answer) {
+        return switch (answer.status()) {
+            case 404, 405 -> Status.UNSUPPORTED;
+            case 401 -> Status.UNAUTHORIZED;
+            default -> Status.SILENT;
+        };
+    }
+
+    private synchronized CopiesReport.Query query() {
+        List<byte @Nullable []> keys = new ArrayList<>();
+        Stream.concat(rows.keys().stream(), chosenUntil.keySet().stream())
+                .distinct()
+                .forEach(key -> keys.add(key.bytes()));
+        return new CopiesReport.Query(keys);
+    }
+
+    private synchronized void take(
+            NodeId node, long requestedMillis, @Nullable CopiesReport report, Status failure) {
+        NodeCopies before = nodes.getOrDefault(node, NodeCopies.NONE);
+        if (report == null) {
+            nodes.put(node, before.after(failure));
+        } else if (!before.isCurrent() || requestedMillis >= before.atMillis()) {
+            nodes.put(node, before.after(report, requestedMillis));
+        }
+    }
+
+    /** Updates the rows by the last answers of these nodes, and forgets all other nodes. */
+    public synchronized ClusterCopies assemble(List<NodeId> shown, Ring ring, long nowMillis) {
+        nodes.keySet().retainAll(shown);
+        chosenUntil.values().removeIf(until -> until < nowMillis);
+        Map<NodeId, NodeCopies> reports = new LinkedHashMap<>();
+        shown.forEach(node -> reports.put(node, nodes.getOrDefault(node, NodeCopies.NONE)));
+        ClusterCopies all = new ClusterCopies(reports, List.of());
+        rows.update(observe(all, ring, nowMillis));
+        return new ClusterCopies(
+                reports, rows.keys().stream().map(key -> all.compare(key, ring)).toList());
+    }
+
+    private RowSelector.Observation observe(ClusterCopies all, Ring ring, long nowMillis) {
+        Map<Key, Long> changed = new LinkedHashMap<>();
+        for (NodeCopies node : all.nodes().values()) {
+            node.keys()
+                    .forEach(
+                            (key, held) -> changed.merge(key, node.changedMillis(held), Math::max));
+        }
+        Set<Key> unsettled = new HashSet<>();
+        for (Key key : List.copyOf(changed.keySet())) {
+            KeyComparison copies = all.compare(key, ring);
+            if (copies.isNowhere()) {
+                changed.remove(key);
+            } else if (copies.differs() || copies.hasHints()) {
+                unsettled.add(key);
+            }
+        }
+        return new RowSelector.Observation(
+                nowMillis, changed, unsettled, Set.copyOf(chosenUntil.keySet()));
+    }
+}

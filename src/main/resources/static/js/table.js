@@ -1,0 +1,82 @@
+// Keeps the table of copies and the key on the ring up to date, and lets the visitor choose that key.
+import { on, tell } from "./bus.js";
+import { fetchPart, renew } from "./part.js";
+
+/** The query that names the chosen key; empty while the dashboard chooses one. */
+let chosen = "";
+let loading = false;
+let outdated = false;
+
+export function startTable() {
+  const { key, encoded } = document.getElementById("nodes").dataset;
+  if (key) chosen = query(key, encoded);
+  for (const news of ["snapshot", "delta", "members"]) on(news, refresh);
+  on("part", (place) => place === "hints-result" && showHints());
+  document.addEventListener("click", chooseByLink);
+  document.getElementById("console").addEventListener("submit", chooseByConsole);
+}
+
+/** @type {(key: string, keyEncoded: string) => string} */
+const query = (key, keyEncoded) => new URLSearchParams({ key, keyEncoded }).toString();
+
+/** Fetches the parts, one request at a time. */
+async function refresh() {
+  outdated = true;
+  if (loading) return;
+  loading = true;
+  try {
+    while (outdated) {
+      outdated = false;
+      await renew(`parts/live?${chosen}`, "copies", "stores", "ring-key");
+      tell("copies");
+    }
+  } catch {
+    // The stream tells that the dashboard is gone.
+  } finally {
+    loading = false;
+  }
+}
+
+/**
+ * @param {string} key
+ * @param {string} encoded its bytes, percent-encoded
+ */
+function choose(key, encoded) {
+  chosen = query(key, encoded);
+  refresh();
+  fetchPart(`lookup?${chosen}`, "lookup-result").catch(() => {});
+}
+
+/** @param {MouseEvent} event */
+function chooseByLink(event) {
+  const link = event.target.closest("[data-lookup]");
+  if (!link || event.ctrlKey || event.metaKey || event.shiftKey) return;
+  event.preventDefault();
+  document.getElementById("console-key").value = link.dataset.lookup;
+  document.getElementById("console-encoded").value = link.dataset.encoded;
+  choose(link.dataset.lookup, link.dataset.encoded);
+  if (!link.closest("#copies")) document.getElementById("copies").scrollIntoView({ block: "nearest" });
+}
+
+/** @param {SubmitEvent} event */
+function chooseByConsole(event) {
+  const fields = new FormData(event.target);
+  if (event.submitter?.id === "show-key") event.preventDefault();
+  if (event.target.matches(".merge") && event.submitter?.value === "put") takeMergedValue(fields);
+  choose(fields.get("key"), fields.get("keyEncoded"));
+}
+
+/**
+ * Replaces the value that was typed last, which would look like the result of the merge.
+ * @param {FormData} fields
+ */
+function takeMergedValue(fields) {
+  const form = document.getElementById("console-form");
+  form.elements.value.value = fields.get("format") === form.elements.format.value ? fields.get("value") : "";
+}
+
+function showHints() {
+  const list = document.getElementById("hint-list");
+  (list ?? document.getElementById("main")).focus({ preventScroll: true });
+  list?.scrollIntoView({ block: "nearest" });
+}
