@@ -64,7 +64,7 @@ function move({ from, to, cause, label }, delay) {
   if (!label && layer.children.length >= MAX_MOVING) return;
   const message = label ? chip(label) : draw("circle", { r: 9 });
   message.dataset.cause = cause;
-  layer.append(message);
+  layer[label ? "append" : "prepend"](message); // no dot covers a value
   const at = ({ x, y }) => ({ opacity: 1, transform: `translate(${x}px, ${y}px)` });
   const timing = { duration: cause === "client" || cause === "read" ? HOP_MILLIS : 3 * HOP_MILLIS, delay };
   message.animate([at(a), at(b)], timing).onfinish = () => message.remove();

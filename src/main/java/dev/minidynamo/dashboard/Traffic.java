@@ -3,6 +3,7 @@ package dev.minidynamo.dashboard;
 import dev.minidynamo.client.NodeHttp;
 import dev.minidynamo.client.NodeHttp.Answer;
 import dev.minidynamo.client.NodeHttp.Body;
+import dev.minidynamo.model.Key;
 import dev.minidynamo.processes.Fleet;
 
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,8 @@ import org.springframework.stereotype.Service;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /**
  * A load that people can follow: twice a second, it reads one of a few keys and writes the next
@@ -190,7 +194,8 @@ public final class Traffic {
             int index = turn % SUBJECTS.size();
             Subject subject = SUBJECTS.get(index);
             int number = numbers.getOrDefault(subject, 1);
-            String path = path(subject, number);
+            String key = key(subject, number);
+            String path = path(key);
             try {
                 Answer read = send(index, "GET", path, null, "");
                 succeeded.incrementAndGet();
@@ -198,7 +203,7 @@ public final class Traffic {
                     numbers.put(subject, number + 1);
                     return;
                 }
-                String word = subject.words.get(turn / SUBJECTS.size() % subject.words.size());
+                String word = nextWord(key, subject, turn / SUBJECTS.size());
                 String expiring = path + "&ttl=" + TTL.toSeconds();
                 send(index, "PUT", expiring, Body.of(CONTENT_TYPE, word), context(read));
                 succeeded.incrementAndGet();
@@ -217,7 +222,7 @@ public final class Traffic {
             int turn = 0;
             while (turn < SUBJECTS.size() && System.nanoTime() < deadline && equals(last())) {
                 Subject subject = SUBJECTS.get(turn);
-                String path = path(subject, numbers.getOrDefault(subject, 1));
+                String path = path(key(subject, numbers.getOrDefault(subject, 1)));
                 try {
                     Answer read = send(turn, "GET", path, null, "");
                     if (isOwn(read)) {
@@ -234,9 +239,28 @@ public final class Traffic {
         }
     }
 
-    private static String path(Subject subject, int number) {
-        String key = PREFIX + subject.name + (number == 1 ? "" : "-" + number);
+    private static String key(Subject subject, int number) {
+        return PREFIX + subject.name + (number == 1 ? "" : "-" + number);
+    }
+
+    private static String path(String key) {
         return "/kv?key=" + TypedKey.encode(key);
+    }
+
+    /** Skips the words that nodes have now, because an old copy would then look like a new one. */
+    private String nextWord(String key, Subject subject, int round) {
+        ClusterSnapshot now = watch.snapshot();
+        List<String> words = new ArrayList<>(subject.words);
+        Collections.rotate(words, -round);
+        List<String> held =
+                now.copies().compare(Key.utf8(key), now.ring()).holdings().stream()
+                        .flatMap(holding -> Stream.ofNullable(holding.copy()))
+                        .map(copy -> ValueLabel.newest(copy).text())
+                        .toList();
+        return words.stream()
+                .filter(word -> !held.contains(word))
+                .findFirst()
+                .orElse(words.getFirst());
     }
 
     private static boolean isOwn(Answer read) {
