@@ -29,8 +29,8 @@ export function drawRing(film, ring, key, marks) {
   });
   const label = chip(shortened(place.name, 24), place.name.length > 10 ? 20 : 25, { class: "key" });
   const half = Math.max(70, label.firstChild.getAttribute("width") / 2 + 2);
-  const covers = half > 70 && Math.abs(at(place.angle, NAMES).x - 400) > 400 - half; // then it stands before the pin and the marks
-  const [a, b, c] = [at(place.angle, 300), at(place.angle, 344), at(place.angle - (covers ? 8 : 0), NAMES + 4)];
+  const covers = half > 70 && Math.abs(at(place.angle, NAMES).x - 400) > 180; // a long name at the side would cover the marks, so it stands before the pin
+  const [a, b, c] = [at(place.angle, 300), at(place.angle, 344), at(place.angle - (covers ? 11 : 0), NAMES + 4)];
   label.setAttribute("transform", `translate(${Math.min(800 - half, Math.max(half, c.x))} ${Math.min(778, Math.max(22, c.y))})`);
   group.append(draw("path", { d: `M${a.x} ${a.y}L${b.x} ${b.y}`, class: "pin" }), label);
   return group;
