@@ -52,6 +52,8 @@ public enum ExternalProgram {
     CURL("curl (apt install curl)", List.of("curl"), List.of()),
     GIT("Git (apt install git)", List.of("git"), List.of()),
     STRACE("strace (apt install strace)", List.of("strace"), List.of()),
+    REDIS("Redis (apt install redis-server)", List.of("redis-server"), List.of()),
+    ETCD("etcd (apt install etcd-server)", List.of("etcd"), List.of()),
     SHELL("a Unix shell (on Windows, build in WSL)", List.of(), List.of("/bin/sh"));
 
     private static final Set<String> MISSING = new ConcurrentSkipListSet<>();

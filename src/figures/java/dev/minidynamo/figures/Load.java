@@ -151,7 +151,7 @@ record Load(
                 .sum();
     }
 
-    private static long resident(long pid) {
+    static long resident(long pid) {
         try {
             String status = Files.readString(Path.of("/proc", Long.toString(pid), "status"));
             Matcher line = Pattern.compile("VmRSS:\\s+(\\d+) kB").matcher(status);

@@ -7,7 +7,7 @@ import java.util.random.RandomGenerator;
  * the algorithm of Gray et al., "Quickly Generating Billion-Record Synthetic Databases", SIGMOD
  * 1994, and YCSB's exponent of 0.99.
  */
-final class Zipfian {
+public final class Zipfian {
 
     private static final double THETA = 0.99;
     private static final long FNV_OFFSET = 0xCBF29CE484222325L;
@@ -17,7 +17,7 @@ final class Zipfian {
     private final double zeta;
     private final double eta;
 
-    Zipfian(long count) {
+    public Zipfian(long count) {
         this.count = count;
         double sum = 0;
         for (long rank = 1; rank <= count; rank++) {
@@ -46,7 +46,7 @@ final class Zipfian {
      * Draws a key. A hash spreads the popular keys over the whole range, like the scrambled Zipfian
      * distribution of YCSB.
      */
-    long scrambled(RandomGenerator random) {
+    public long scrambled(RandomGenerator random) {
         long rank = rank(random);
         long hash = FNV_OFFSET;
         for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {

@@ -1,0 +1,145 @@
+package dev.minidynamo.figures;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.minidynamo.network.HttpConnection;
+
+import java.io.BufferedReader;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.Socket;
+import java.util.Base64;
+
+/** How {@link PeersIT} reads and writes in each store. A wrong answer is an exception. */
+enum PeerProtocol {
+    MINI_DYNAMO {
+        @Override
+        Connection connect(int port) throws IOException {
+            return new Http(port) {
+                @Override
+                public void write(String key, String value) throws IOException {
+                    exchange("PUT /kv/" + key, value);
+                }
+
+                @Override
+                public void read(String key, int length) throws IOException {
+                    require(exchange("GET /kv/" + key, "").length() == length, key);
+                }
+            };
+        }
+    },
+
+    /** Through its JSON gateway. Reads are linearizable, which is its default. */
+    ETCD {
+        @Override
+        Connection connect(int port) throws IOException {
+            return new Http(port) {
+                @Override
+                public void write(String key, String value) throws IOException {
+                    exchange(
+                            "POST /v3/kv/put",
+                            "{\"key\":\""
+                                    + base64(key)
+                                    + "\",\"value\":\""
+                                    + base64(value)
+                                    + "\"}");
+                }
+
+                @Override
+                public void read(String key, int length) throws IOException {
+                    String answer =
+                            exchange("POST /v3/kv/range", "{\"key\":\"" + base64(key) + "\"}");
+                    require(answer.contains("\"value\""), answer);
+                }
+            };
+        }
+    },
+
+    /** Each write waits for one replica. */
+    REDIS {
+        @Override
+        Connection connect(int port) throws IOException {
+            Socket socket = new Socket(HOST, port);
+            socket.setTcpNoDelay(true);
+            BufferedReader answers =
+                    new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII));
+            return new Connection() {
+                @Override
+                public void write(String key, String value) throws IOException {
+                    String both =
+                            ask("SET " + key + " " + value + "\r\nWAIT 1 2000")
+                                    + answers.readLine();
+                    require(both.equals("+OK:1") || both.equals("+OK:2"), both);
+                }
+
+                @Override
+                public void read(String key, int length) throws IOException {
+                    require(
+                            ask("GET " + key).equals("$" + length)
+                                    && answers.readLine().length() == length,
+                            key);
+                }
+
+                private String ask(String commands) throws IOException {
+                    socket.getOutputStream().write((commands + "\r\n").getBytes(US_ASCII));
+                    return answers.readLine();
+                }
+
+                @Override
+                public void close() throws IOException {
+                    socket.close();
+                }
+            };
+        }
+    };
+
+    static final String HOST = "127.0.0.1";
+
+    interface Connection extends Closeable {
+        void write(String key, String value) throws IOException;
+
+        void read(String key, int length) throws IOException;
+    }
+
+    abstract Connection connect(int port) throws IOException;
+
+    private abstract static class Http implements Connection {
+
+        private final HttpConnection connection;
+
+        Http(int port) throws IOException {
+            connection = HttpConnection.connect(HOST, port, null);
+        }
+
+        String exchange(String line, String body) throws IOException {
+            String request =
+                    line
+                            + " HTTP/1.1\r\nHost: "
+                            + HOST
+                            + "\r\nContent-Length: "
+                            + body.length()
+                            + "\r\n\r\n"
+                            + body;
+            HttpConnection.Response response = connection.exchange(request.getBytes(US_ASCII));
+            String text = new String(response.body(), US_ASCII);
+            require(response.status() < 300, text);
+            return text;
+        }
+
+        @Override
+        public void close() {
+            connection.close();
+        }
+    }
+
+    private static String base64(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(US_ASCII));
+    }
+
+    private static void require(boolean right, String detail) throws IOException {
+        if (!right) {
+            throw new IOException("a wrong answer: " + detail);
+        }
+    }
+}

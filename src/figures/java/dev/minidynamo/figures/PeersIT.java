@@ -1,0 +1,189 @@
+package dev.minidynamo.figures;
+
+import static dev.minidynamo.figures.PeerProtocol.HOST;
+
+import static org.awaitility.Awaitility.await;
+
+import dev.minidynamo.ExternalProgram;
+import dev.minidynamo.cli.bench.Ratios;
+import dev.minidynamo.figures.PeerLoad.Speed;
+import dev.minidynamo.it.RealFolder;
+import dev.minidynamo.it.RealProcess;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Measures three nodes beside three servers of Redis and of etcd, for docs/benchmarks.md. */
+@Tag("figures")
+class PeersIT {
+
+    private static final int ROUNDS = 5;
+    private static final int SECONDS = 6;
+    private static final int WARM_UP_SECONDS = 60;
+
+    @TempDir private Path folder;
+
+    private final List<Process> started = new ArrayList<>();
+
+    private record Store(
+            String name,
+            PeerLoad load,
+            List<ProcessHandle> servers,
+            List<Speed> writes,
+            List<Speed> reads) {
+
+        Store(String name, PeerLoad load, List<ProcessHandle> servers) {
+            this(name, load, servers, new ArrayList<>(), new ArrayList<>());
+        }
+
+        String row() {
+            long megabytes =
+                    servers.stream().mapToLong(server -> Load.resident(server.pid())).sum();
+            return "| %s | %s | %s | %,d MB |"
+                    .formatted(name, medians(writes), medians(reads), megabytes);
+        }
+
+        private static String medians(List<Speed> runs) {
+            return "%,.0f | %.1f ms"
+                    .formatted(
+                            Ratios.median(runs.stream().mapToDouble(Speed::perSecond).toArray()),
+                            Ratios.median(runs.stream().mapToDouble(Speed::p99Millis).toArray()));
+        }
+    }
+
+    @AfterEach
+    void stopAll() throws InterruptedException {
+        for (Process process : started) {
+            process.destroy();
+            process.waitFor();
+        }
+    }
+
+    @Test
+    void threeStoresTakeTheSameLoadInTurn() throws Exception {
+        List<Store> stores = List.of(miniDynamo(), redis(), etcd());
+        for (Store store : stores) {
+            store.load.storeAllKeys();
+        }
+        stores.getFirst().load.measure(true, WARM_UP_SECONDS); // Java compiles the nodes' code
+        stores.getFirst().load.measure(false, WARM_UP_SECONDS);
+        for (int round = 0; round < ROUNDS; round++) {
+            for (Store store : stores) {
+                store.writes.add(store.load.measure(true, SECONDS));
+                store.reads.add(store.load.measure(false, SECONDS));
+            }
+        }
+        System.out.println("| | Writes per second | p99 | Reads per second | p99 | Memory |");
+        System.out.println("|---|---|---|---|---|---|");
+        stores.forEach(store -> System.out.println(store.row()));
+    }
+
+    /** Starts the jar as users do, so that the nodes have their usual options. */
+    private Store miniDynamo() throws IOException {
+        List<Integer> ports = RealFolder.freePorts(4);
+        String nodes =
+                IntStream.range(0, 3)
+                        .mapToObj(i ->
+                                "{\"id\":\"n%d\",\"addr\":\"%s:%d\"}"
+                                        .formatted(i + 1, HOST, ports.get(i)))
+                        .collect(Collectors.joining(","));
+        Path file =
+                Files.writeString(
+                        folder.resolve("nodes.json"),
+                        "{\"nodes\":[" + nodes + "],\"vnodes\":64,\"n\":3,\"r\":2,\"w\":2}");
+        ProcessHandle dashboard =
+                start(
+                        RealProcess.java(),
+                        "-jar",
+                        RealProcess.jar().toString(),
+                        "--config=" + file,
+                        "--listen=" + HOST + ":" + ports.getLast());
+        PeerLoad load = ready(PeerProtocol.MINI_DYNAMO, ports.subList(0, 3));
+        List<ProcessHandle> servers =
+                dashboard
+                        .children()
+                        .filter(child ->
+                                child.info().commandLine().orElse("").contains("--supervised"))
+                        .toList();
+        return new Store("Mini Dynamo, three nodes", load, servers);
+    }
+
+    private Store redis() throws IOException {
+        List<Integer> ports = RealFolder.freePorts(3);
+        List<ProcessHandle> servers = new ArrayList<>();
+        for (int port : ports) {
+            List<String> command =
+                    new ArrayList<>(
+                            List.of(
+                                    ExternalProgram.REDIS.require().toString(),
+                                    "--bind",
+                                    HOST,
+                                    "--port",
+                                    "" + port));
+            command.addAll(List.of("--save", "", "--appendonly", "yes", "--appendfsync", "always"));
+            if (port != ports.getFirst()) {
+                command.addAll(List.of("--replicaof", HOST, "" + ports.getFirst()));
+            }
+            servers.add(start(command.toArray(String[]::new)));
+        }
+        return new Store(
+                "Redis, a primary and two replicas",
+                ready(PeerProtocol.REDIS, ports.subList(0, 1)),
+                servers);
+    }
+
+    private Store etcd() throws IOException {
+        List<Integer> ports = RealFolder.freePorts(6);
+        List<String> urls = ports.stream().map(port -> "http://" + HOST + ":" + port).toList();
+        String members = "e0=%s,e1=%s,e2=%s".formatted(urls.get(3), urls.get(4), urls.get(5));
+        List<ProcessHandle> servers = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            servers.add(
+                    start(
+                            ExternalProgram.ETCD.require().toString(),
+                            "--name=e" + i,
+                            "--initial-cluster=" + members,
+                            "--listen-client-urls=" + urls.get(i),
+                            "--advertise-client-urls=" + urls.get(i),
+                            "--listen-peer-urls=" + urls.get(3 + i),
+                            "--initial-advertise-peer-urls=" + urls.get(3 + i)));
+        }
+        return new Store(
+                "etcd, three members", ready(PeerProtocol.ETCD, ports.subList(0, 3)), servers);
+    }
+
+    private ProcessHandle start(String... command) throws IOException {
+        Path own = Files.createDirectory(folder.resolve("server-" + started.size()));
+        started.add(
+                new ProcessBuilder(command)
+                        .directory(own.toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(own.resolve("log").toFile())
+                        .start());
+        return started.getLast().toHandle();
+    }
+
+    private static PeerLoad ready(PeerProtocol protocol, List<Integer> ports) {
+        for (int port : ports) {
+            await().atMost(Duration.ofMinutes(2))
+                    .ignoreExceptions()
+                    .untilAsserted(() -> {
+                        try (PeerProtocol.Connection connection = protocol.connect(port)) {
+                            connection.write("ready", "yes");
+                        }
+                    });
+        }
+        return new PeerLoad(protocol, ports);
+    }
+}
