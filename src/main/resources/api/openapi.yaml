@@ -39,6 +39,8 @@ paths:
         - $ref: "#/components/parameters/explain"
         - $ref: "#/components/parameters/ifNoneMatch"
         - $ref: "#/components/parameters/ifMatch"
+        - $ref: "#/components/parameters/ifModifiedSince"
+        - $ref: "#/components/parameters/ifUnmodifiedSince"
       responses:
         "200": { $ref: "#/components/responses/Value" }
         "300": { $ref: "#/components/responses/Siblings" }
@@ -91,14 +93,15 @@ paths:
       requestBody: &valueBody
         required: true
         description: The value. It has at most 1 MiB, or what `dynamo.max-value-bytes` sets.
+        # Generated clients take the first type, so it must allow any bytes.
         content:
           application/octet-stream:
-            schema: {}
+            schema: { type: string, format: binary }
           text/plain:
             schema: { type: string }
             example: world
           "*/*":
-            schema: {}
+            schema: { type: string, format: binary }
       responses: &putResponses
         "200": { $ref: "#/components/responses/ExplainedWrite" }
         "204": { $ref: "#/components/responses/Written" }
@@ -149,13 +152,12 @@ paths:
           schema: { type: string, minLength: 1, maxLength: 1024 }
         - name: prefix
           in: query
-          description: Lists only keys that begin with these bytes, percent-encoded.
+          description: Lists only keys that begin with these bytes, percent-encoded, such as `user/`.
           schema: { type: string, maxLength: 1024 }
-          example: user/
         - name: limit
           in: query
-          description: The maximum number of keys on the page.
-          schema: { type: integer, minimum: 1, maximum: 1000, default: 100 }
+          description: The maximum number of keys on the page. The default is 100.
+          schema: { type: integer, minimum: 1, maximum: 1000 }
         - name: cursor
           in: query
           description: The cursor of the previous page.
@@ -167,6 +169,8 @@ paths:
         - $ref: "#/components/parameters/explain"
         - $ref: "#/components/parameters/ifNoneMatch"
         - $ref: "#/components/parameters/ifMatch"
+        - $ref: "#/components/parameters/ifModifiedSince"
+        - $ref: "#/components/parameters/ifUnmodifiedSince"
       responses:
         "200":
           description: A page of keys, or the value of `key`.
@@ -262,11 +266,25 @@ paths:
         "403": { $ref: "#/components/responses/Forbidden" }
         "503": { $ref: "#/components/responses/Health" }
 
+  /actuator/health/liveness:
+    get:
+      tags: [looking inside]
+      operationId: liveness
+      summary: Check whether the process works, or should be restarted
+      security: []
+      responses:
+        "200": { $ref: "#/components/responses/Health" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "503": { $ref: "#/components/responses/Health" }
+
   /actuator/health/readiness:
     get:
       tags: [looking inside]
       operationId: readiness
-      summary: Check whether the log is replayed, the ring is loaded, and the node serves requests
+      summary: Check whether clients should use this node
+      description: |
+        A node becomes ready when the cluster has accepted it, and it and enough other nodes may answer reads. It does not wait for
+        them if a node is down. It then stays ready until it stops or leaves the ring.
       security: []
       responses:
         "200": { $ref: "#/components/responses/Health" }
@@ -350,9 +368,8 @@ components:
     timeout:
       name: timeout
       in: query
-      description: How long the request may take, in milliseconds.
-      schema: { type: integer, minimum: 1, maximum: 60000, default: 2000 }
-      example: 2000
+      description: How long the request may take, in milliseconds. The default is 2000.
+      schema: { type: integer, minimum: 1, maximum: 60000 }
     ttl:
       name: ttl
       in: query
@@ -363,7 +380,7 @@ components:
       in: query
       description: Returns what each replica did, as JSON, instead of the usual answer.
       allowEmptyValue: true
-      schema: { type: boolean, default: false }
+      schema: { type: boolean }
     context:
       name: Dynamo-Context
       in: header
@@ -382,6 +399,16 @@ components:
       in: header
       description: The ETag of the version that the client wants. Several ETags or `*` are allowed.
       schema: { type: string, pattern: '^(\*|(W/)?"[^"]*"(, *(W/)?"[^"]*")*)$' }
+    ifModifiedSince:
+      name: If-Modified-Since
+      in: header
+      description: The `Last-Modified` of the version that the client has. Ignored if `If-None-Match` is sent, or if it is not a date.
+      schema: { type: string }
+    ifUnmodifiedSince:
+      name: If-Unmodified-Since
+      in: header
+      description: Refuses a value that was written after this date. Ignored if `If-Match` is sent, or if it is not a date.
+      schema: { type: string }
 
   headers:
     ETag:
@@ -406,11 +433,11 @@ components:
     DynamoContext:
       description: For keys that keep siblings, the context with which to repeat the write, so that it replaces the first attempt.
       required: false
-      schema: { type: string }
+      schema: { type: string, maxLength: 3000 }
     ReadContext:
       description: For keys that keep siblings, which values this answer contains. Send it with the write that replaces them.
       required: false
-      schema: { type: string }
+      schema: { type: string, maxLength: 3000 }
     RetryAfter:
       description: Seconds to wait before a retry.
       schema: { type: string }
@@ -424,7 +451,7 @@ components:
       headers: *valueHeaders
       content:
         "*/*":
-          schema: {}
+          schema: { type: string, format: binary }
     Siblings:
       description: |
         The key keeps siblings, and has several values from concurrent writes. They are returned as `multipart/mixed` if the request
@@ -472,7 +499,7 @@ components:
       description: The node does not know the name in the `Host` header, or the request comes from a page of another web site.
       content: *problem
     OtherVersion:
-      description: The value has another version than the one in `If-Match`.
+      description: The value has another version than the one in `If-Match`, or is newer than `If-Unmodified-Since`.
       headers:
         Dynamo-Context: { $ref: "#/components/headers/ReadContext" }
       content: *problem
@@ -575,7 +602,7 @@ components:
           type: string
           enum: [ack, superseded, hinted, newest, stale, missing, refused, failed, down, unasked, pending]
         version: { type: string }
-        elapsedMicros: { type: integer }
+        elapsedMicros: { type: integer, format: int64 }
         detail: { type: string }
     Sibling:
       type: object
@@ -587,9 +614,9 @@ components:
         valueBase64: { type: string }
         contentType: { type: string }
         version: { type: string }
-        writer: { type: string, description: The replica that stored the value first. }
-        writtenAtMillis: { type: integer }
-        expiresAtMillis: { type: integer }
+        writer: { type: string, description: The node that coordinated the write. }
+        writtenAtMillis: { type: integer, format: int64 }
+        expiresAtMillis: { type: integer, format: int64 }
     Explained:
       type: object
       additionalProperties: false
@@ -604,7 +631,7 @@ components:
         mode: { type: string, enum: [sloppy, strict] }
         required: { type: integer }
         consistency: { type: string, enum: [sloppy, strict] }
-        latencyMicros: { type: integer }
+        latencyMicros: { type: integer, format: int64 }
         outcome:
           type: string
           enum: [written, conflict, rejected, indeterminate, disk full, found, not found, unavailable]
@@ -612,11 +639,11 @@ components:
         acknowledged: { type: integer }
         version: { type: string }
         writer: { type: string }
-        writtenAtMillis: { type: integer }
+        writtenAtMillis: { type: integer, format: int64 }
         contentType: { type: string }
         valueBytes: { type: integer }
         valueBase64: { type: string }
-        expiresAtMillis: { type: integer }
+        expiresAtMillis: { type: integer, format: int64 }
         siblings: { type: array, items: { $ref: "#/components/schemas/Sibling" } }
         context: { type: string }
         replicas: { type: array, items: { $ref: "#/components/schemas/Replica" } }
@@ -647,7 +674,7 @@ components:
               keyEncoded: { type: string }
               version: { type: string }
               valueBytes: { type: integer }
-              writtenAtMillis: { type: integer }
+              writtenAtMillis: { type: integer, format: int64 }
         cursor:
           type: [string, "null"]
           description: The cursor of the next page; null on the last page.

@@ -2,6 +2,10 @@ package dev.minidynamo.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Response;
+
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -76,6 +80,36 @@ class ContractIT {
             assertThat(page).contains("/swagger-ui/" + file);
             String url = cluster.url("n1") + "/swagger-ui/" + file;
             assertThat(cluster.send("GET", url, null).statusCode()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void theRequestsThatThePageFillsInSucceed() {
+        try (Chromium chromium = new Chromium()) {
+            Page page = chromium.open(cluster.url("n1") + "/");
+            assertThat(execute(page, "put").status()).isEqualTo(204);
+            assertThat(execute(page, "get").text()).isEqualTo("world");
+            assertThat(execute(page, "list").text()).contains("\"key\":\"hello\"");
+        }
+    }
+
+    private static Response execute(Page page, String operation) {
+        Locator block = page.locator(".opblock[id$='-" + operation + "']");
+        block.locator(".opblock-summary-control").click();
+        block.locator(".try-out__btn").click();
+        return page.waitForResponse(
+                response -> response.url().contains("/kv"), block.locator(".execute")::click);
+    }
+
+    /** Generators take the first type of a body, and need this schema to read and write bytes. */
+    @Test
+    void aValueIsDescribedAsBytes() {
+        Map<String, Object> put = description.operation("/kv/{key}", "put");
+        Map<String, Object> get =
+                description.map(description.operation("/kv/{key}", "get"), "responses");
+        for (Object body : List.of(put.get("requestBody"), get.get("200"))) {
+            Object first = description.map(body, "content").values().iterator().next();
+            assertThat(description.map(first, "schema")).containsEntry("format", "binary");
         }
     }
 
