@@ -15,7 +15,8 @@ import org.springframework.context.annotation.Configuration;
  * sends {@code PUT /kv/hello} to n1:
  *
  * <ol>
- *   <li>{@code KeyController} receives the request and calls the {@link QuorumCoordinator}.
+ *   <li>{@code KeyController} receives the request, and {@code KeyService} calls the {@link
+ *       QuorumCoordinator}.
  *   <li>The {@link Ring} says which nodes store the key, for example n2, n3 and n1.
  *   <li>The coordinator sends the value to these nodes. On each of them, {@code BatchController}
  *       receives it, and the {@link WalStore} writes it to the log on disk.

@@ -1,5 +1,6 @@
 package dev.minidynamo.node.api;
 
+import dev.minidynamo.node.gate.BadFormFilter;
 import dev.minidynamo.node.gate.PageGate;
 
 import org.eclipse.jetty.ee11.servlet.ServletContextHandler;
@@ -8,18 +9,43 @@ import org.eclipse.jetty.server.LowResourceMonitor;
 import org.eclipse.jetty.server.Server;
 import org.springframework.boot.jetty.servlet.JettyServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
+import org.springframework.context.annotation.Import;
+import org.springframework.web.ErrorResponse;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.List;
 
 /**
  * Configures the web server of a dashboard or agent. It puts a {@link PageGate} before the
  * servlets, and closes idle connections when there are too many.
  */
-public final class PageServer implements WebServerFactoryCustomizer<JettyServletWebServerFactory> {
+@Import(BadFormFilter.class)
+public final class PageServer
+        implements WebServerFactoryCustomizer<JettyServletWebServerFactory>, WebMvcConfigurer {
 
     private static final int REST_MILLIS = 1_000;
 
     @Override
     public void customize(JettyServletWebServerFactory factory) {
         factory.addServerCustomizers(PageServer::prepare);
+    }
+
+    /** Gives each problem document the field {@code instance}: the path of its request. */
+    @Override
+    public void addErrorResponseInterceptors(List<ErrorResponse.Interceptor> interceptors) {
+        interceptors.add((problem, _) -> {
+            var current =
+                    (ServletRequestAttributes) RequestContextHolder.currentRequestAttributes();
+            try {
+                problem.setInstance(new URI(current.getRequest().getRequestURI()));
+            } catch (URISyntaxException e) {
+                // Jetty accepts some paths that are no URI. The field is optional.
+            }
+        });
     }
 
     private static void prepare(Server server) {

@@ -1,10 +1,10 @@
 package dev.minidynamo.node.api;
 
+import dev.minidynamo.node.gate.BadFormFilter;
 import dev.minidynamo.node.keys.Problem;
 
 import jakarta.servlet.http.HttpServletResponse;
 
-import org.eclipse.jetty.http.HttpException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -39,10 +39,9 @@ class ProblemHandler {
                                     .formatted(
                                             wrong.getName(),
                                             Problem.excerpt(String.valueOf(wrong.getValue()))));
-            case HttpException jetty ->
-                    new Problem(jetty.getCode(), "the query or the form cannot be parsed");
             case ErrorResponse spring -> problemOf(spring);
-            default -> unexpected(exception);
+            default ->
+                    BadFormFilter.isBadForm(exception) ? Problem.badForm() : unexpected(exception);
         };
     }
 

@@ -130,6 +130,9 @@ record RingController(OnLoop loop, Node node) {
             @RequestParam(name = "dry-run", defaultValue = "false") boolean dryRun) {
         List<NodeId> members =
                 Stream.of(ids.split(",")).map(RingController::id).distinct().toList();
+        if (members.isEmpty()) {
+            throw Problem.badRequest("the name of a member is missing");
+        }
         for (NodeId member : members) {
             if (!node.ring().members().contains(member)) {
                 throw new Problem(

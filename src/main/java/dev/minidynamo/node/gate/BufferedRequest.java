@@ -8,12 +8,14 @@ import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
 
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 
 /** A request whose whole body is in memory, so that reading it never waits. */
 final class BufferedRequest extends Request.Wrapper {
 
     private final MemoryBudget.Reservation memory;
     private Content.Chunk unread;
+    private boolean hidesFailures;
 
     BufferedRequest(Request request, byte[] body, MemoryBudget.Reservation memory) {
         super(request);
@@ -32,6 +34,21 @@ final class BufferedRequest extends Request.Wrapper {
         Content.Chunk chunk = unread;
         unread = Content.Chunk.EOF;
         return chunk;
+    }
+
+    /**
+     * Keeps the servlets from being told that the connection has failed. Jetty would then end the
+     * request on another thread, while the event loop is still going to write its response.
+     */
+    void hideFailures() {
+        hidesFailures = true;
+    }
+
+    @Override
+    public void addFailureListener(Consumer<Throwable> listener) {
+        if (!hidesFailures) {
+            super.addFailureListener(listener);
+        }
     }
 
     /** Frees the body, which a client that reads its response slowly would keep in memory. */

@@ -17,7 +17,6 @@ import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
 
 /**
  * The gate of a node. It runs on the event loop, and takes each request through four steps:
@@ -123,7 +122,8 @@ public final class NodeGate extends Gate {
                                 callback.failed(failure);
                             });
             if (onLoop) {
-                serve(new UninterruptedRequest(buffered), collected, served);
+                buffered.hideFailures();
+                serve(buffered, collected, served);
             } else {
                 request.getContext().execute(() -> serve(buffered, collected, served));
             }
@@ -152,19 +152,5 @@ public final class NodeGate extends Gate {
                     : Problem.retryLater(
                             "the bodies of other requests or responses use all memory");
         }
-    }
-
-    /**
-     * A request whose servlet is not told when the client disconnects. Jetty would end the request
-     * on another thread, while the event loop is still going to write its response.
-     */
-    private static final class UninterruptedRequest extends Request.Wrapper {
-
-        UninterruptedRequest(Request request) {
-            super(request);
-        }
-
-        @Override
-        public void addFailureListener(Consumer<Throwable> listener) {}
     }
 }

@@ -11,6 +11,9 @@ import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.Fields;
+import org.eclipse.jetty.util.UrlEncoded;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The gate of a dashboard or agent. It refuses ambiguous paths and reads each body within limits,
@@ -53,7 +56,7 @@ public final class PageGate extends Gate {
         return true;
     }
 
-    /** Returns the limits for a request; throws a {@link Problem} if its path is not valid. */
+    /** Returns the limits for a request; throws a {@link Problem} if its URI is not valid. */
     private BodyLimits check(HttpURI uri) {
         String path = uri.getPath();
         if (path.startsWith(contextPath)
@@ -67,7 +70,19 @@ public final class PageGate extends Gate {
             }
         }
         RawKey.checkEncoding(path);
+        checkQuery(uri.getQuery());
         return forms;
+    }
+
+    /** The rules that allow any key would let Jetty replace what it cannot decode. */
+    private static void checkQuery(@Nullable String query) {
+        try {
+            if (query != null) {
+                UrlEncoded.decodeUtf8To(query, 0, query.length(), new Fields());
+            }
+        } catch (IllegalArgumentException e) {
+            throw Problem.badForm();
+        }
     }
 
     private void dispatch(BufferedRequest request, Response response, Callback callback) {

@@ -99,13 +99,14 @@ public class KeyService {
         }
         long began = clock.monotonicNanos();
         CompletableFuture<HttpAnswer> result = new CompletableFuture<>();
+        var _ = result.whenComplete((_, _) -> permits.release());
         Consumer<T> done =
                 outcome -> {
                     long micros = (clock.monotonicNanos() - began) / 1000;
                     attempt(() -> result.complete(answer.apply(outcome, micros)), result);
                 };
         loop.execute(() -> attempt(() -> operation.accept(done), result));
-        return result.whenComplete((_, _) -> permits.release());
+        return result;
     }
 
     private void attempt(Runnable task, CompletableFuture<HttpAnswer> result) {

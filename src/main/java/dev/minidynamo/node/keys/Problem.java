@@ -49,6 +49,10 @@ public final class Problem extends RuntimeException {
         return new Problem(400, detail);
     }
 
+    public static Problem badForm() {
+        return badRequest("the query or the form cannot be parsed");
+    }
+
     public static Problem bug() {
         return new Problem(500, "the request failed because of a bug; see the node's log");
     }

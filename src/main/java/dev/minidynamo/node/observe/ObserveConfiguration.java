@@ -113,6 +113,13 @@ class ObserveConfiguration {
                         true);
         mapping.setApplicationContext(context);
         mapping.afterPropertiesSet();
+        mapping.getHandlerMethods()
+                .forEach((route, links) -> {
+                    if (route.getPatternValues().contains(PATH)) { // also with a final slash
+                        var withSlash = route.mutate().paths(PATH + "/").build();
+                        mapping.registerMapping(withSlash, links.getBean(), links.getMethod());
+                    }
+                });
         return mapping;
     }
 

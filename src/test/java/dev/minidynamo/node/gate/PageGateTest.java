@@ -13,6 +13,7 @@ import jakarta.servlet.http.HttpServletRequest;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoConfiguration;
@@ -134,6 +135,20 @@ class PageGateTest {
                             .formatted(path));
             assertThat(client.answer().status()).isEqualTo(403);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"?field=%FF,a=1", "?field=%zz,a=1", ",field=%zz"})
+    void aQueryOrFormThatCannotBeParsedIsRefused(String query, String body) throws IOException {
+        RawHttp.Answer answer =
+                send("POST", query == null ? "/form" : "/form" + query, form(), body);
+        assertThat(answer.status()).isEqualTo(400);
+        assertThat(answer.text()).contains("cannot be parsed");
+    }
+
+    @Test
+    void aProblemDocumentNamesItsPath() throws IOException {
+        assertThat(send("POST", "/form", form(), "").text()).contains("\"instance\":\"/form\"");
     }
 
     @Test
