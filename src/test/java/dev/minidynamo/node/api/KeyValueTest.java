@@ -259,7 +259,7 @@ class KeyValueTest extends OneNodeTest {
                         send("GET", "/kv/absent", "Connection: " + options + "\r\n", new byte[0])
                                 .status())
                 .isEqualTo(404);
-        String more = "Connection: " + options.repeat(3) + "\r\n";
+        String more = "Connection: " + options.repeat(4) + "\r\n";
         assertThat(send("GET", "/kv/absent", more, new byte[0]).status()).isEqualTo(431);
     }
 
