@@ -7,6 +7,9 @@ const HOP_MILLIS = 550;
 const MAX_MOVING = 24;
 const MAX_LETTERS = 10;
 
+/** Above this rate no write moves: nobody could follow them, and the nodes may need the processor. */
+const MAX_REQUESTS_PER_SECOND = 200;
+
 /** The nodes report once a second. A write is shown up to this much later, so that writes keep their distance. */
 const DELAY_MILLIS = 900;
 
@@ -20,9 +23,11 @@ const DELAY_MILLIS = 900;
 
 /** @type {Set<string>} */
 let seen;
+let busy = false;
 
 export function startRequests() {
   seen = new Set(deliveries().map(({ id }) => id));
+  on("delta", ({ sample }) => sample && (busy = sample.ops > MAX_REQUESTS_PER_SECOND));
   on("copies", showWrites);
   on("part", (place) => place === "console-result" && showRead());
 }
@@ -31,7 +36,7 @@ const deliveries = () => [...document.querySelectorAll(".deliveries > g")].map((
 
 function showWrites() {
   const all = deliveries();
-  const fresh = all.filter(({ id }) => !seen.has(id));
+  const fresh = busy ? [] : all.filter(({ id }) => !seen.has(id));
   seen = new Set(all.map(({ id }) => id));
   const oldest = Math.max(...fresh.map(({ age }) => +age));
   const begun = new Set();

@@ -70,7 +70,7 @@ public record DiskStrip(
                 size(log),
                 replay(log, node.condition() == Condition.DOWN),
                 running ? start(report.start()) : "",
-                running && hadData(report.start()) && node.uptimeMillis() < JUST_STARTED_MILLIS,
+                running && report.start().foundData() && node.uptimeMillis() < JUST_STARTED_MILLIS,
                 problems);
     }
 
@@ -92,20 +92,16 @@ public record DiskStrip(
         if (log.records() == 0) {
             return "";
         }
-        String restart = down ? "They are still on its disk. A restart " : "A restart ";
+        String restart = down ? "The log is still on its disk. A restart " : "A restart ";
         return log.snapshotBytes() == null
-                ? restart + "replays them all."
+                ? restart + "replays the whole log."
                 : "%sloads the snapshot and replays %s."
                         .formatted(restart, Words.count(log.replayRecords(), "record"));
     }
 
-    private static boolean hadData(StoreStatus.Start start) {
-        return start.snapshotKeys() != null || start.recovery().records() > 0;
-    }
-
     private static String start(StoreStatus.Start start) {
         Long keys = start.snapshotKeys();
-        return !hadData(start)
+        return !start.foundData()
                 ? ""
                 : "At its start it %sreplayed %s, in %s ms."
                         .formatted(

@@ -179,13 +179,16 @@ record Headline(ClusterSnapshot snapshot) {
             CopiesReport report = snapshot.copies().of(node.view().id()).report();
             if (report != null
                     && report.hintsReceived() > 0
-                    && report.start().recovery().records() > 0
+                    && report.start().foundData()
                     && report.startedMillis() == node.report().startedMillis()
                     && node.uptimeMillis() < BACK_MILLIS) {
                 return Optional.of(
-                        "%s is back: it replayed %s from its disk, then received %s"
+                        "%s is back: it %sreplayed %s from its disk, then received %s"
                                 .formatted(
                                         node.id(),
+                                        report.start().snapshotKeys() == null
+                                                ? ""
+                                                : "loaded a snapshot and ",
                                         Words.count(report.start().recovery().records(), "record"),
                                         Words.count(report.hintsReceived(), "hint")));
             }

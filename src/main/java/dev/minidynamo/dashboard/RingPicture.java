@@ -100,7 +100,7 @@ record RingPicture(List<Node> nodes, List<Line> lines) {
     /** Returns the position of the label of a key at this angle, for {@code transform} in SVG. */
     public String labelAt(double degrees) {
         double angle = Math.toRadians(degrees);
-        double x = Math.clamp(CENTRE + 376 * Math.sin(angle), 110, 690);
+        double x = Math.clamp(CENTRE + 376 * Math.sin(angle), 75, 725);
         return String.format(
                 Locale.ROOT, "translate(%.0f %.0f)", x, CENTRE - 376 * Math.cos(angle));
     }

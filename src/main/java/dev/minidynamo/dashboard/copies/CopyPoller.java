@@ -70,7 +70,7 @@ public final class CopyPoller {
         };
     }
 
-    private synchronized CopiesReport.Query query() {
+    synchronized CopiesReport.Query query() {
         List<byte @Nullable []> keys = new ArrayList<>();
         Stream.concat(rows.keys().stream(), chosenUntil.keySet().stream())
                 .distinct()

@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 public final class CopiesController {
 
     /** Limits the reads that wait for a disk that hangs. */
-    private static final int MAX_READS = 8;
+    static final int MAX_READS = 8;
 
     private static final int MAX_CURSOR = 0xffff;
 

@@ -41,7 +41,12 @@ public record StoreStatus(
      * @param snapshotKeys the number of keys in the snapshot; null if no snapshot was loaded
      */
     public record Start(
-            long millis, @Nullable Long snapshotKeys, Recovery recovery, List<String> notes) {}
+            long millis, @Nullable Long snapshotKeys, Recovery recovery, List<String> notes) {
+
+        public boolean foundData() {
+            return snapshotKeys != null || recovery.records() > 0;
+        }
+    }
 
     /** The last snapshot since the start, and the bytes of log that it does not cover. */
     public record Snapshot(

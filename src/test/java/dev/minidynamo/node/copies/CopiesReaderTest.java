@@ -1,6 +1,11 @@
 package dev.minidynamo.node.copies;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.CALLS_REAL_METHODS;
+import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.mock;
 
 import dev.minidynamo.client.CopiesReport;
 import dev.minidynamo.client.CopiesReport.KeyState;
@@ -11,9 +16,11 @@ import dev.minidynamo.model.Cell;
 import dev.minidynamo.model.Key;
 import dev.minidynamo.model.NodeId;
 import dev.minidynamo.model.Version;
+import dev.minidynamo.model.ports.Scheduler;
 import dev.minidynamo.model.protocol.Reply;
 import dev.minidynamo.model.protocol.Request;
 import dev.minidynamo.model.protocol.Request.Cause;
+import dev.minidynamo.node.api.OnLoop;
 import dev.minidynamo.simulator.sim.ClusterObserver;
 import dev.minidynamo.simulator.sim.Shape;
 import dev.minidynamo.simulator.sim.SimNode;
@@ -189,6 +196,20 @@ class CopiesReaderTest {
         assertThat(after.bytes()).isEqualTo(before.bytes() / 12);
         restart();
         assertThat(report().start().recovery().records()).isOne();
+    }
+
+    /** Simulated time stands still, so no read ends. */
+    @Test
+    void onlyAFewReadsWaitForADiskThatHangs() {
+        Scheduler atOnce = mock(Scheduler.class, CALLS_REAL_METHODS);
+        doAnswer(call -> atOnce.attempt(call.getArgument(0))).when(atOnce).execute(any());
+        CopiesController controller = new CopiesController(new OnLoop(atOnce, 1), node());
+        CopiesReport.Query query = new CopiesReport.Query(List.of());
+
+        for (int i = 0; i < CopiesController.MAX_READS; i++) {
+            assertThatThrownBy(() -> controller.copies(query)).hasMessageContaining("not finish");
+        }
+        assertThatThrownBy(() -> controller.copies(query)).hasMessageContaining("too many reads");
     }
 
     @Test

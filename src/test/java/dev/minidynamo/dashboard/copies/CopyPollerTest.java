@@ -1,0 +1,22 @@
+package dev.minidynamo.dashboard.copies;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.client.NodeHttp;
+import dev.minidynamo.model.Key;
+
+import org.junit.jupiter.api.Test;
+
+class CopyPollerTest {
+
+    @Test
+    void manyPagesCannotChooseMoreKeysThanANodeAccepts() {
+        CopyPoller poller = new CopyPoller(new NodeHttp(null, null, null));
+
+        for (int i = 0; i < 100; i++) {
+            poller.choose(Key.utf8("k" + i));
+        }
+
+        assertThat(poller.query().keys()).hasSize(CopyPoller.MAX_CHOSEN);
+    }
+}
