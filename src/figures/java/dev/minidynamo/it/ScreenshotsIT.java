@@ -119,7 +119,7 @@ class ScreenshotsIT {
         Page page = page(theme);
         seen(page.locator("#node-n2")).hasAttribute("data-condition", "down");
         seen(page.locator("#copies .tag")).hasCount(3);
-        seen(page.locator("#copies .why")).hasCount(0);
+        seen(page.locator("#copies").getByText("written")).hasCount(0);
         page.locator("#close-steps").click();
         return page;
     }

@@ -67,25 +67,31 @@ public record DiskStrip(
         boolean running = node.answering();
         return new DiskStrip(
                 paths(log, sliceBytes),
-                size(log),
+                size(log, running),
                 replay(log, node.condition() == Condition.DOWN),
                 running ? start(report.start()) : "",
                 running && report.start().foundData() && node.uptimeMillis() < JUST_STARTED_MILLIS,
                 problems);
     }
 
-    private static String size(LogLayout log) {
+    /** A node that no longer answers may have written more after its last report. */
+    private static String size(LogLayout log, boolean running) {
         if (log.records() == 0) {
-            return "The log is empty.";
+            return running ? "The log is empty." : "The log was empty.";
         }
         long dead = Math.max(0, log.records() - log.liveRecords());
-        long unsynced = log.unsyncedRecords();
-        return "%s (%s), %s dead, %s."
-                .formatted(
-                        Words.count(log.records(), "record"),
-                        Words.bytes(log.bytes()),
-                        dead == 0 ? "none" : Words.number(dead),
-                        unsynced == 0 ? "all synced" : Words.number(unsynced) + " not yet synced");
+        String records =
+                "%s (%s), %s dead"
+                        .formatted(
+                                Words.count(log.records(), "record"),
+                                Words.bytes(log.bytes()),
+                                dead == 0 ? "none" : Words.number(dead));
+        if (!running) {
+            return "At least " + records + ".";
+        }
+        return log.unsyncedRecords() == 0
+                ? records + ", all synced to disk."
+                : records + ", " + Words.number(log.unsyncedRecords()) + " not yet synced.";
     }
 
     private static String replay(LogLayout log, boolean down) {
@@ -95,8 +101,11 @@ public record DiskStrip(
         String restart = down ? "The log is still on its disk. A restart " : "A restart ";
         return log.snapshotBytes() == null
                 ? restart + "replays the whole log."
-                : "%sloads the snapshot and replays %s."
-                        .formatted(restart, Words.count(log.replayRecords(), "record"));
+                : "%sloads the snapshot and replays %s%s."
+                        .formatted(
+                                restart,
+                                down ? "at least " : "",
+                                Words.count(log.replayRecords(), "record"));
     }
 
     private static String start(StoreStatus.Start start) {

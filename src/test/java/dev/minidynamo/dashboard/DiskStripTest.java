@@ -46,7 +46,7 @@ class DiskStripTest {
         assertThat(large.paths()).isEqualTo(small.paths());
         assertThat(small.paths().bars().split("z")).hasSize(20);
         assertThat(small.paths().mark()).isEqualTo("M61.0 0V24");
-        assertThat(small.size()).isEqualTo("80 records (5.0 KiB), 40 dead, all synced.");
+        assertThat(small.size()).isEqualTo("80 records (5.0 KiB), 40 dead, all synced to disk.");
         assertThat(large.size()).startsWith("80,000,000 records (5.0 GiB), 40,000,000 dead");
         assertThat(small.replay())
                 .isEqualTo("A restart loads the snapshot and replays 40 records.");

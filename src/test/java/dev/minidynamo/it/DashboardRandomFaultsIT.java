@@ -132,7 +132,7 @@ class DashboardRandomFaultsIT {
         assertThat(promised)
                 .as("%s", history)
                 .containsPattern(
-                        "replays %d record|Compact %d record.*replays the whole log"
+                        "replays (at least )?%d record|Compact (At least )?%d record.*replays the whole log"
                                 .formatted(records, records));
     }
 

@@ -64,7 +64,8 @@ abstract class DashboardTable {
         onFirstScreen(page.cell("lunch", "n1"), "fish hint for n2: fish");
         onFirstScreen(page.find(".hints [data-node=n2]"), "1 waits for it on n1");
         onFirstScreen(
-                disk, "still on its disk. A restart loads the snapshot and replays 1 record.");
+                disk,
+                "still on its disk. A restart loads the snapshot and replays at least 1 record.");
         onFirstScreen(page.find(".held[data-node=n1] .tag"), "for n2: fish");
         seen(page.find("#headline"))
                 .hasText("n2 is down, but writes go on; n1 keeps 1 hint for n2.");
