@@ -7,6 +7,7 @@ import dev.minidynamo.chaos.ChaosHistory;
 import dev.minidynamo.cli.bench.BenchResult;
 import dev.minidynamo.cli.bench.Workload;
 import dev.minidynamo.it.RealCluster;
+import dev.minidynamo.storage.store.StoreFilling;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,8 +65,10 @@ class JoiningIT {
     @ParameterizedTest
     @ValueSource(ints = {100_000, 1_000_000})
     void timeAndMemoryGrowWithTheKeys(int keys) {
-        try (RealCluster cluster = Load.plan(3).start()) {
-            Load.of(cluster, Workload.W).keys(keys).store(cluster);
+        try (RealCluster cluster =
+                Load.plan(3)
+                        .data((node, folder) -> StoreFilling.fill(folder, "test", node, keys, 100))
+                        .start()) {
             Duration cpuBefore = Load.cpu(cluster);
             long start = System.nanoTime();
             cluster.join("n4");
@@ -95,11 +98,12 @@ class JoiningIT {
         for (double left = cluster.metric(metric); left > 0; left = cluster.metric(metric)) {
             changed = left == before ? changed : System.nanoTime();
             before = left;
+
             longest = Math.max(longest, since(changed));
             assertThat(longest)
                     .as("seconds without progress of " + metric)
                     .isLessThan(MAX_STALL_SECONDS);
-            LockSupport.parkNanos(500_000_000);
+            LockSupport.parkNanos(2_000_000_000);
         }
         return longest;
     }

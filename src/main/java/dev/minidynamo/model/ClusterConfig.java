@@ -107,7 +107,7 @@ public record ClusterConfig(
      * for a certain {@code n}.
      */
     public ClusterConfig withQuorumsOf(ClusterConfig other) {
-        return other.n == n
+        return other.n == n && !hasQuorumsOf(other)
                 ? new ClusterConfig(cluster, nodes, vnodes, n, other.r, other.w, siblings)
                 : this;
     }

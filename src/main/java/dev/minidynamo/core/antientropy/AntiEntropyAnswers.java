@@ -90,12 +90,12 @@ public record AntiEntropyAnswers(
                         given.merge(from, (long) cells.size(), Long::sum);
                         onReply.accept(new Reply.Cells(cells));
                     };
-            read(new ArrayDeque<>(request.tokens()), FETCH_BYTES, cells, done);
+            read(new ArrayDeque<>(request.tokens()), FETCH_BYTES, cells, new ReadPacer(node), done);
         }
     }
 
-    /** Reads one cell in each task, so that a slow disk does not delay heartbeats (P12). */
-    private void read(Deque<Long> tokens, long room, List<KeyCell> cells, Runnable done) {
+    private void read(
+            Deque<Long> tokens, long room, List<KeyCell> cells, ReadPacer pacer, Runnable done) {
         if (tokens.isEmpty() || room <= 0) {
             done.run();
             return;
@@ -106,7 +106,7 @@ public record AntiEntropyAnswers(
                     List<KeyCell> found = node.store().byToken(token);
                     cells.addAll(found);
                     long left = room - found.stream().mapToLong(Round::bytesOf).sum();
-                    node.scheduler().execute(() -> read(tokens, left, cells, done));
+                    pacer.next(() -> read(tokens, left, cells, pacer, done));
                 };
         node.store().onceReadable(token, read, done);
     }

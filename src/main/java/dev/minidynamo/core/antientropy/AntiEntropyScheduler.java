@@ -3,6 +3,7 @@ package dev.minidynamo.core.antientropy;
 import dev.minidynamo.core.hints.CellsForOthers;
 import dev.minidynamo.core.membership.FailureDetector.Liveness;
 import dev.minidynamo.core.replica.MayAnswer;
+import dev.minidynamo.core.ring.Partitions;
 import dev.minidynamo.core.ring.Ring;
 import dev.minidynamo.model.Key;
 import dev.minidynamo.model.Membership;
@@ -208,7 +209,10 @@ public class AntiEntropyScheduler {
     }
 
     private void begin(NodeId peer) {
-        MerkleWalk walk = new MerkleWalk(tree, peer, node.store()::leaf, tree.shared(peer));
+        // New partitions are left to PartitionTransfer, or their keys would be fetched twice.
+        BitSet inTransfer = Partitions.and(catchUp.partitions.toCopy, catchUp.partitions.gained);
+        BitSet wanted = Partitions.without(tree.shared(peer), inTransfer);
+        MerkleWalk walk = new MerkleWalk(tree, peer, node.store()::leaf, wanted);
         Round round = new Round(node, peer, walk, this::isRipe);
         with(peer).underWay = round;
         round.start(() -> ended(round));

@@ -57,15 +57,14 @@ final class OwnershipHandoff {
         }
         progressed = false;
         underWay = 1;
-        next();
+        next(new ReadPacer(node));
     }
 
     private int batchSize() {
         return Math.min(AT_ONCE, node.options().maxKeysPerSecond());
     }
 
-    /** Reads one copy in each task, so that a slow disk does not delay heartbeats (P12). */
-    private void next() {
+    private void next(ReadPacer pacer) {
         Long token = tokens.poll();
         if (token == null || stopped) {
             ended(false);
@@ -78,7 +77,7 @@ final class OwnershipHandoff {
                     _ -> OwnNode.write(stored),
                     replies -> dropIf(replies.values().stream().allMatch(Reply::isStored), stored));
         }
-        node.scheduler().execute(this::next);
+        pacer.next(() -> next(pacer));
     }
 
     private void dropIf(boolean everyOwnerHasIt, KeyCell stored) {

@@ -20,6 +20,10 @@ import java.util.Map;
 final class PartitionTransfer {
 
     private static final int SLICE_PARTITIONS = 512;
+
+    /** A partition counts as copied only at the end of a round, so rounds are short. */
+    private static final int MAX_KEYS_PER_ROUND = 2_000;
+
     private static final long RETRY_MILLIS = 1_000;
 
     private final OwnNode node;
@@ -95,12 +99,21 @@ final class PartitionTransfer {
         }
     }
 
-    /** Returns the first of these partitions. Prefers those that no other round is copying. */
+    /**
+     * Returns some of these partitions. Prefers those that no other round is copying, and among
+     * them those that another owner has sent already, because one more round can complete them.
+     */
     private BitSet nextSlice(BitSet candidates) {
         BitSet free = (BitSet) candidates.clone();
-        sources.values().forEach(other -> free.andNot(other.slice));
+        BitSet begun = new BitSet();
+        for (Source other : sources.values()) {
+            free.andNot(other.slice);
+            begun.or(other.tried);
+        }
+        begun.and(free);
+        BitSet best = free.isEmpty() ? candidates : free;
         BitSet slice = new BitSet();
-        (free.isEmpty() ? candidates : free).stream().limit(SLICE_PARTITIONS).forEach(slice::set);
+        (begun.isEmpty() ? best : begun).stream().limit(SLICE_PARTITIONS).forEach(slice::set);
         return slice;
     }
 
@@ -109,6 +122,7 @@ final class PartitionTransfer {
         sources.put(peer, source);
         long changes = partitions.changes;
         Round round = Round.ofAllEntries(node, tree, peer, source.slice);
+        round.endAfter(MAX_KEYS_PER_ROUND);
         source.round = round;
         round.start(() -> {
             partitions.noticeDamage();

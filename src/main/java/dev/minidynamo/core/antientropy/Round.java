@@ -41,6 +41,7 @@ final class Round {
     private final MerkleWalk walk;
     private Runnable ended = () -> {};
     private long startedMillis;
+    private int maxKeys;
     private boolean cancelled;
 
     /** The time since which this round has been waiting for the peer, or null. */
@@ -87,6 +88,12 @@ final class Round {
         this.peer = peer;
         this.walk = walk;
         this.wanted = wanted;
+        this.maxKeys = node.options().maxKeysPerRound();
+    }
+
+    /** Lowers the number of fetched keys at which this round ends. */
+    void endAfter(int keys) {
+        maxKeys = Math.min(maxKeys, keys);
     }
 
     /** Prepares a round that fetches everything that is newer on the peer, however young it is. */
@@ -232,7 +239,7 @@ final class Round {
     }
 
     private void note(Differences found) {
-        more = pulled >= node.options().maxKeysPerRound();
+        more = pulled >= maxKeys;
         compared.or(found.partitions);
         if (node.failureDetector().mayAnswer(peer)) {
             answeredFor.or(Partitions.and(found.answeredFor, found.partitions));
