@@ -22,7 +22,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -180,7 +183,7 @@ final class DeletedElsewhere {
                         case DELETED -> cells.drop(cell, judged);
                     }
                 };
-        survey(cell.key(), cells.target(), decide);
+        survey(cell, cells.target(), decide);
     }
 
     /**
@@ -188,51 +191,68 @@ final class DeletedElsewhere {
      * catch up. The target of a hint may be down: it fills the same place as the hint, so a third
      * node has a copy of an acknowledged write.
      */
-    private void survey(Key key, @Nullable NodeId target, Consumer<Verdict> done) {
+    private void survey(StoredMeta cell, @Nullable NodeId target, Consumer<Verdict> done) {
+        Key key = cell.key();
         List<NodeId> up = node.peers().stream().filter(node.failureDetector()::isUp).toList();
         boolean all =
                 node.peers().stream().allMatch(peer -> up.contains(peer) || peer.equals(target));
-        new ClusterSurvey(
-                        node,
-                        up,
-                        new Request.Inspect(key),
-                        (_, reply) -> all && holdsNothing(reply))
-                .run((replies, complete) -> {
-                    if (replies.stream()
-                            .anyMatch(
-                                    reply -> reply instanceof Inspected && !holdsNothing(reply))) {
+        Predicate<Reply> mayHold = reply -> reply instanceof Inspected held && mayHold(held, cell);
+        BiPredicate<NodeId, Reply> saysNo =
+                (_, reply) -> all && reply instanceof Inspected && !mayHold.test(reply);
+        BiConsumer<List<Reply>, Boolean> judge =
+                (replies, complete) -> {
+                    if (replies.stream().anyMatch(mayHold)) {
                         done.accept(Verdict.KEPT);
                     } else if (!all || !complete) {
                         done.accept(Verdict.UNKNOWN);
                     } else if (target == null && node.isOwner(key)) {
-                        done.accept(
-                                Verdict.DELETED); // Comparisons have shown that enough owners lack
-                        // it.
+                        // Comparisons have shown that enough owners lack this copy.
+                        done.accept(Verdict.DELETED);
                     } else {
-                        askOwners(key, up, done);
+                        askOwners(cell, up, done);
                     }
-                });
+                };
+        new ClusterSurvey(node, up, new Request.Inspect(key), saysNo).run(judge);
     }
 
-    private static boolean holdsNothing(Reply reply) {
-        return reply instanceof Inspected held && held.own() == null && held.hints().isEmpty();
+    private boolean mayHold(Inspected held, StoredMeta cell) {
+        return !held.hints().isEmpty()
+                || (held.own() != null
+                        && !(held.tombstone() && isDeletedBy(held.own().version(), cell)));
+    }
+
+    /**
+     * Whether a tombstone deletes the cell. It may be the last one, which its owner is about to
+     * remove. The version of a cart's delete does not say which values it has deleted.
+     */
+    private boolean isDeletedBy(Version tombstone, StoredMeta cell) {
+        return tombstone.isNewerThan(cell.version())
+                && !cell.siblings()
+                && !node.ring().keepsSiblings(cell.key());
     }
 
     /** Finds out whether N-W+1 owners lack a key although they have lost nothing. */
-    private void askOwners(Key key, List<NodeId> up, Consumer<Verdict> done) {
+    private void askOwners(StoredMeta cell, List<NodeId> up, Consumer<Verdict> done) {
+        Key key = cell.key();
         List<NodeId> owners = node.owners(key).stream().filter(up::contains).toList();
         node.askAll(
                 owners,
                 _ -> new Request.Read(key, null, false),
-                replies -> done.accept(verdict(replies)));
+                replies -> done.accept(verdict(cell, replies)));
     }
 
-    private Verdict verdict(Map<NodeId, Reply> ofOwners) {
+    private boolean lacks(Reply ofOwner, StoredMeta cell) {
+        return ofOwner instanceof Reply.Missing
+                || (ofOwner instanceof Reply.Found(Cell.Tombstone(Version delete))
+                        && isDeletedBy(delete, cell));
+    }
+
+    private Verdict verdict(StoredMeta cell, Map<NodeId, Reply> ofOwners) {
         ClusterConfig config = node.ring().members().config();
         long lacking =
-                ofOwners.keySet().stream()
-                        .filter(owner -> ofOwners.get(owner) instanceof Reply.Missing)
-                        .filter(owner -> !node.failureDetector().peer(owner).wasBlank())
+                ofOwners.entrySet().stream()
+                        .filter(reply -> lacks(reply.getValue(), cell))
+                        .filter(reply -> !node.failureDetector().peer(reply.getKey()).wasBlank())
                         .count();
         if (lacking > config.n() - config.w()) {
             return Verdict.DELETED;

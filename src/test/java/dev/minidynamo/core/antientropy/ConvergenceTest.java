@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
@@ -149,15 +150,18 @@ class ConvergenceTest {
         assertThat(net.node(1).antiEntropy.status().totalPushed()).isEqualTo(given);
     }
 
-    @Test
+    @ParameterizedTest(name = "{1} in a task if each takes {0} microseconds")
+    @CsvSource({"5000, 1", "0, 64"})
     @DisplayName(
-            "P12: cells for a peer are read one a task, so that a slow disk holds up no heartbeat")
-    void cellsForAPeerAreReadOneATask() {
+            "P12: few cells for a peer are read in one task, so that a slow disk holds up no"
+                    + " heartbeat")
+    void cellsForAPeerAreReadInShortTasks(int micros, int inOneTask) {
         ReplicaNet net = ReplicaNet.filled(3, 3, 2, 500);
         ReplicaNode node = net.node(1);
         int[] reads = {0};
         node.disk.setFaults((operation, path, ordinal) -> {
             reads[0] += operation == SimDisk.Operation.READ ? 1 : 0;
+            node.blockedNanos += operation == SimDisk.Operation.READ ? 1_000L * micros : 0;
             return null;
         });
         List<Long> tokens =
@@ -171,6 +175,6 @@ class ConvergenceTest {
             most = Math.max(most, reads[0] - before);
         }
         assertThat(((Reply.Cells) replies.getFirst()).cells()).hasSize(500);
-        assertThat(most).isEqualTo(1);
+        assertThat(most).isEqualTo(inOneTask);
     }
 }

@@ -7,6 +7,7 @@ import dev.minidynamo.model.Key;
 import dev.minidynamo.model.NodeId;
 import dev.minidynamo.model.SiblingLimits;
 import dev.minidynamo.model.Version;
+import dev.minidynamo.model.ports.Clock;
 import dev.minidynamo.model.ports.NodePorts;
 import dev.minidynamo.model.protocol.BatchAnswer;
 import dev.minidynamo.model.protocol.BatchCodec;
@@ -52,6 +53,9 @@ final class ReplicaNode implements Transport {
     long memoryBytes = Long.MAX_VALUE / 2;
     private SimLife life;
 
+    /** The time for which tasks have waited for the disk. */
+    long blockedNanos;
+
     ReplicaNode(ReplicaNet net, NodeId id) {
         this.net = net;
         this.id = id;
@@ -67,7 +71,7 @@ final class ReplicaNode implements Transport {
                         net.loop,
                         life,
                         disk,
-                        SimPorts.clock(net.loop, ReplicaNet.WALL_START),
+                        clock(),
                         net.random.split(),
                         fatal -> {
                             throw new AssertionError(fatal);
@@ -90,6 +94,21 @@ final class ReplicaNode implements Transport {
         if (!net.loop.runUntil(() -> alive, 10_000)) {
             throw new AssertionError(id + " did not start");
         }
+    }
+
+    private Clock clock() {
+        Clock ofLoop = SimPorts.clock(net.loop, ReplicaNet.WALL_START);
+        return new Clock() {
+            @Override
+            public long wallMillis() {
+                return ofLoop.wallMillis();
+            }
+
+            @Override
+            public long monotonicNanos() {
+                return ofLoop.monotonicNanos() + blockedNanos;
+            }
+        };
     }
 
     private void opened(WalStore opened, NodePorts ports) {

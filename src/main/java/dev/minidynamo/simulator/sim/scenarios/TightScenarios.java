@@ -75,17 +75,29 @@ public final class TightScenarios {
 
     private Shape changeRingTwice() {
         Shape shape = begin(7, 4, Shape.Traffic.STRICT, 18_000);
-        long first = (1L << (4 + random.nextInt(2))) - 1;
+        long first = random.nextInt(4) == 0 ? 0b1111 : 0b11111;
         long second =
                 ((1L << shape.nodes()) - 1)
                         & ~(random.nextInt(4) == 0 ? 0 : 1L << random.nextInt(3));
-        long at = FILLED_MILLIS + 2_000L + random.nextInt(3_000);
+        long at = FILLED_MILLIS + 1_500L + random.nextInt(2_000);
         steps.add(new Step.NewRing(FILLED_MILLIS, first, 0));
         steps.add(new Step.NewRing(at, second, 0));
+        for (int busy = 0; busy < 3; busy++) { // the first members, from which all others copy
+            long late = random.nextInt(100);
+            for (int node = 3; node < shape.nodes(); node++) {
+                fault(
+                        FILLED_MILLIS,
+                        FaultKind.SLOW_LINK,
+                        busy,
+                        node,
+                        shape.activeMillis() - FILLED_MILLIS,
+                        late);
+            }
+        }
         for (int key = 0; key < 2 * KEYS; key++) {
             request(
                     shape,
-                    at + 1_500 + random.nextInt(6_000),
+                    at + 2_000 + random.nextInt(5_000),
                     Verb.GET,
                     random.nextInt(shape.nodes()),
                     key % KEYS);
