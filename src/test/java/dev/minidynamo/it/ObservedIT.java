@@ -70,13 +70,13 @@ class ObservedIT {
     }
 
     @Test
-    void eachMetricHasADescriptionAndIsDocumented() throws IOException {
+    void eachMetricHasADescriptionAndKeepsItsName() throws IOException {
         String metrics = body("/actuator/prometheus");
         Set<String> served = names("(?m)^# TYPE (dynamo_\\w+) ", metrics);
         assertThat(served).hasSizeGreaterThan(25);
         assertThat(names("(?m)^# HELP (dynamo_\\w+) \\S", metrics)).isEqualTo(served);
-        assertThat(names("`(dynamo_\\w+)`", Files.readString(Path.of("docs/formats.md"))))
-                .isEqualTo(served);
+        assertThat(Files.readAllLines(Path.of("src/test/resources/golden/metrics.txt")))
+                .containsExactlyInAnyOrderElementsOf(served);
     }
 
     @Test

@@ -14,7 +14,7 @@ import io.micrometer.core.instrument.Tags;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/** The metrics of a node: its operations, its store and its clocks; see docs/formats.md. */
+/** The metrics of a node: its operations, its store and its clocks. */
 final class NodeMetrics {
 
     private static final double NANOS = 1e9;

@@ -18,10 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/**
- * The metrics of a node about each of its peers: hints, liveness, queues and differences; see
- * docs/formats.md.
- */
+/** The metrics of a node about each of its peers: hints, liveness, queues and differences. */
 final class PeerMetrics {
 
     private static final String PEER = "peer";
