@@ -191,7 +191,7 @@ public class NodeConfiguration {
                 snapInterval == null ? store : store.withSnapshotEvery(snapInterval.toMillis()),
                 HintOptions.of(settings.hints(), settings.sync()),
                 antiEntropy,
-                CoordinatorOptions.of(queue));
+                CoordinatorOptions.of(queue).withMaxLargeReadBytes(heap / 32));
     }
 
     /**

@@ -2,12 +2,19 @@ package dev.minidynamo.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.node.api.RawHttp;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -57,6 +64,44 @@ class HeapIT {
             assertThat(cluster.get("n1", key(first))).isEqualTo("next");
             assertHolds(cluster, acknowledged);
         }
+    }
+
+    @Test
+    void manyReadsOfALargeValueAtOnceEndNoNode() throws IOException {
+        // Two nodes own the key, so the third one gets the value through the network.
+        try (RealCluster cluster =
+                RealCluster.of(3).quorum(2, 2, 2).jvmFlags("-XX:+ExitOnOutOfMemoryError").start()) {
+            String value = "x".repeat(1 << 20);
+            assertThat(cluster.put("n1", "large", value)).isEqualTo(204);
+            for (String node : cluster.ids()) {
+                assertThat(statusesOfABurst(cluster.port(node))).contains(200).isSubsetOf(200, 503);
+            }
+            for (String node : cluster.ids()) {
+                cluster.await(
+                        "the value is served",
+                        () ->
+                                cluster.send("GET", cluster.url(node) + "/kv/large", null)
+                                        .body()
+                                        .equals(value));
+            }
+        }
+    }
+
+    private static Set<Integer> statusesOfABurst(int port) throws IOException {
+        List<RawHttp.Kept> clients = new ArrayList<>();
+        for (int i = 0; i < 500; i++) {
+            clients.add(new RawHttp.Kept(port));
+        }
+        for (RawHttp.Kept client : clients) {
+            client.send("GET /kv/large HTTP/1.1\r\nHost: localhost\r\n\r\n");
+        }
+        Set<Integer> statuses = new TreeSet<>();
+        for (RawHttp.Kept client : clients) {
+            try (client) {
+                statuses.add(client.answer().status());
+            }
+        }
+        return statuses;
     }
 
     @Test

@@ -15,6 +15,7 @@ import dev.minidynamo.model.SiblingLimits;
  *     laptop sleeps for two weeks in the middle of a write. Meanwhile the key is deleted, and later
  *     the tombstone is removed. If the laptop then sent the write, the deleted value would come
  *     back (P7).
+ * @param maxLargeReadBytes the maximum size of the large values that this node reads at once
  */
 public record CoordinatorOptions(
         long fallbackAfterMillis,
@@ -22,7 +23,8 @@ public record CoordinatorOptions(
         long maxInFlightBytes,
         long youngMillis,
         long maxOperationMillis,
-        SiblingLimits siblingLimits) {
+        SiblingLimits siblingLimits,
+        long maxLargeReadBytes) {
 
     /**
      * Returns the default limits. A client waits for at most a minute. After that, hints and
@@ -31,6 +33,23 @@ public record CoordinatorOptions(
      */
     public static CoordinatorOptions of(long maxInFlightBytes) {
         return new CoordinatorOptions(
-                400, 500, maxInFlightBytes, 1_000, 120_000, SiblingLimits.DEFAULT);
+                400,
+                500,
+                maxInFlightBytes,
+                1_000,
+                120_000,
+                SiblingLimits.DEFAULT,
+                maxInFlightBytes);
+    }
+
+    public CoordinatorOptions withMaxLargeReadBytes(long bytes) {
+        return new CoordinatorOptions(
+                fallbackAfterMillis,
+                maxDriftMillis,
+                maxInFlightBytes,
+                youngMillis,
+                maxOperationMillis,
+                siblingLimits,
+                bytes);
     }
 }

@@ -1,5 +1,6 @@
 package dev.minidynamo.core.coordinator;
 
+import dev.minidynamo.core.replica.LargeReadLimit;
 import dev.minidynamo.model.Cell;
 import dev.minidynamo.model.Key;
 import dev.minidynamo.model.Version;
@@ -224,6 +225,9 @@ abstract class Operation<O> {
             coordinator.ports.stamps().observe(cell.version());
             Cell needed = keep(cell);
             if (!answered) {
+                if (LargeReadLimit.isLarge(needed) && coordinator.inFlight.isFull()) {
+                    return LargeReadLimit.NO_MEMORY;
+                }
                 hold(needed.valueBytes());
             }
             return new Reply.Found(needed);

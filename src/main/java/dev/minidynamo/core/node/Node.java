@@ -5,6 +5,7 @@ import dev.minidynamo.core.antientropy.TombstoneReaper;
 import dev.minidynamo.core.coordinator.QuorumCoordinator;
 import dev.minidynamo.core.hints.HintManager;
 import dev.minidynamo.core.membership.FailureDetector;
+import dev.minidynamo.core.replica.LargeReadLimit;
 import dev.minidynamo.core.replica.MayAnswer;
 import dev.minidynamo.core.replica.Replica;
 import dev.minidynamo.core.ring.Ring;
@@ -44,6 +45,7 @@ public record Node(
         AntiEntropyScheduler antiEntropy,
         TombstoneReaper reaper,
         Replica replica,
+        LargeReadLimit largeReads,
         QuorumCoordinator coordinator,
         NodeWatch watch,
         long startedMillis)
@@ -108,7 +110,12 @@ public record Node(
             case Request.Write write -> replica.write(write, onReply);
             case Request.Update update -> onReply.accept(coordinator.answer(update));
             case Request.Read read ->
-                    antiEntropy.onceReadable(read.key(), () -> replica.read(read, onReply));
+                    antiEntropy.onceReadable(
+                            read.key(),
+                            () ->
+                                    replica.read(
+                                            read,
+                                            reply -> onReply.accept(largeReads.admit(reply))));
             case Request.Scan scan -> replica.scan(scan, onReply);
             case Request.Inspect(Key key) -> onReply.accept(replica.inspect(key));
             case Request.Ping _ ->

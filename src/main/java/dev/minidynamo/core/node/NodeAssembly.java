@@ -7,6 +7,7 @@ import dev.minidynamo.core.coordinator.CoordinatorPorts;
 import dev.minidynamo.core.coordinator.QuorumCoordinator;
 import dev.minidynamo.core.hints.HintManager;
 import dev.minidynamo.core.membership.FailureDetector;
+import dev.minidynamo.core.replica.LargeReadLimit;
 import dev.minidynamo.core.replica.MayAnswer;
 import dev.minidynamo.core.replica.Replica;
 import dev.minidynamo.core.ring.Ring;
@@ -99,6 +100,8 @@ public class NodeAssembly {
                                 mayAnswer(antiEntropy),
                                 bound,
                                 own.siblingLimits()),
+                        new LargeReadLimit(
+                                ports.scheduler(), options.coordinator().maxLargeReadBytes()),
                         coordinator(own, bound),
                         new NodeWatch(ports),
                         ports.clock().wallMillis());

@@ -117,6 +117,7 @@ public final class SimOptions {
                 usual.maxInFlightBytes(),
                 YOUNG_MILLIS,
                 maxOperationMillis,
-                limits);
+                limits,
+                usual.maxLargeReadBytes());
     }
 }

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * A log on disk with the newest cell of each key, and an index in memory with the position of each
@@ -265,12 +266,24 @@ public final class CellLog {
 
     /** Reads records on a worker. The result contains null for each record that cannot be read. */
     void readRecords(List<Place> places, Consumer<List<@Nullable ByteBuffer>> done) {
+        readRecords(places, payloads -> payloads, done);
+    }
+
+    /** Reads records on a worker and drops them, so that the operating system has them cached. */
+    void cacheRecords(List<Place> places, Runnable done) {
+        readRecords(places, _ -> List.of(), _ -> done.run());
+    }
+
+    private void readRecords(
+            List<Place> places,
+            UnaryOperator<List<@Nullable ByteBuffer>> keep,
+            Consumer<List<@Nullable ByteBuffer>> done) {
         List<Supplier<@Nullable ByteBuffer>> records =
                 places.stream()
                         .map(place -> log.reading(place.position(), place.frameBytes()))
                         .toList();
         ports.reader.submit(
-                () -> records.stream().map(Supplier::get).toList(),
+                () -> keep.apply(records.stream().map(Supplier::get).toList()),
                 payloads -> {
                     if (!closed) {
                         done.accept(payloads);

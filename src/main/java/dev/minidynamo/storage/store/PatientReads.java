@@ -61,9 +61,9 @@ final class PatientReads {
                             stuck++;
                             givenUp.run();
                         });
-        cells.readRecords(
+        cells.cacheRecords(
                 records,
-                _ -> {
+                () -> {
                     patience.cancel();
                     if (late[0]) {
                         stuck--;

@@ -121,7 +121,8 @@ public final class Scenarios {
                         c.maxInFlightBytes(),
                         c.youngMillis(),
                         c.maxOperationMillis(),
-                        limits));
+                        limits,
+                        c.maxLargeReadBytes()));
     }
 
     public static String describe(Scenario scenario) {

@@ -98,7 +98,8 @@ final class ClockMutants {
                         c.maxInFlightBytes(),
                         c.youngMillis(),
                         c.maxOperationMillis(),
-                        c.siblingLimits()));
+                        c.siblingLimits(),
+                        c.maxLargeReadBytes()));
     }
 
     private static final class ForgetfulClock extends Blueprint.Production {

@@ -222,7 +222,8 @@ final class WriteMutants {
                         inFlightBytes,
                         c.youngMillis(),
                         c.maxOperationMillis(),
-                        c.siblingLimits()));
+                        c.siblingLimits(),
+                        c.maxLargeReadBytes()));
     }
 
     private static Blueprint askingFew() {
