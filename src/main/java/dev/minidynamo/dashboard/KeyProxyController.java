@@ -10,7 +10,9 @@ import static org.springframework.web.bind.annotation.RequestMethod.PUT;
 
 import dev.minidynamo.client.NodeHttp;
 import dev.minidynamo.node.guard.KnownHosts;
+import dev.minidynamo.node.keys.MemoryBudget;
 import dev.minidynamo.node.keys.Problem;
+import dev.minidynamo.node.keys.RawKey;
 import dev.minidynamo.node.keys.RawRequest;
 import dev.minidynamo.processes.ControlGuard;
 
@@ -45,6 +47,9 @@ final class KeyProxyController {
     /** Each request in progress can hold a whole value in memory. */
     static final int MAX_REQUESTS = 16;
 
+    /** The limit for all responses that clients are still reading. */
+    static final int MAX_RESPONSE_BYTES = 16 << 20;
+
     private static final Duration QUEUE_TIMEOUT = Duration.ofSeconds(2);
 
     /** Longer than the longest timeout that a client can choose. */
@@ -63,6 +68,8 @@ final class KeyProxyController {
     private final NodeHttp http;
     private final ControlGuard guard;
     private final Semaphore places = new Semaphore(MAX_REQUESTS, true);
+    private final MemoryBudget responses =
+            new MemoryBudget(MAX_RESPONSE_BYTES, MemoryBudget.SMALL_BODY_BYTES);
 
     KeyProxyController(ClusterWatch watch, NodeHttp http, ControlGuard guard) {
         this.watch = watch;
@@ -75,24 +82,43 @@ final class KeyProxyController {
             method = {GET, HEAD, PUT, DELETE, OPTIONS, POST, PATCH})
     void passOn(HttpServletRequest request, HttpServletResponse response)
             throws IOException, InterruptedException {
-        if (!ControlGuard.isForKeys(request)) { // another spelling, such as /%6Bv
-            response.sendError(HttpServletResponse.SC_NOT_FOUND);
-        } else if (!places.tryAcquire(QUEUE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-            new Problem(
-                            503,
-                            "the dashboard passes on at most "
-                                    + MAX_REQUESTS
-                                    + " requests at once; try again, or ask a node")
-                    .header("Retry-After", "1")
-                    .send(response);
-        } else {
-            try {
-                copy(askAnyNode(RawRequest.of(request), request.getContextPath()), response);
-            } catch (Problem problem) {
-                problem.send(response);
-            } finally {
-                places.release();
+        RawRequest sent = RawRequest.of(request);
+        // The request's own context path can come from X-Forwarded-Prefix.
+        String root = request.getServletContext().getContextPath();
+        if (!sent.path().startsWith(root)
+                || !RawKey.isKeyRoute(sent.path().substring(root.length()))) {
+            response.sendError(HttpServletResponse.SC_NOT_FOUND); // another spelling, such as /%6Bv
+            return;
+        }
+        MemoryBudget.Reservation memory = responses.newReservation();
+        try {
+            copy(askInTurn(sent, root, memory), response);
+        } catch (Problem problem) {
+            problem.send(response);
+        } finally {
+            memory.release();
+        }
+    }
+
+    /** Gives its place up before the response is sent, because a client may read it slowly. */
+    private NodeHttp.Answer askInTurn(
+            RawRequest request, String contextPath, MemoryBudget.Reservation memory)
+            throws InterruptedException {
+        if (!places.tryAcquire(QUEUE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+            throw Problem.retryLater(
+                    "the dashboard passes on at most "
+                            + MAX_REQUESTS
+                            + " requests at once; try again, or ask a node");
+        }
+        try {
+            NodeHttp.Answer answer = askAnyNode(request, contextPath);
+            if (!memory.growTo(answer.bytes().length)) {
+                throw Problem.retryLater(
+                        "the responses to other clients use all memory; try again, or ask a node");
             }
+            return answer;
+        } finally {
+            places.release();
         }
     }
 
@@ -111,7 +137,7 @@ final class KeyProxyController {
                 }
             }
         }
-        throw new Problem(503, "no node is up").header("Retry-After", "1");
+        throw Problem.retryLater("no node is up");
     }
 
     private static boolean wasNotSent(Throwable failure) {

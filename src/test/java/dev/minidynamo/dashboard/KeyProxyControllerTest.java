@@ -6,6 +6,7 @@ import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.options;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.mock;
@@ -16,9 +17,13 @@ import com.github.tomakehurst.wiremock.http.Fault;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 
 import dev.minidynamo.client.NodeHttp;
+import dev.minidynamo.node.keys.RawRequest;
 import dev.minidynamo.processes.ControlGuard;
 import dev.minidynamo.processes.ControlGuard.Guarded;
 
+import jakarta.servlet.ServletOutputStream;
+
+import org.eclipse.jetty.http.HttpFields;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
@@ -55,7 +61,7 @@ class KeyProxyControllerTest {
     }
 
     @BeforeEach
-    void reset() {
+    void answerWithNoContent() {
         NODE.resetAll();
         NODE.stubFor(any(anyUrl()).willReturn(aResponse().withStatus(204)));
     }
@@ -114,6 +120,48 @@ class KeyProxyControllerTest {
         } finally {
             clients.shutdownNow();
         }
+    }
+
+    @Test
+    void aForwardedPrefixDoesNotChangeTheKey() throws Exception {
+        MockHttpServletRequest request = new MockHttpServletRequest("PUT", "/db/kv/kv/abc");
+        request.setContextPath("/db");
+        request.setAttribute(
+                RawRequest.ATTRIBUTE,
+                new RawRequest("PUT", "/kv/kv/abc", null, HttpFields.EMPTY, new byte[1]));
+
+        proxy(Guarded.OPEN_DASHBOARD, node()).passOn(request, new MockHttpServletResponse());
+
+        assertThat(lastRequest().getUrl()).isEqualTo("/kv/kv/abc");
+    }
+
+    @Test
+    void aClientThatDoesNotReadHoldsUpOnlyLargeValues() throws Exception {
+        NODE.stubFor(
+                any(anyUrl())
+                        .willReturn(
+                                aResponse()
+                                        .withBody(
+                                                new byte[KeyProxyController.MAX_RESPONSE_BYTES])));
+        KeyProxyController proxy = proxy(Guarded.OPEN_DASHBOARD, node());
+        List<Integer> meanwhile = new ArrayList<>();
+        MockHttpServletResponse unread =
+                new MockHttpServletResponse() {
+                    @Override
+                    public ServletOutputStream getOutputStream() {
+                        assertThatNoException()
+                                .isThrownBy(() -> {
+                                    meanwhile.add(send(proxy, "GET").getStatus());
+                                    answerWithNoContent();
+                                    meanwhile.add(send(proxy, "GET").getStatus());
+                                });
+                        return super.getOutputStream();
+                    }
+                };
+
+        proxy.passOn(new MockHttpServletRequest("GET", "/kv/a"), unread);
+
+        assertThat(meanwhile).containsExactly(503, 204);
     }
 
     private static String node() {
