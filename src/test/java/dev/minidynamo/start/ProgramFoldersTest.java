@@ -9,8 +9,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -174,8 +176,11 @@ class ProgramFoldersTest {
     private static String resource(Path program, String name) throws IOException {
         URL[] jar = {program.resolve(ProgramFiles.JAR).toUri().toURL()};
         try (URLClassLoader loader = new URLClassLoader(jar, null)) {
-            return new String(
-                    loader.getResourceAsStream(name).readAllBytes(), StandardCharsets.UTF_8);
+            URLConnection resource = loader.getResource(name).openConnection();
+            resource.setUseCaches(false); // another thread would close a shared jar
+            try (InputStream in = resource.getInputStream()) {
+                return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            }
         }
     }
 }
