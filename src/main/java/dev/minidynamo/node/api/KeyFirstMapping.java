@@ -20,6 +20,12 @@ final class KeyFirstMapping extends RequestMappingHandlerMapping {
 
     @Override
     protected Set<String> getDirectPaths(RequestMappingInfo route) {
+        for (String pattern : route.getPatternValues()) {
+            if (pattern.startsWith(KeyRequest.PATH) && !pattern.equals(KeyController.ANY_KEY)) {
+                throw new IllegalStateException(
+                        pattern + " cannot be a route, because every path below /kv/ names a key.");
+            }
+        }
         return route.getPatternValues().contains(KeyController.ANY_KEY)
                 ? Set.of(KeyRequest.PATH)
                 : super.getDirectPaths(route);

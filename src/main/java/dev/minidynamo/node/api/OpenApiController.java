@@ -48,7 +48,7 @@ class OpenApiController {
     }
 
     /** Serves the files of Swagger UI, whose folder name contains their version. */
-    @GetMapping("/swagger-ui/{file:swagger-ui.css|swagger-ui-bundle.js}")
+    @GetMapping("/swagger-ui/{file:swagger-ui[.]css|swagger-ui-bundle[.]js}")
     void part(@PathVariable String file, HttpServletResponse response) throws IOException {
         String version =
                 PropertiesLoaderUtils.loadAllProperties(

@@ -3,32 +3,60 @@ package dev.minidynamo.node.api;
 import dev.minidynamo.node.gate.BadFormFilter;
 import dev.minidynamo.node.keys.Problem;
 
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.http.converter.HttpMessageNotReadableException;
 import org.springframework.web.ErrorResponse;
-import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.ResponseStatus;
-import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.method.annotation.MethodArgumentTypeMismatchException;
+import org.springframework.web.servlet.HandlerExceptionResolver;
+import org.springframework.web.servlet.ModelAndView;
 
 import java.io.IOException;
+import java.util.List;
 
-/** Converts the exceptions of controllers to problem details. */
-@RestControllerAdvice
-class ProblemHandler {
+/**
+ * Converts the exceptions of controllers to problem details. It is no {@code @ControllerAdvice},
+ * because it would then hide those that a developer adds.
+ *
+ * @param kind the exceptions that this instance handles
+ */
+record ProblemHandler(Class<? extends Exception> kind) implements HandlerExceptionResolver {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProblemHandler.class);
 
-    @ExceptionHandler
-    void handle(RuntimeException exception, HttpServletResponse response) throws IOException {
-        problemOf(exception).send(response);
+    /**
+     * Adds two instances to Spring's resolvers. One follows the first resolver, which calls methods
+     * with {@code @ExceptionHandler}. The other takes the checked exceptions that Spring leaves.
+     */
+    static void addTo(List<HandlerExceptionResolver> resolvers) {
+        resolvers.add(1, new ProblemHandler(RuntimeException.class));
+        resolvers.add(new ProblemHandler(Exception.class));
     }
 
-    private static Problem problemOf(RuntimeException exception) {
+    @Override
+    public @Nullable ModelAndView resolveException(
+            HttpServletRequest request,
+            HttpServletResponse response,
+            @Nullable Object handler,
+            Exception exception) {
+        if (!kind.isInstance(exception) || response.isCommitted()) {
+            return null;
+        }
+        try {
+            problemOf(exception).send(response);
+            return new ModelAndView();
+        } catch (IOException clientHasGone) {
+            return null;
+        }
+    }
+
+    private static Problem problemOf(Exception exception) {
         return switch (exception) {
             case Problem problem -> problem;
             case HttpMessageNotReadableException _ ->
@@ -39,13 +67,13 @@ class ProblemHandler {
                                     .formatted(
                                             wrong.getName(),
                                             Problem.excerpt(String.valueOf(wrong.getValue()))));
-            case ErrorResponse spring -> problemOf(spring);
+            case ErrorResponse spring -> ofSpring(spring);
             default ->
                     BadFormFilter.isBadForm(exception) ? Problem.badForm() : unexpected(exception);
         };
     }
 
-    private static Problem problemOf(ErrorResponse error) {
+    private static Problem ofSpring(ErrorResponse error) {
         String detail = error.getBody().getDetail();
         Problem problem =
                 new Problem(
@@ -55,7 +83,7 @@ class ProblemHandler {
         return problem;
     }
 
-    private static Problem unexpected(RuntimeException exception) {
+    private static Problem unexpected(Exception exception) {
         ResponseStatus status =
                 AnnotatedElementUtils.findMergedAnnotation(
                         exception.getClass(), ResponseStatus.class);

@@ -14,8 +14,8 @@ import java.util.Arrays;
  * A response that keeps what the servlets write, so that writing never waits for the client. The
  * gate sends it when the servlets have finished.
  *
- * <p>A thread of the web server may wait. So there, a stream of events and a very long body are
- * sent while they are written.
+ * <p>A thread of the web server may wait. So there, a stream of events, a very long body and what
+ * another thread writes later are sent while they are written.
  */
 final class CollectingResponse extends Response.Wrapper {
 
@@ -28,10 +28,12 @@ final class CollectingResponse extends Response.Wrapper {
     }
 
     private final boolean mayWait;
+    private final Thread serving = Thread.currentThread();
     private volatile State state = State.EMPTY;
     private byte[] bytes = BufferUtil.EMPTY_BYTES;
     private int length;
 
+    /** Must be called on the thread that calls the servlets. */
     CollectingResponse(Request request, Response response, boolean mayWait) {
         super(request, response);
         this.mayWait = mayWait;
@@ -46,7 +48,11 @@ final class CollectingResponse extends Response.Wrapper {
         if (content != null) {
             append(content);
         }
-        if (mayWait && !last && (length > MAX_BYTES_ON_THREADS || isEventStream())) {
+        if (mayWait
+                && !last
+                && (length > MAX_BYTES_ON_THREADS
+                        || isEventStream()
+                        || !Thread.currentThread().equals(serving))) {
             state = State.STREAMING;
             super.write(false, takeBody(), callback);
         } else {

@@ -1,6 +1,7 @@
 package dev.minidynamo.node.gate;
 
 import dev.minidynamo.node.keys.Problem;
+import dev.minidynamo.node.keys.RawKey;
 
 import org.eclipse.jetty.ee11.servlet.ServletHandler;
 import org.eclipse.jetty.http.HttpHeader;
@@ -42,6 +43,11 @@ public abstract sealed class Gate extends Handler.Wrapper permits NodeGate, Page
             http.setHeaderCacheCaseSensitive(true); // keeps the case of content types
             http.setFormEncodedMethods("POST"); // "curl -X PUT -d" declares its value as a form
         }
+    }
+
+    /** Throws a {@link Problem} for a forwarded prefix that Spring could not decode as a path. */
+    static void checkForwardedPrefix(Request request) {
+        request.getHeaders().getValuesList("X-Forwarded-Prefix").forEach(RawKey::checkEncoding);
     }
 
     /** Passes a request on to the servlets, on this thread. */

@@ -88,6 +88,7 @@ public final class NodeGate extends Gate {
             try {
                 // Jetty can be set to replace the Host header by a forwarded one.
                 access.check(route, Request.unWrap(request));
+                checkForwardedPrefix(request);
             } catch (Problem problem) {
                 refuse(problem);
                 return;
@@ -108,8 +109,16 @@ public final class NodeGate extends Gate {
         }
 
         private void dispatch(BufferedRequest buffered) {
-            boolean onLoop = route.threads == Route.Threads.EVENT_LOOP;
-            CollectingResponse collected = new CollectingResponse(buffered, response, !onLoop);
+            if (route.threads == Route.Threads.EVENT_LOOP) {
+                buffered.hideFailures();
+                callServlets(buffered, false);
+            } else {
+                request.getContext().execute(() -> callServlets(buffered, true));
+            }
+        }
+
+        private void callServlets(BufferedRequest buffered, boolean mayWait) {
+            CollectingResponse collected = new CollectingResponse(buffered, response, mayWait);
             Callback served =
                     Callback.from(
                             InvocationType.NON_BLOCKING,
@@ -121,12 +130,7 @@ public final class NodeGate extends Gate {
                                 buffered.release();
                                 callback.failed(failure);
                             });
-            if (onLoop) {
-                buffered.hideFailures();
-                serve(buffered, collected, served);
-            } else {
-                request.getContext().execute(() -> serve(buffered, collected, served));
-            }
+            serve(buffered, collected, served);
         }
 
         /** Sends the response, or 503 if those that clients are still reading use all memory. */

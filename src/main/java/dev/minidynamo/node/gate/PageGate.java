@@ -43,6 +43,7 @@ public final class PageGate extends Gate {
         BodyLimits limits;
         try {
             limits = check(request.getHttpURI());
+            checkForwardedPrefix(request);
         } catch (Problem problem) {
             refuse(problem, request, response, callback);
             return true;

@@ -23,10 +23,13 @@ record RouteLimits(BodyLimits body, MemoryBudget responses) {
         int valueBytes = options.bounds().valueBytes();
         int millis = options.times().bodyMillis();
         long forValues = options.bounds().bodyBytes();
+        // Small values are written even while large ones use the memory, if 1,024 of them fit.
+        int smallValue = (int) Math.min(SMALL_BODY_BYTES, forValues / 1024);
         return switch (route) {
             case KEYS ->
                     new RouteLimits(
-                            new BodyLimits(valueBytes, millis, new MemoryBudget(forValues, 0)),
+                            new BodyLimits(
+                                    valueBytes, millis, new MemoryBudget(forValues, smallValue)),
                             new MemoryBudget(forValues, SMALL_BODY_BYTES));
             case BATCHES -> sharing(heap / 4, (int) Math.min(MAX_BATCH_BYTES, heap / 4), millis);
             case CONTENTS -> sharing(heap / 32, MAX_KEY_LIST_BYTES, millis);

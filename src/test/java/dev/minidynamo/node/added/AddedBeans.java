@@ -12,18 +12,24 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Profile;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
+import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ConcurrentModificationException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -80,6 +86,35 @@ class AddedBeans implements WebMvcConfigurer {
     @GetMapping("/added/gone")
     void gone() {
         throw new GoneException();
+    }
+
+    @GetMapping("/added/conflict")
+    void conflict() {
+        throw new ConcurrentModificationException();
+    }
+
+    @Profile("added-beans")
+    @RestControllerAdvice
+    static class Advice {
+
+        @ExceptionHandler(ConcurrentModificationException.class)
+        ResponseEntity<String> conflict() {
+            return ResponseEntity.status(HttpStatus.CONFLICT).body("advised");
+        }
+    }
+
+    @GetMapping("/added/checked")
+    void checked() throws IOException {
+        throw new IOException("a detail for the log");
+    }
+
+    @GetMapping("/added/stream")
+    StreamingResponseBody stream(HttpServletResponse response) {
+        return out -> {
+            out.write("first\n".getBytes(StandardCharsets.UTF_8));
+            response.flushBuffer(); // Spring ignores a flush of "out"
+            permits.acquireUninterruptibly();
+        };
     }
 
     @Scheduled(fixedDelay = 50)

@@ -24,11 +24,13 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
 import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.zip.GZIPOutputStream;
 
 /** Beans that a developer adds to a node work as in any Spring Boot application. */
 @SpringBootTest(
@@ -37,7 +39,9 @@ import java.nio.file.Path;
         properties = {
             "dynamo.secret=s3cret",
             "dynamo.api-token=s3cret",
-            "server.forward-headers-strategy=framework"
+            "server.forward-headers-strategy=framework",
+            "server.request.header.forwarded.use-prefix=true",
+            "server.compression.enabled=true"
         })
 @ContextConfiguration(initializers = SingleNode.class)
 @ActiveProfiles("added-beans")
@@ -74,6 +78,9 @@ class AddedBeansTest {
                 "/added/later|200|{\"answer\":42}",
                 "/added/missing|404|no such thing",
                 "/added/gone|410|it is gone",
+                "/added/conflict|409|advised",
+                "/added/checked|500|see the node's log",
+                "/swagger-ui/swagger-uiXcss|404|no resource",
                 "/added/thread|200|qtp",
                 "/actuator/health|200|\"added\":{\"status\":\"UP\"}"
             })
@@ -83,16 +90,23 @@ class AddedBeansTest {
         assertThat(answer.status()).isEqualTo(status);
     }
 
-    @Test
-    void anEventArrivesBeforeItsStreamEnds() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"events", "stream"})
+    void aLineArrivesBeforeItsStreamEnds(String route) throws IOException {
         try (Socket socket = new Socket("127.0.0.1", port)) {
             socket.setSoTimeout(20_000);
-            String request = "GET /added/events HTTP/1.0\r\nHost: localhost\r\n" + SECRET + "\r\n";
+            String request =
+                    "GET /added/" + route + " HTTP/1.0\r\nHost: localhost\r\n" + SECRET + "\r\n";
             socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
             var in = new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8);
             assertThat(new BufferedReader(in).lines().anyMatch(line -> line.endsWith("first")))
                     .isTrue();
-            added.events.complete();
+        } finally {
+            if (route.equals("events")) {
+                added.events.complete();
+            } else {
+                added.permits.release();
+            }
         }
     }
 
@@ -122,6 +136,41 @@ class AddedBeansTest {
         assertThat(written.header("Filtered")).isEqualTo("yes");
         assertThat(written.header("Intercepted")).isEqualTo("yes");
         assertThat(get("/kv/hello").text()).isEqualTo(value);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "X-Forwarded-Prefix: /%zzFORGED|400",
+                "Accept: application/json;charset=ISO-2022-CN|200",
+                "Accept: application/json;charset=ISO-8859-1|200",
+                "Host: FORGED|400"
+            })
+    @ExtendWith(OutputCaptureExtension.class)
+    void anOddHeaderCausesNoFailureAndIsNotLogged(String header, int status, CapturedOutput log)
+            throws IOException {
+        assertThat(send("GET", "/actuator/health", header + "\r\n", "").status()).isEqualTo(status);
+        assertThat(log).doesNotContain("FORGED", "Exception");
+    }
+
+    @Test
+    void aCompressedBodyIsNotInflatedBehindTheGate() throws IOException {
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (GZIPOutputStream gzip = new GZIPOutputStream(packed)) {
+            gzip.write("{\"keys\":[]}".getBytes(StandardCharsets.UTF_8));
+        }
+        String json = SECRET + "Content-Type: application/json\r\n";
+        assertThat(send("POST", "/copies", json, "{\"keys\":[]}").status()).isEqualTo(200);
+        assertThat(
+                        RawHttp.send(
+                                        port,
+                                        "POST",
+                                        "/copies",
+                                        json + "Content-Encoding: gzip\r\n",
+                                        packed.toByteArray())
+                                .status())
+                .isEqualTo(400);
     }
 
     @Test

@@ -81,7 +81,6 @@ final class TestNode implements AutoCloseable {
         HealthController.class,
         LinkFaultController.class,
         OpenApiController.class,
-        ProblemHandler.class,
         SeedController.class
     })
     static class Application {}
