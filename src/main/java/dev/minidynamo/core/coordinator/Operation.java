@@ -225,7 +225,10 @@ abstract class Operation<O> {
             coordinator.ports.stamps().observe(cell.version());
             Cell needed = keep(cell);
             if (!answered) {
-                if (LargeReadLimit.isLarge(needed) && coordinator.inFlight.isFull()) {
+                // A request that already holds a value goes on, so that it can free the memory.
+                if (bytesInFlight == 0
+                        && LargeReadLimit.isLarge(needed)
+                        && coordinator.inFlight.isFull()) {
                     return LargeReadLimit.NO_MEMORY;
                 }
                 hold(needed.valueBytes());
