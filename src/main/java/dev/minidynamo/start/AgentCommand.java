@@ -49,7 +49,7 @@ final class AgentCommand extends ServerCommand {
 
     @Override
     void start(Flags flags) {
-        MiniDynamoApplication.run(
+        ServerSetup.run(
                         Application.class,
                         flags,
                         (settings, beans) -> prepare(flags, settings, beans))

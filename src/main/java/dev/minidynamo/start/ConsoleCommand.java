@@ -11,12 +11,15 @@ import dev.minidynamo.settings.NodesFile;
 import dev.minidynamo.settings.Settings;
 import dev.minidynamo.settings.Tls;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ParentCommand;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -28,11 +31,13 @@ import java.util.function.Function;
                         + " nodes.json.")
 final class ConsoleCommand extends ServerCommand {
 
+    @ParentCommand private @Nullable MainCommand main;
+
     @Override
     void start(Flags flags) {
         ApplicationContext context =
-                MiniDynamoApplication.run(
-                        MiniDynamoApplication.class, flags, ConsoleCommand::prepare);
+                ServerSetup.run(
+                        Objects.requireNonNull(main).dashboard, flags, ConsoleCommand::prepare);
         System.out.println("Dashboard: " + url(context));
     }
 

@@ -42,12 +42,10 @@ final class LocalCluster implements NodePlanner {
         this.folders = folders(settings);
     }
 
-    static void run(Flags flags) {
+    static void run(Class<?> dashboard, Flags flags) {
         ApplicationContext context =
-                MiniDynamoApplication.run(
-                        MiniDynamoApplication.class,
-                        flags,
-                        (settings, beans) -> prepare(flags, settings, beans));
+                ServerSetup.run(
+                        dashboard, flags, (settings, beans) -> prepare(flags, settings, beans));
         NodeFleet nodes = context.getBean(NodeFleet.class);
         nodes.awaitUp();
         announce(nodes, context);

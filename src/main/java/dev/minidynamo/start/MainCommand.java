@@ -27,6 +27,7 @@ import picocli.CommandLine.ParseResult;
 
 import java.security.Security;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -75,8 +76,28 @@ final class MainCommand extends ServerCommand {
     private static final Pattern COMPUTES_MUCH =
             Pattern.compile("--?(dynamo\\.)?id(=.*)?|simulate");
 
+    /** The Spring application of the dashboard. */
+    final Class<?> dashboard;
+
+    private MainCommand(Class<?> dashboard) {
+        this.dashboard = dashboard;
+    }
+
+    /** Runs a command, and then ends the process unless the command has started a server. */
+    static void run(Class<?> dashboard, String... args) {
+        // The texts are English, so numbers must be formatted in English too.
+        Locale.setDefault(Locale.ENGLISH);
+        int status = execute(dashboard, args);
+        if (status != RUNNING) {
+            System.exit(status);
+        } else if (Boolean.getBoolean("ends-when-up")) {
+            // StartCache and the Dockerfile set this. At the exit, Java lists the loaded classes.
+            System.exit(0);
+        }
+    }
+
     /** Runs a command and returns its exit status, or {@link #RUNNING} if it is a server. */
-    static int execute(String... args) {
+    private static int execute(Class<?> dashboard, String... args) {
         if (ServerLoader.startsServer(args)) {
             TerminalOutput.install();
             // Without this, Java calls a restarted container at its old address for 30 seconds.
@@ -87,7 +108,7 @@ final class MainCommand extends ServerCommand {
             }
         }
         try {
-            return commandLine().execute(Flags.normalise(PlainLocale.typed(args)));
+            return commandLine(dashboard).execute(Flags.normalise(PlainLocale.typed(args)));
         } catch (StartRefused e) {
             return Failures.tell(e, PlainLocale.writer(System.err));
         }
@@ -98,7 +119,7 @@ final class MainCommand extends ServerCommand {
         if (flags.has("id")) {
             NodeApplication.run(flags);
         } else {
-            LocalCluster.run(flags);
+            LocalCluster.run(dashboard, flags);
         }
     }
 
@@ -113,8 +134,8 @@ final class MainCommand extends ServerCommand {
     }
 
     /** Returns the Picocli command line with all commands and our error messages. */
-    static CommandLine commandLine() {
-        CommandLine line = new CommandLine(new MainCommand());
+    static CommandLine commandLine(Class<?> dashboard) {
+        CommandLine line = new CommandLine(new MainCommand(dashboard));
         new FlagTable(line.getCommandSpec()).ofCluster();
         flags(line, "agent").ofAgent();
         flags(line, "console").ofConsole();

@@ -79,7 +79,7 @@ public final class NodeApplication {
 
     static void run(Flags flags) {
         ApplicationContext context =
-                MiniDynamoApplication.run(NodeApplication.class, flags, NodeApplication::prepare);
+                ServerSetup.run(NodeApplication.class, flags, NodeApplication::prepare);
         Settings settings = context.getBean(Settings.class);
         Place place = context.getBean(Place.class);
         if (!settings.supervised()) { // otherwise the parent process reports that the node is up

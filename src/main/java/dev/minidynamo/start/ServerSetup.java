@@ -1,5 +1,6 @@
 package dev.minidynamo.start;
 
+import dev.minidynamo.settings.Flags;
 import dev.minidynamo.settings.Settings;
 import dev.minidynamo.settings.SettingsBinder;
 import dev.minidynamo.settings.UnknownSettings;
@@ -8,6 +9,8 @@ import io.micrometer.core.instrument.config.MeterFilter;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.SpringApplication;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 
@@ -25,6 +28,13 @@ interface ServerSetup {
     Logger LOG = LoggerFactory.getLogger(ServerSetup.class);
 
     void prepare(Settings settings, GenericApplicationContext context);
+
+    /** Starts a Spring application with the flags as properties, after {@code setup} has run. */
+    static ApplicationContext run(Class<?> application, Flags flags, ServerSetup setup) {
+        SpringApplication spring = new SpringApplication(application);
+        spring.addInitializers(setup::initialize);
+        return spring.run(flags.asSpringArguments());
+    }
 
     /** Prepares an application with this setup. */
     default void initialize(ConfigurableApplicationContext application) {

@@ -40,7 +40,7 @@ final class SimulateCommand extends ServerCommand {
     @Override
     void start(Flags flags) {
         ApplicationContext context =
-                MiniDynamoApplication.run(
+                ServerSetup.run(
                         Application.class,
                         flags,
                         (settings, beans) ->

@@ -53,7 +53,7 @@ abstract class CommandLineFixture {
     }
 
     int run(String... arguments) {
-        CommandLine line = MainCommand.commandLine();
+        CommandLine line = MainCommand.commandLine(MiniDynamoApplication.class);
         line.setOut(new PrintWriter(out));
         line.setErr(new PrintWriter(err));
         return line.execute(Flags.normalise(arguments));

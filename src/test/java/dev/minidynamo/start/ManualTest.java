@@ -34,7 +34,9 @@ class ManualTest {
         for (String page : List.of("using.md", "operating.md", "benchmarks.md")) {
             for (MatchResult command : found(COMMAND, page)) {
                 String[] arguments = Flags.normalise(command.group(1).strip().split("\\s+"));
-                assertThatCode(() -> MainCommand.commandLine().parseArgs(arguments))
+                assertThatCode(() ->
+                                MainCommand.commandLine(MiniDynamoApplication.class)
+                                        .parseArgs(arguments))
                         .as(command.group())
                         .doesNotThrowAnyException();
                 commands++;

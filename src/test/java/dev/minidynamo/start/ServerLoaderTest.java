@@ -10,7 +10,7 @@ class ServerLoaderTest {
 
     @Test
     void exactlyTheCommandsThatStartServersRunFromACopy() {
-        MainCommand.commandLine()
+        MainCommand.commandLine(MiniDynamoApplication.class)
                 .getSubcommands()
                 .forEach((name, command) ->
                         assertThat(ServerLoader.startsServer(name, "--json"))
