@@ -1,15 +1,15 @@
 package dev.minidynamo;
 
-import dev.minidynamo.core.antientropy.MerkleTree;
-import dev.minidynamo.core.ring.PreferenceList;
-import dev.minidynamo.core.ring.Ring;
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.protocol.BatchCodec;
-import dev.minidynamo.model.protocol.MalformedMessageException;
-import dev.minidynamo.model.protocol.RequestBatch;
-import dev.minidynamo.model.version.CellMerge;
+import dev.minidynamo.store.merkle.MerkleTree;
+import dev.minidynamo.store.ring.PreferenceList;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.BatchCodec;
+import dev.minidynamo.store.protocol.MalformedMessageException;
+import dev.minidynamo.store.protocol.RequestBatch;
+import dev.minidynamo.store.version.CellMerge;
 
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 
-import dev.minidynamo.core.antientropy.MerkleTree;
-import dev.minidynamo.core.ring.Ring;
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.protocol.BatchCodec;
-import dev.minidynamo.model.protocol.MalformedMessageException;
-import dev.minidynamo.model.protocol.RequestBatch;
-import dev.minidynamo.model.version.CellMerge;
+import dev.minidynamo.store.merkle.MerkleTree;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.protocol.BatchCodec;
+import dev.minidynamo.store.protocol.MalformedMessageException;
+import dev.minidynamo.store.protocol.RequestBatch;
+import dev.minidynamo.store.version.CellMerge;
 
 import org.junit.jupiter.api.Test;
 

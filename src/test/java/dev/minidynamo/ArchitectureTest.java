@@ -13,7 +13,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 
-import dev.minidynamo.model.Bytes;
+import dev.minidynamo.store.model.Bytes;
 import dev.minidynamo.start.Launcher;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,15 +1,15 @@
 package dev.minidynamo;
 
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.Version;
-import dev.minidynamo.model.protocol.BatchHeader;
-import dev.minidynamo.model.protocol.DataMark;
-import dev.minidynamo.model.protocol.Request;
-import dev.minidynamo.model.protocol.RequestBatch;
-import dev.minidynamo.model.protocol.Transport;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.BatchHeader;
+import dev.minidynamo.store.protocol.DataMark;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.RequestBatch;
+import dev.minidynamo.store.protocol.Transport;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

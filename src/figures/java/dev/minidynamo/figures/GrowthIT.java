@@ -2,7 +2,7 @@ package dev.minidynamo.figures;
 
 import dev.minidynamo.cli.bench.Workload;
 import dev.minidynamo.it.RealCluster;
-import dev.minidynamo.storage.store.StoreFilling;
+import dev.minidynamo.store.storage.StoreFilling;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package dev.minidynamo.cli;
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.client.RingReport;
 import dev.minidynamo.dashboard.Condition;
-import dev.minidynamo.model.ClusterConfig.Member;
+import dev.minidynamo.store.model.ClusterConfig.Member;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package dev.minidynamo.client;
 
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.Siblings;
-import dev.minidynamo.model.Version;
-import dev.minidynamo.model.version.CellMerge;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.version.CellMerge;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package dev.minidynamo.client;
 
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.protocol.Request.Cause;
-import dev.minidynamo.storage.store.StoreStatus;
-import dev.minidynamo.storage.wal.LogLayout;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.Request.Cause;
+import dev.minidynamo.store.storage.StoreStatus;
+import dev.minidynamo.store.storage.wal.LogLayout;
 
 import org.jspecify.annotations.Nullable;
 

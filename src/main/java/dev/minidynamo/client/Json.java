@@ -5,11 +5,11 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
 
-import dev.minidynamo.core.coordinator.CoordinatorStatus;
-import dev.minidynamo.core.node.NodeEvent;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.storage.store.StoreStatus;
-import dev.minidynamo.storage.wal.LogStatus;
+import dev.minidynamo.store.coordinator.CoordinatorStatus;
+import dev.minidynamo.store.NodeEvent;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.storage.StoreStatus;
+import dev.minidynamo.store.storage.wal.LogStatus;
 
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;

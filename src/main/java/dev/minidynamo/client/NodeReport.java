@@ -1,14 +1,14 @@
 package dev.minidynamo.client;
 
-import dev.minidynamo.core.antientropy.AntiEntropyStatus;
-import dev.minidynamo.core.coordinator.CoordinatorStatus;
-import dev.minidynamo.core.hints.HintStatus;
-import dev.minidynamo.core.membership.FailureDetector.Liveness;
-import dev.minidynamo.core.membership.FailureDetectorStatus;
-import dev.minidynamo.core.node.NodeEvent;
-import dev.minidynamo.core.node.NodeStatus.ClockStatus;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.storage.store.StoreStatus;
+import dev.minidynamo.store.antientropy.AntiEntropyStatus;
+import dev.minidynamo.store.coordinator.CoordinatorStatus;
+import dev.minidynamo.store.hints.HintStatus;
+import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
+import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
+import dev.minidynamo.store.NodeEvent;
+import dev.minidynamo.store.NodeStatus.ClockStatus;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.storage.StoreStatus;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package dev.minidynamo.dashboard;
 
-import dev.minidynamo.model.ClusterConfig;
+import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.processes.Fleet;
 
 import org.springframework.context.annotation.Configuration;

@@ -6,8 +6,8 @@ import dev.minidynamo.client.KeyPage;
 import dev.minidynamo.client.NodeHttp;
 import dev.minidynamo.client.NodeHttp.Answer;
 import dev.minidynamo.dashboard.copies.NodeCopies.Status;
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
 
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Service;

@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard;
 
 import dev.minidynamo.client.NodeHttp;
-import dev.minidynamo.model.ClusterConfig;
+import dev.minidynamo.store.model.ClusterConfig;
 
 import org.jspecify.annotations.Nullable;
 

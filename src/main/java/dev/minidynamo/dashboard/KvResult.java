@@ -3,7 +3,7 @@ package dev.minidynamo.dashboard;
 import dev.minidynamo.client.Explained;
 import dev.minidynamo.client.Explained.Replica;
 import dev.minidynamo.client.NodeHttp.Answer;
-import dev.minidynamo.model.ClusterConfig;
+import dev.minidynamo.store.model.ClusterConfig;
 
 import org.jspecify.annotations.Nullable;
 

@@ -7,9 +7,9 @@ import dev.minidynamo.dashboard.copies.KeyComparison;
 import dev.minidynamo.dashboard.copies.KeyComparison.Holding;
 import dev.minidynamo.dashboard.copies.KeyComparison.State;
 import dev.minidynamo.dashboard.copies.NodeCopies;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.protocol.Request.Cause;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.Request.Cause;
 
 import org.jspecify.annotations.Nullable;
 

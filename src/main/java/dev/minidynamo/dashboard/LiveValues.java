@@ -2,14 +2,14 @@ package dev.minidynamo.dashboard;
 
 import dev.minidynamo.client.CopiesReport;
 import dev.minidynamo.client.NodeReport;
-import dev.minidynamo.core.antientropy.AntiEntropyStatus;
-import dev.minidynamo.core.hints.HintStatus;
-import dev.minidynamo.core.ring.Ring;
+import dev.minidynamo.store.antientropy.AntiEntropyStatus;
+import dev.minidynamo.store.hints.HintStatus;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.dashboard.ClusterSnapshot.Link;
 import dev.minidynamo.dashboard.copies.NodeCopies;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.processes.NodeState;
-import dev.minidynamo.storage.store.StoreStatus;
+import dev.minidynamo.store.storage.StoreStatus;
 
 import java.util.List;
 import java.util.Map;

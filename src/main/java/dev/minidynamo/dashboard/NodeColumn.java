@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard;
 
 import dev.minidynamo.client.CopiesReport;
-import dev.minidynamo.core.hints.HintStatus;
+import dev.minidynamo.store.hints.HintStatus;
 import dev.minidynamo.dashboard.copies.NodeCopies;
 
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.minidynamo.dashboard;
 
 import dev.minidynamo.client.HintPage;
 import dev.minidynamo.dashboard.scenario.ScenarioService;
-import dev.minidynamo.model.Key;
+import dev.minidynamo.store.model.Key;
 import dev.minidynamo.processes.ControlException;
 
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package dev.minidynamo.dashboard;
 
 import dev.minidynamo.client.MembersReport.Move;
-import dev.minidynamo.core.ring.Ring;
-import dev.minidynamo.model.ClusterConfig.Member;
-import dev.minidynamo.model.Membership;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.ClusterConfig.Member;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
 
 import java.util.ArrayList;
 import java.util.List;

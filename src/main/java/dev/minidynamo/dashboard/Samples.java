@@ -1,8 +1,8 @@
 package dev.minidynamo.dashboard;
 
 import dev.minidynamo.client.NodeReport;
-import dev.minidynamo.core.coordinator.CoordinatorStatus;
-import dev.minidynamo.core.coordinator.CoordinatorStatus.Latency;
+import dev.minidynamo.store.coordinator.CoordinatorStatus;
+import dev.minidynamo.store.coordinator.CoordinatorStatus.Latency;
 import dev.minidynamo.processes.AgentEvent;
 
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.minidynamo.dashboard;
 
-import dev.minidynamo.core.node.NodeEvent;
+import dev.minidynamo.store.NodeEvent;
 import dev.minidynamo.processes.AgentEvent;
 import dev.minidynamo.processes.Fleet;
 

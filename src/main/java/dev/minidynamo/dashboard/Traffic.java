@@ -3,7 +3,7 @@ package dev.minidynamo.dashboard;
 import dev.minidynamo.client.NodeHttp;
 import dev.minidynamo.client.NodeHttp.Answer;
 import dev.minidynamo.client.NodeHttp.Body;
-import dev.minidynamo.model.Key;
+import dev.minidynamo.store.model.Key;
 import dev.minidynamo.processes.Fleet;
 
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package dev.minidynamo.dashboard;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.minidynamo.model.Key;
+import dev.minidynamo.store.model.Key;
 
 import java.net.URLDecoder;
 import java.net.URLEncoder;

@@ -1,6 +1,6 @@
 package dev.minidynamo.network;
 
-import dev.minidynamo.model.ports.Scheduler;
+import dev.minidynamo.store.ports.Scheduler;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,7 +1,7 @@
 package dev.minidynamo.network;
 
-import dev.minidynamo.model.ports.Disk;
-import dev.minidynamo.model.ports.DiskFile;
+import dev.minidynamo.store.ports.Disk;
+import dev.minidynamo.store.ports.DiskFile;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

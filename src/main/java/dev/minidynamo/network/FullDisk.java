@@ -1,6 +1,6 @@
 package dev.minidynamo.network;
 
-import dev.minidynamo.model.ports.DiskFullException;
+import dev.minidynamo.store.ports.DiskFullException;
 
 import java.io.IOException;
 import java.lang.foreign.FunctionDescriptor;

@@ -1,13 +1,13 @@
 package dev.minidynamo.network;
 
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.ports.Scheduler;
-import dev.minidynamo.model.protocol.LinkFaults;
-import dev.minidynamo.model.protocol.Reply;
-import dev.minidynamo.model.protocol.Request;
-import dev.minidynamo.model.protocol.Transport;
-import dev.minidynamo.model.protocol.WireIdentity;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.store.protocol.LinkFaults;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.Transport;
+import dev.minidynamo.store.protocol.WireIdentity;
 
 import org.jspecify.annotations.Nullable;
 

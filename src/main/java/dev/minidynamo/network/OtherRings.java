@@ -1,6 +1,6 @@
 package dev.minidynamo.network;
 
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.NodeId;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

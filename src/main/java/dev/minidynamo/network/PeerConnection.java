@@ -1,13 +1,13 @@
 package dev.minidynamo.network;
 
-import dev.minidynamo.model.ClusterConfig.Member;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.protocol.BatchAnswer;
-import dev.minidynamo.model.protocol.BatchCodec;
-import dev.minidynamo.model.protocol.BatchHeader;
-import dev.minidynamo.model.protocol.MalformedMessageException;
-import dev.minidynamo.model.protocol.Reply;
-import dev.minidynamo.model.protocol.RequestBatch;
+import dev.minidynamo.store.model.ClusterConfig.Member;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.BatchAnswer;
+import dev.minidynamo.store.protocol.BatchCodec;
+import dev.minidynamo.store.protocol.BatchHeader;
+import dev.minidynamo.store.protocol.MalformedMessageException;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.RequestBatch;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -1,16 +1,16 @@
 package dev.minidynamo.network;
 
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.ports.Scheduler;
-import dev.minidynamo.model.protocol.BatchAnswer;
-import dev.minidynamo.model.protocol.BatchHeader;
-import dev.minidynamo.model.protocol.LinkFaults;
-import dev.minidynamo.model.protocol.Reply;
-import dev.minidynamo.model.protocol.Reply.Failure;
-import dev.minidynamo.model.protocol.Reply.Reason;
-import dev.minidynamo.model.protocol.Transport.Priority;
-import dev.minidynamo.model.protocol.WireIdentity;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.store.protocol.BatchAnswer;
+import dev.minidynamo.store.protocol.BatchHeader;
+import dev.minidynamo.store.protocol.LinkFaults;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Reply.Failure;
+import dev.minidynamo.store.protocol.Reply.Reason;
+import dev.minidynamo.store.protocol.Transport.Priority;
+import dev.minidynamo.store.protocol.WireIdentity;
 import dev.minidynamo.network.PeerConnection.Result.Answered;
 import dev.minidynamo.network.PeerConnection.Result.Unanswered;
 

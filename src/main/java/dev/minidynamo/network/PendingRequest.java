@@ -1,10 +1,10 @@
 package dev.minidynamo.network;
 
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.protocol.Reply;
-import dev.minidynamo.model.protocol.Request;
-import dev.minidynamo.model.protocol.RequestBatch;
-import dev.minidynamo.model.protocol.Transport.Priority;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.RequestBatch;
+import dev.minidynamo.store.protocol.Transport.Priority;
 
 import org.jspecify.annotations.Nullable;
 

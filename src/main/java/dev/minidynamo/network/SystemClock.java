@@ -1,6 +1,6 @@
 package dev.minidynamo.network;
 
-import dev.minidynamo.model.ports.Clock;
+import dev.minidynamo.store.ports.Clock;
 
 public final class SystemClock implements Clock {
 

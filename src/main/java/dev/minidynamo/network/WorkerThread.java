@@ -1,7 +1,7 @@
 package dev.minidynamo.network;
 
-import dev.minidynamo.model.ports.Scheduler;
-import dev.minidynamo.model.ports.Worker;
+import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.store.ports.Worker;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,10 +1,10 @@
 package dev.minidynamo.node;
 
-import dev.minidynamo.core.node.Node;
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.ClusterConfig.Member;
-import dev.minidynamo.model.Membership;
-import dev.minidynamo.model.ports.Scheduler;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.ClusterConfig.Member;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.settings.StartRefused;
 
 import org.slf4j.Logger;

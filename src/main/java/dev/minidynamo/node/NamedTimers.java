@@ -1,6 +1,6 @@
 package dev.minidynamo.node;
 
-import dev.minidynamo.model.ports.Scheduler;
+import dev.minidynamo.store.ports.Scheduler;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.scheduling.config.FixedDelayTask;

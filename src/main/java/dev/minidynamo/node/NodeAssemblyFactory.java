@@ -1,8 +1,8 @@
 package dev.minidynamo.node;
 
-import dev.minidynamo.core.node.NodeAssembly;
-import dev.minidynamo.core.node.NodeOptions;
-import dev.minidynamo.model.ports.NodePorts;
+import dev.minidynamo.store.NodeAssembly;
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.ports.NodePorts;
 
 /** An optional bean that changes how the node is assembled, for example to take notes. */
 @FunctionalInterface

@@ -1,8 +1,8 @@
 package dev.minidynamo.node;
 
-import dev.minidynamo.core.node.Node;
-import dev.minidynamo.core.node.NodeWatch;
-import dev.minidynamo.model.protocol.LinkFaults;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.NodeWatch;
+import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.network.EventLoop;
 import dev.minidynamo.network.HttpTransport;
 import dev.minidynamo.node.api.OnLoop;

@@ -1,11 +1,11 @@
 package dev.minidynamo.node;
 
-import dev.minidynamo.core.antientropy.AntiEntropyScheduler;
-import dev.minidynamo.core.coordinator.QuorumCoordinator;
-import dev.minidynamo.core.hints.HintManager;
-import dev.minidynamo.core.node.Node;
-import dev.minidynamo.core.ring.Ring;
-import dev.minidynamo.storage.store.WalStore;
+import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.hints.HintManager;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.storage.WalStore;
 
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;

@@ -1,6 +1,6 @@
 package dev.minidynamo.processes;
 
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.NodeId;
 
 /**
  * An event of a node's process. Users see the node's name and then {@code text}, such as "is up

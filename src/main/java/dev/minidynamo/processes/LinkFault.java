@@ -1,6 +1,6 @@
 package dev.minidynamo.processes;
 
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.NodeId;
 
 import java.util.Map;
 import java.util.Set;

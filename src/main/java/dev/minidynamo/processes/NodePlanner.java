@@ -1,7 +1,7 @@
 package dev.minidynamo.processes;
 
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
 
 /** Plans additional nodes for a cluster whose nodes are child processes of this process. */
 public interface NodePlanner {

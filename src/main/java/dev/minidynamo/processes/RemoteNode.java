@@ -2,7 +2,7 @@ package dev.minidynamo.processes;
 
 import dev.minidynamo.client.NodeHttp;
 import dev.minidynamo.client.NodeHttp.Answer;
-import dev.minidynamo.model.ClusterConfig;
+import dev.minidynamo.store.model.ClusterConfig;
 
 import java.io.IOException;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.minidynamo.settings;
 
-import dev.minidynamo.core.coordinator.Mode;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.storage.wal.SyncMode;
+import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.storage.wal.SyncMode;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;

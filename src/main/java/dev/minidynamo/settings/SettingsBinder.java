@@ -1,7 +1,7 @@
 package dev.minidynamo.settings;
 
-import dev.minidynamo.core.coordinator.Mode;
-import dev.minidynamo.storage.wal.SyncMode;
+import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.storage.wal.SyncMode;
 
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Binder;

@@ -1,6 +1,6 @@
 package dev.minidynamo.start;
 
-import dev.minidynamo.model.ClusterConfig;
+import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.node.api.PageServer;
 import dev.minidynamo.processes.AgentController;
 import dev.minidynamo.processes.ControlGuard;

@@ -1,7 +1,7 @@
 package dev.minidynamo.start;
 
 import dev.minidynamo.client.NodeHttp;
-import dev.minidynamo.model.ClusterConfig;
+import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.processes.ControlGuard;
 import dev.minidynamo.processes.Fleet;
 import dev.minidynamo.settings.DefaultCluster;

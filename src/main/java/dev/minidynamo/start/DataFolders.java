@@ -1,14 +1,14 @@
 package dev.minidynamo.start;
 
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.ClusterConfig.Member;
-import dev.minidynamo.model.Membership;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.ClusterConfig.Member;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.network.DataDirectoryInUseException;
 import dev.minidynamo.network.FileDisk;
 import dev.minidynamo.settings.HostPort;
 import dev.minidynamo.settings.StartRefused;
-import dev.minidynamo.storage.ring.RingFile;
+import dev.minidynamo.store.storage.RingFile;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.FileSystemUtils;

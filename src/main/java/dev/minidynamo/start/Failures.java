@@ -2,7 +2,7 @@ package dev.minidynamo.start;
 
 import dev.minidynamo.settings.Spelling;
 import dev.minidynamo.settings.StartRefused;
-import dev.minidynamo.storage.store.ForeignDirectoryException;
+import dev.minidynamo.store.storage.ForeignDirectoryException;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.SpringBootExceptionReporter;

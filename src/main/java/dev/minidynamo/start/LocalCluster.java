@@ -1,9 +1,9 @@
 package dev.minidynamo.start;
 
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.ClusterConfig.Member;
-import dev.minidynamo.model.Membership;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.ClusterConfig.Member;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.processes.ControlException;
 import dev.minidynamo.processes.LaunchPlan;
 import dev.minidynamo.processes.NodePlanner;

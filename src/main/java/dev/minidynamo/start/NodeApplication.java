@@ -1,8 +1,8 @@
 package dev.minidynamo.start;
 
-import dev.minidynamo.core.node.Node;
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.network.DataDirectoryInUseException;
 import dev.minidynamo.network.EventLoop;
 import dev.minidynamo.network.FileDisk;

@@ -1,8 +1,8 @@
 package dev.minidynamo.start;
 
 import dev.minidynamo.client.NodeHttp;
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.processes.AgentEvent;
 import dev.minidynamo.processes.Fleet;
 import dev.minidynamo.processes.LaunchPlan;

@@ -2,10 +2,10 @@ package dev.minidynamo.start;
 
 import dev.minidynamo.client.MembersReport;
 import dev.minidynamo.client.NodeHttp;
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.ClusterConfig.Member;
-import dev.minidynamo.model.Membership;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.ClusterConfig.Member;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.settings.DefaultCluster;
 import dev.minidynamo.settings.HostPort;
 import dev.minidynamo.settings.NodesFile;

@@ -1,6 +1,6 @@
 package dev.minidynamo.start;
 
-import dev.minidynamo.model.ClusterConfig;
+import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.settings.HostPort;
 import dev.minidynamo.settings.Settings;
 import dev.minidynamo.settings.StartRefused;

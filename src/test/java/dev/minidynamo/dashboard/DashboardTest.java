@@ -4,8 +4,8 @@ import static org.awaitility.Awaitility.await;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
 import dev.minidynamo.client.NodeHttp;
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.processes.ControlGuard;
 import dev.minidynamo.processes.Fleet;
 

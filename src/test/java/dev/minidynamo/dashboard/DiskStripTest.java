@@ -3,9 +3,9 @@ package dev.minidynamo.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.client.CopiesReport;
-import dev.minidynamo.storage.store.StoreStatus;
-import dev.minidynamo.storage.wal.LogLayout;
-import dev.minidynamo.storage.wal.Recovery;
+import dev.minidynamo.store.storage.StoreStatus;
+import dev.minidynamo.store.storage.wal.LogLayout;
+import dev.minidynamo.store.storage.wal.Recovery;
 
 import org.junit.jupiter.api.Test;
 

@@ -6,7 +6,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.request;
 
 import dev.minidynamo.client.NodeHttp;
-import dev.minidynamo.model.ClusterConfig;
+import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.processes.Fleet;
 
 import jakarta.servlet.Filter;

@@ -3,7 +3,7 @@ package dev.minidynamo.dashboard;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
-import dev.minidynamo.core.ring.Ring;
+import dev.minidynamo.store.ring.Ring;
 
 import tools.jackson.databind.json.JsonMapper;
 

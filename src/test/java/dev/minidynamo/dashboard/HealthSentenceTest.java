@@ -9,7 +9,7 @@ import static dev.minidynamo.dashboard.Snapshots.told;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.core.ring.Ring;
+import dev.minidynamo.store.ring.Ring;
 
 import org.junit.jupiter.api.Test;
 

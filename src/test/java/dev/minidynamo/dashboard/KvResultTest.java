@@ -3,9 +3,9 @@ package dev.minidynamo.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.client.NodeHttp;
-import dev.minidynamo.core.ring.Ring;
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.processes.NodeProcessView;
 import dev.minidynamo.processes.NodeState;
 

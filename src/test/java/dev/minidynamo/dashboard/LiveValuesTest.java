@@ -11,7 +11,7 @@ import static dev.minidynamo.dashboard.Snapshots.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.dashboard.NodeSnapshot.Told;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.processes.NodeProcessView;
 import dev.minidynamo.processes.NodeState;
 

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.minidynamo.core.ring.Ring;
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
 
 import org.junit.jupiter.api.Test;
 

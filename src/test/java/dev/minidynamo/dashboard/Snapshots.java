@@ -1,10 +1,10 @@
 package dev.minidynamo.dashboard;
 
 import dev.minidynamo.client.NodeReport;
-import dev.minidynamo.core.ring.Ring;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.dashboard.NodeSnapshot.Told;
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.processes.NodeProcessView;
 import dev.minidynamo.processes.NodeState;
 

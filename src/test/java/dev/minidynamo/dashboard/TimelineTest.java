@@ -3,7 +3,7 @@ package dev.minidynamo.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.client.NodeHttp;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.processes.AgentEvent;
 import dev.minidynamo.processes.Fleet;
 import dev.minidynamo.processes.NodeState;

@@ -7,10 +7,10 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.minidynamo.client.CellPreview;
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.Siblings;
-import dev.minidynamo.model.Version;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
 
 import org.junit.jupiter.api.Test;
 

@@ -13,7 +13,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 
-import dev.minidynamo.model.Version;
+import dev.minidynamo.store.model.Version;
 
 import org.junit.jupiter.api.Test;
 

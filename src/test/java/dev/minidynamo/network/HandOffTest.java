@@ -3,8 +3,8 @@ package dev.minidynamo.network;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.protocol.BatchHeader;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.protocol.BatchHeader;
 
 import org.junit.jupiter.api.Test;
 

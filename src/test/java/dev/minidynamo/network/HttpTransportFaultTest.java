@@ -19,14 +19,14 @@ import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.http.Fault;
 
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.protocol.BatchAnswer;
-import dev.minidynamo.model.protocol.BatchCodec;
-import dev.minidynamo.model.protocol.BatchHeader;
-import dev.minidynamo.model.protocol.DataMark;
-import dev.minidynamo.model.protocol.Reply;
-import dev.minidynamo.model.protocol.Reply.Failure;
-import dev.minidynamo.model.protocol.Reply.Reason;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.BatchAnswer;
+import dev.minidynamo.store.protocol.BatchCodec;
+import dev.minidynamo.store.protocol.BatchHeader;
+import dev.minidynamo.store.protocol.DataMark;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Reply.Failure;
+import dev.minidynamo.store.protocol.Reply.Reason;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

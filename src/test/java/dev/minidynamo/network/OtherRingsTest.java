@@ -2,7 +2,7 @@ package dev.minidynamo.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.NodeId;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

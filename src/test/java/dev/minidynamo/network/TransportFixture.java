@@ -1,14 +1,14 @@
 package dev.minidynamo.network;
 
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.protocol.BatchHeader;
-import dev.minidynamo.model.protocol.DataMark;
-import dev.minidynamo.model.protocol.LinkFaults;
-import dev.minidynamo.model.protocol.Reply;
-import dev.minidynamo.model.protocol.Request;
-import dev.minidynamo.model.protocol.Transport.Priority;
-import dev.minidynamo.model.protocol.WireIdentity;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.BatchHeader;
+import dev.minidynamo.store.protocol.DataMark;
+import dev.minidynamo.store.protocol.LinkFaults;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.Transport.Priority;
+import dev.minidynamo.store.protocol.WireIdentity;
 
 import org.jspecify.annotations.Nullable;
 

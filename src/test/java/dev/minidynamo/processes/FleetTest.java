@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.minidynamo.ExternalProgram;
 import dev.minidynamo.client.NodeHttp;
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.minidynamo.ExternalProgram;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.processes.NodeControl.Action;
 
 import org.junit.jupiter.api.AfterEach;

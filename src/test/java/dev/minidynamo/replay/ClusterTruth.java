@@ -1,13 +1,13 @@
 package dev.minidynamo.replay;
 
-import dev.minidynamo.core.node.Node;
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.Siblings;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.replay.notes.Note;
 import dev.minidynamo.simulator.sim.SimNode;
-import dev.minidynamo.storage.store.CellLog;
+import dev.minidynamo.store.storage.CellLog;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

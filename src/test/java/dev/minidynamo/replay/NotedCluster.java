@@ -1,17 +1,17 @@
 package dev.minidynamo.replay;
 
-import dev.minidynamo.core.coordinator.Mode;
-import dev.minidynamo.core.coordinator.OperationOptions;
-import dev.minidynamo.core.coordinator.ReadOutcome;
-import dev.minidynamo.core.coordinator.Value;
-import dev.minidynamo.core.node.NodeAssembly;
-import dev.minidynamo.core.node.NodeOptions;
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.Membership;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.Siblings;
-import dev.minidynamo.model.ports.NodePorts;
+import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.Value;
+import dev.minidynamo.store.NodeAssembly;
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.replay.film.Replay;
 import dev.minidynamo.replay.film.Replays;
 import dev.minidynamo.replay.notes.Note;
@@ -26,7 +26,7 @@ import dev.minidynamo.simulator.sim.SimClock;
 import dev.minidynamo.simulator.sim.SimCluster;
 import dev.minidynamo.simulator.sim.SimNetwork;
 import dev.minidynamo.simulator.sim.SimNode;
-import dev.minidynamo.storage.wal.SyncMode;
+import dev.minidynamo.store.storage.wal.SyncMode;
 
 import org.jspecify.annotations.Nullable;
 

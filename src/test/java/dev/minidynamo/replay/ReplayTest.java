@@ -2,9 +2,9 @@ package dev.minidynamo.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.Membership;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.replay.film.Replay;
 import dev.minidynamo.replay.film.Replays;
 import dev.minidynamo.replay.notes.Note;

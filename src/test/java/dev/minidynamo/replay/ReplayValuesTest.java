@@ -2,7 +2,7 @@ package dev.minidynamo.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.core.coordinator.Value;
+import dev.minidynamo.store.coordinator.Value;
 import dev.minidynamo.replay.order.Archive;
 import dev.minidynamo.replay.order.Past;
 import dev.minidynamo.simulator.recording.Recording;

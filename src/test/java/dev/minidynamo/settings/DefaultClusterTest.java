@@ -3,7 +3,7 @@ package dev.minidynamo.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.minidynamo.model.ClusterConfig;
+import dev.minidynamo.store.model.ClusterConfig;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -3,10 +3,10 @@ package dev.minidynamo.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.minidynamo.core.coordinator.Mode;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.start.Failures;
-import dev.minidynamo.storage.wal.SyncMode;
+import dev.minidynamo.store.storage.wal.SyncMode;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

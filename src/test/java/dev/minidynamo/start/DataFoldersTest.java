@@ -2,11 +2,11 @@ package dev.minidynamo.start;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.Membership;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.network.FileDisk;
-import dev.minidynamo.storage.ring.RingFile;
+import dev.minidynamo.store.storage.RingFile;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package dev.minidynamo.start;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.minidynamo.model.ClusterConfig.Member;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.ClusterConfig.Member;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.settings.HostPort;
 
 import org.junit.jupiter.api.Test;

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpServer;
 
 import dev.minidynamo.client.NodeHttp;
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.processes.Fleet;
 import dev.minidynamo.processes.LaunchPlan;
 import dev.minidynamo.processes.NodeState;

@@ -2,8 +2,8 @@ package dev.minidynamo.start;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.settings.HostPort;
 import dev.minidynamo.settings.Settings;
 import dev.minidynamo.settings.SettingsBinder;

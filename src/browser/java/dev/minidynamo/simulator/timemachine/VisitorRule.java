@@ -1,9 +1,9 @@
 package dev.minidynamo.simulator.timemachine;
 
 import dev.minidynamo.browser.Json;
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.Siblings;
-import dev.minidynamo.model.Version;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
 import dev.minidynamo.simulator.recording.VersionBook;
 import dev.minidynamo.simulator.sim.SimClock;
 

@@ -5,10 +5,10 @@ import dev.minidynamo.client.Json;
 import dev.minidynamo.client.NodeHttp;
 import dev.minidynamo.client.NodeHttp.Answer;
 import dev.minidynamo.client.NodeHttp.Body;
-import dev.minidynamo.core.ring.Ring;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.dashboard.copies.NodeCopies.Status;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
 

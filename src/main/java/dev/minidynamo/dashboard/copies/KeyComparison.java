@@ -4,8 +4,8 @@ import dev.minidynamo.client.CellPreview;
 import dev.minidynamo.client.CopiesReport.Change;
 import dev.minidynamo.client.CopiesReport.Hint;
 import dev.minidynamo.client.CopiesReport.KeyState;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
 

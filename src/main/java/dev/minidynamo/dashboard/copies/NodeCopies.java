@@ -4,7 +4,7 @@ import dev.minidynamo.client.CopiesReport;
 import dev.minidynamo.client.CopiesReport.Change;
 import dev.minidynamo.client.CopiesReport.Hint;
 import dev.minidynamo.client.CopiesReport.KeyState;
-import dev.minidynamo.model.Key;
+import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package dev.minidynamo.dashboard.copies;
 
-import dev.minidynamo.model.Key;
+import dev.minidynamo.store.model.Key;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -3,7 +3,7 @@ package dev.minidynamo.dashboard.replay;
 import dev.minidynamo.client.NodeHttp;
 import dev.minidynamo.client.NodeHttp.Answer;
 import dev.minidynamo.client.NotesJson;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.processes.AgentEvent;
 import dev.minidynamo.processes.Fleet;
 import dev.minidynamo.processes.NodeProcessView;

@@ -1,6 +1,6 @@
 package dev.minidynamo.dashboard.replay;
 
-import dev.minidynamo.model.Key;
+import dev.minidynamo.store.model.Key;
 import dev.minidynamo.replay.film.Replay;
 
 import org.jspecify.annotations.Nullable;

@@ -3,7 +3,7 @@ package dev.minidynamo.dashboard.replay;
 import dev.minidynamo.dashboard.ClusterWatch;
 import dev.minidynamo.dashboard.TypedKey;
 import dev.minidynamo.dashboard.replay.ReplayCache.Origin;
-import dev.minidynamo.model.Key;
+import dev.minidynamo.store.model.Key;
 import dev.minidynamo.replay.film.Replay;
 import dev.minidynamo.replay.film.Replays;
 

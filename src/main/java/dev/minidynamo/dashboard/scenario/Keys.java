@@ -1,10 +1,10 @@
 package dev.minidynamo.dashboard.scenario;
 
-import dev.minidynamo.core.ring.PreferenceList;
+import dev.minidynamo.store.ring.PreferenceList;
 import dev.minidynamo.dashboard.Words;
 import dev.minidynamo.dashboard.scenario.ClusterClient.Write;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
 

@@ -6,3 +6,5 @@
 package dev.minidynamo.model.ports;
 
 import org.jspecify.annotations.NullMarked;
+import dev.minidynamo.store.ports.Invariants;
+import dev.minidynamo.store.ports.LatencyWindow;

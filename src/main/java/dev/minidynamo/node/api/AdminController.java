@@ -1,11 +1,11 @@
 package dev.minidynamo.node.api;
 
-import dev.minidynamo.core.antientropy.AntiEntropyScheduler;
-import dev.minidynamo.core.hints.HintManager;
-import dev.minidynamo.core.ring.Ring;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
+import dev.minidynamo.store.hints.HintManager;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.node.keys.Problem;
-import dev.minidynamo.storage.store.WalStore;
+import dev.minidynamo.store.storage.WalStore;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.DeleteMapping;

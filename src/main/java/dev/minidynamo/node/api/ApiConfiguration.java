@@ -3,9 +3,9 @@ package dev.minidynamo.node.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 
 import dev.minidynamo.client.Json;
-import dev.minidynamo.core.antientropy.AntiEntropyStatus;
-import dev.minidynamo.core.coordinator.CoordinatorStatus;
-import dev.minidynamo.model.ports.Scheduler;
+import dev.minidynamo.store.antientropy.AntiEntropyStatus;
+import dev.minidynamo.store.coordinator.CoordinatorStatus;
+import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.node.keys.AnswerSender;
 import dev.minidynamo.node.keys.ApiOptions;
 import dev.minidynamo.node.keys.KeyArguments;

@@ -2,7 +2,7 @@ package dev.minidynamo.node.api;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 
-import dev.minidynamo.model.ports.Clock;
+import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.node.keys.ApiOptions;
 
 import org.eclipse.jetty.io.Connection;

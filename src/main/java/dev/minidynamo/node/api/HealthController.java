@@ -1,8 +1,8 @@
 package dev.minidynamo.node.api;
 
-import dev.minidynamo.model.ports.Scheduler;
+import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.node.keys.Problem;
-import dev.minidynamo.storage.store.WalStore;
+import dev.minidynamo.store.storage.WalStore;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;

@@ -2,12 +2,12 @@ package dev.minidynamo.node.api;
 
 import dev.minidynamo.client.KeyLookup.Hint;
 import dev.minidynamo.client.KeyLookup.Replica;
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.Siblings;
-import dev.minidynamo.model.Version;
-import dev.minidynamo.model.protocol.Reply;
-import dev.minidynamo.model.protocol.Reply.PageEntry;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Reply.PageEntry;
 import dev.minidynamo.node.keys.SiblingAnswers;
 
 import org.jspecify.annotations.Nullable;

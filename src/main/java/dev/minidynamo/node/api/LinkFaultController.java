@@ -1,8 +1,8 @@
 package dev.minidynamo.node.api;
 
 import dev.minidynamo.client.NodeReport;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.protocol.LinkFaults;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.node.keys.NodeContext;
 import dev.minidynamo.node.keys.Problem;
 

@@ -1,6 +1,6 @@
 package dev.minidynamo.node.api;
 
-import dev.minidynamo.model.ports.Scheduler;
+import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.node.keys.Problem;
 
 import java.util.concurrent.CompletableFuture;

@@ -2,13 +2,13 @@ package dev.minidynamo.node.api;
 
 import dev.minidynamo.client.MembersReport;
 import dev.minidynamo.client.MembersReport.Move;
-import dev.minidynamo.core.node.Node;
-import dev.minidynamo.core.ring.Ring;
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.Membership;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.protocol.Reply;
-import dev.minidynamo.model.protocol.Request;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.node.keys.Problem;
 
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package dev.minidynamo.node.api;
 
-import dev.minidynamo.core.antientropy.AntiEntropyStatus;
-import dev.minidynamo.core.hints.HintStatus;
-import dev.minidynamo.core.node.NodeOptions;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.storage.store.StoreOptions;
-import dev.minidynamo.storage.store.StoreStatus;
+import dev.minidynamo.store.antientropy.AntiEntropyStatus;
+import dev.minidynamo.store.hints.HintStatus;
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.storage.StoreOptions;
+import dev.minidynamo.store.storage.StoreStatus;
 
 import org.jspecify.annotations.Nullable;
 

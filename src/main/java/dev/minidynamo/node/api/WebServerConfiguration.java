@@ -1,7 +1,7 @@
 package dev.minidynamo.node.api;
 
-import dev.minidynamo.model.ports.Clock;
-import dev.minidynamo.model.ports.Scheduler;
+import dev.minidynamo.store.ports.Clock;
+import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.network.EventLoop;
 import dev.minidynamo.node.gate.NodeGate;
 import dev.minidynamo.node.keys.ApiOptions;

@@ -3,9 +3,9 @@ package dev.minidynamo.node.copies;
 import dev.minidynamo.client.CopiesReport;
 import dev.minidynamo.client.HintPage;
 import dev.minidynamo.client.Json;
-import dev.minidynamo.core.node.Node;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.node.api.OnLoop;
 import dev.minidynamo.node.keys.Problem;
 

@@ -5,16 +5,16 @@ import dev.minidynamo.client.CopiesReport;
 import dev.minidynamo.client.CopiesReport.Hint;
 import dev.minidynamo.client.CopiesReport.KeyState;
 import dev.minidynamo.client.HintPage;
-import dev.minidynamo.core.node.Node;
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.ports.Scheduler;
-import dev.minidynamo.storage.store.CellLog;
-import dev.minidynamo.storage.store.EntryPage;
-import dev.minidynamo.storage.store.StoreStatus;
-import dev.minidynamo.storage.store.StoredMeta;
-import dev.minidynamo.storage.wal.LogLayout;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.store.storage.CellLog;
+import dev.minidynamo.store.storage.EntryPage;
+import dev.minidynamo.store.storage.StoreStatus;
+import dev.minidynamo.store.storage.StoredMeta;
+import dev.minidynamo.store.storage.wal.LogLayout;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,15 +1,15 @@
 package dev.minidynamo.node.copies;
 
 import dev.minidynamo.client.CopiesReport.Change;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.ports.Clock;
-import dev.minidynamo.model.protocol.Reply;
-import dev.minidynamo.model.protocol.Request;
-import dev.minidynamo.model.protocol.Request.Cause;
-import dev.minidynamo.model.protocol.RequestHandler;
-import dev.minidynamo.storage.store.CellLog;
-import dev.minidynamo.storage.store.StoredMeta;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Clock;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.Request.Cause;
+import dev.minidynamo.store.protocol.RequestHandler;
+import dev.minidynamo.store.storage.CellLog;
+import dev.minidynamo.store.storage.StoredMeta;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,19 +2,19 @@ package dev.minidynamo.node.keys;
 
 import dev.minidynamo.client.Explained;
 import dev.minidynamo.client.KeyPlace;
-import dev.minidynamo.core.coordinator.Mode;
-import dev.minidynamo.core.coordinator.ReadOutcome;
-import dev.minidynamo.core.coordinator.ReplicaAnswer;
-import dev.minidynamo.core.coordinator.ReplicaAnswer.Answer;
-import dev.minidynamo.core.coordinator.Rounds;
-import dev.minidynamo.core.coordinator.WriteOutcome;
-import dev.minidynamo.core.ring.PreferenceList;
-import dev.minidynamo.core.ring.Ring;
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.Siblings;
-import dev.minidynamo.model.Version;
+import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.ReplicaAnswer;
+import dev.minidynamo.store.coordinator.ReplicaAnswer.Answer;
+import dev.minidynamo.store.coordinator.Rounds;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.ring.PreferenceList;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,14 +1,14 @@
 package dev.minidynamo.node.keys;
 
-import dev.minidynamo.core.coordinator.ListOutcome;
-import dev.minidynamo.core.coordinator.Mode;
-import dev.minidynamo.core.coordinator.OperationOptions;
-import dev.minidynamo.core.coordinator.QuorumCoordinator;
-import dev.minidynamo.core.coordinator.ReadOutcome;
-import dev.minidynamo.core.coordinator.WriteOutcome;
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.ports.Clock;
-import dev.minidynamo.model.ports.Scheduler;
+import dev.minidynamo.store.coordinator.ListOutcome;
+import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.ports.Clock;
+import dev.minidynamo.store.ports.Scheduler;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;

@@ -1,13 +1,13 @@
 package dev.minidynamo.node.keys;
 
 import dev.minidynamo.client.KeyPage;
-import dev.minidynamo.core.coordinator.ListOutcome;
-import dev.minidynamo.core.coordinator.Mode;
-import dev.minidynamo.core.coordinator.OperationOptions;
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.protocol.Reply.PageEntry;
-import dev.minidynamo.model.protocol.Request.Scan;
+import dev.minidynamo.store.coordinator.ListOutcome;
+import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.protocol.Reply.PageEntry;
+import dev.minidynamo.store.protocol.Request.Scan;
 
 import org.jspecify.annotations.Nullable;
 

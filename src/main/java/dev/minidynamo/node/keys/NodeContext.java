@@ -1,10 +1,10 @@
 package dev.minidynamo.node.keys;
 
-import dev.minidynamo.core.coordinator.Mode;
-import dev.minidynamo.core.ring.Ring;
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.Membership;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
 
 import java.util.Set;
 import java.util.function.Supplier;

@@ -1,6 +1,6 @@
 package dev.minidynamo.node.keys;
 
-import dev.minidynamo.core.coordinator.Mode;
+import dev.minidynamo.store.coordinator.Mode;
 
 import org.jspecify.annotations.Nullable;
 

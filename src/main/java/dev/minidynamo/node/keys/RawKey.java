@@ -1,6 +1,6 @@
 package dev.minidynamo.node.keys;
 
-import dev.minidynamo.model.Key;
+import dev.minidynamo.store.model.Key;
 
 import org.springframework.web.util.UriUtils;
 

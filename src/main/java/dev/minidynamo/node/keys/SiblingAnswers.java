@@ -1,11 +1,11 @@
 package dev.minidynamo.node.keys;
 
 import dev.minidynamo.client.SiblingValue;
-import dev.minidynamo.core.coordinator.ReadOutcome;
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.Siblings;
-import dev.minidynamo.model.protocol.ContextCodec;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.protocol.ContextCodec;
 
 import org.eclipse.jetty.http.DateGenerator;
 import org.eclipse.jetty.http.HttpFields;

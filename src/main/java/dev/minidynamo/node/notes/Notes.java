@@ -1,10 +1,10 @@
 package dev.minidynamo.node.notes;
 
-import dev.minidynamo.core.node.NodeAssembly;
-import dev.minidynamo.core.node.NodeOptions;
-import dev.minidynamo.model.ports.Clock;
-import dev.minidynamo.model.ports.NodePorts;
-import dev.minidynamo.model.protocol.LinkFaults;
+import dev.minidynamo.store.NodeAssembly;
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.ports.Clock;
+import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.replay.notes.Note;
 import dev.minidynamo.replay.notes.Notebook;
 import dev.minidynamo.replay.notes.NotingNode;

@@ -1,6 +1,6 @@
 package dev.minidynamo.node.observe;
 
-import dev.minidynamo.model.ports.Scheduler;
+import dev.minidynamo.store.ports.Scheduler;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -1,7 +1,7 @@
 package dev.minidynamo.node.observe;
 
-import dev.minidynamo.core.coordinator.CoordinatorStatus.ModeStatus;
-import dev.minidynamo.core.coordinator.LatencyCounts;
+import dev.minidynamo.store.coordinator.CoordinatorStatus.ModeStatus;
+import dev.minidynamo.store.coordinator.LatencyCounts;
 
 import io.prometheus.metrics.model.registry.Collector;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;

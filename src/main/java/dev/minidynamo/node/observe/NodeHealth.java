@@ -1,14 +1,14 @@
 package dev.minidynamo.node.observe;
 
-import dev.minidynamo.core.hints.HintStatus;
-import dev.minidynamo.core.membership.FailureDetector;
-import dev.minidynamo.core.membership.FailureDetectorStatus;
-import dev.minidynamo.core.node.Node;
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.hints.HintStatus;
+import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.node.keys.NodeContext;
-import dev.minidynamo.storage.store.StoreStatus;
-import dev.minidynamo.storage.wal.LogStatus;
+import dev.minidynamo.store.storage.StoreStatus;
+import dev.minidynamo.store.storage.wal.LogStatus;
 
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.health.contributor.Health;

@@ -1,12 +1,12 @@
 package dev.minidynamo.node.observe;
 
-import dev.minidynamo.core.coordinator.CoordinatorStatus;
-import dev.minidynamo.core.coordinator.CoordinatorStatus.ModeStatus;
-import dev.minidynamo.core.coordinator.Mode;
-import dev.minidynamo.core.node.NodeStatus;
-import dev.minidynamo.model.Version;
-import dev.minidynamo.storage.store.StoreStatus;
-import dev.minidynamo.storage.wal.LogStatus;
+import dev.minidynamo.store.coordinator.CoordinatorStatus;
+import dev.minidynamo.store.coordinator.CoordinatorStatus.ModeStatus;
+import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.NodeStatus;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.storage.StoreStatus;
+import dev.minidynamo.store.storage.wal.LogStatus;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;

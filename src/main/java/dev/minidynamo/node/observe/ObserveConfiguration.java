@@ -1,9 +1,9 @@
 package dev.minidynamo.node.observe;
 
-import dev.minidynamo.core.node.Node;
-import dev.minidynamo.model.Membership;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.ports.Scheduler;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.network.HttpTransport;
 import dev.minidynamo.node.keys.NodeContext;
 

@@ -1,10 +1,10 @@
 package dev.minidynamo.node.observe;
 
-import dev.minidynamo.core.antientropy.AntiEntropyStatus;
-import dev.minidynamo.core.hints.HintStatus;
-import dev.minidynamo.core.membership.FailureDetector;
-import dev.minidynamo.core.membership.FailureDetectorStatus;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.antientropy.AntiEntropyStatus;
+import dev.minidynamo.store.hints.HintStatus;
+import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.network.Traffic;
 
 import io.micrometer.core.instrument.MeterRegistry;

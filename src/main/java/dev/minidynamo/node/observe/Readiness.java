@@ -1,7 +1,7 @@
 package dev.minidynamo.node.observe;
 
-import dev.minidynamo.core.membership.FailureDetector.Liveness;
-import dev.minidynamo.core.membership.FailureDetectorStatus.Peer;
+import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
+import dev.minidynamo.store.heartbeat.FailureDetectorStatus.Peer;
 import dev.minidynamo.node.keys.NodeContext;
 
 import org.springframework.boot.availability.ApplicationAvailability;

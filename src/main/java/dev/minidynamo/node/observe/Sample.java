@@ -1,7 +1,7 @@
 package dev.minidynamo.node.observe;
 
-import dev.minidynamo.core.node.NodeStatus;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.NodeStatus;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.network.Traffic;
 
 import java.util.Map;

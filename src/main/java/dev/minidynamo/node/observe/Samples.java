@@ -1,6 +1,6 @@
 package dev.minidynamo.node.observe;
 
-import dev.minidynamo.model.ports.Scheduler;
+import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.node.api.OnLoop;
 
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.minidynamo.replay.film;
 
-import dev.minidynamo.core.ring.Ring;
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.Membership;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.replay.notes.Note;
 import dev.minidynamo.replay.order.History;
 import dev.minidynamo.simulator.recording.Answer;

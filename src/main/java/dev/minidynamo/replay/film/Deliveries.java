@@ -1,10 +1,10 @@
 package dev.minidynamo.replay.film;
 
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.protocol.Reply;
-import dev.minidynamo.model.protocol.Request;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.replay.film.Happening.Way;
 import dev.minidynamo.replay.notes.Note;
 import dev.minidynamo.replay.order.Exchange;

@@ -1,6 +1,6 @@
 package dev.minidynamo.replay.film;
 
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.replay.film.Happening.Link;
 import dev.minidynamo.replay.notes.Note;
 import dev.minidynamo.replay.order.History.Dated;

@@ -2,7 +2,7 @@ package dev.minidynamo.replay.film;
 
 import static dev.minidynamo.replay.order.Exchange.NEVER;
 
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.replay.notes.Note;
 import dev.minidynamo.replay.order.Exchange;
 import dev.minidynamo.replay.order.History;

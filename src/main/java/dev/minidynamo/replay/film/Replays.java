@@ -2,14 +2,14 @@ package dev.minidynamo.replay.film;
 
 import static dev.minidynamo.replay.order.Exchange.NEVER;
 
-import dev.minidynamo.core.ring.PreferenceList;
-import dev.minidynamo.core.ring.Ring;
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.Membership;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.protocol.Reply;
-import dev.minidynamo.model.protocol.Request;
+import dev.minidynamo.store.ring.PreferenceList;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.replay.notes.Note;
 import dev.minidynamo.replay.order.Exchange;
 import dev.minidynamo.replay.order.History;

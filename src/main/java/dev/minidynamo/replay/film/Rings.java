@@ -1,6 +1,6 @@
 package dev.minidynamo.replay.film;
 
-import dev.minidynamo.model.Membership;
+import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.replay.notes.Note;
 import dev.minidynamo.replay.order.History;
 

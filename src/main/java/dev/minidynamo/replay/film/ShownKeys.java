@@ -1,6 +1,6 @@
 package dev.minidynamo.replay.film;
 
-import dev.minidynamo.model.Key;
+import dev.minidynamo.store.model.Key;
 import dev.minidynamo.replay.notes.Note;
 import dev.minidynamo.replay.order.History;
 

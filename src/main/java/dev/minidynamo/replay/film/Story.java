@@ -1,9 +1,9 @@
 package dev.minidynamo.replay.film;
 
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.Membership;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.replay.film.Happening.Change;
 import dev.minidynamo.replay.notes.Note;
 import dev.minidynamo.replay.order.History;

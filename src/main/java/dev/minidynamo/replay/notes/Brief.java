@@ -1,10 +1,10 @@
 package dev.minidynamo.replay.notes;
 
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.Siblings;
-import dev.minidynamo.model.protocol.Reply;
-import dev.minidynamo.model.protocol.Request;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.simulator.recording.VersionBook;
 
 import org.jspecify.annotations.Nullable;

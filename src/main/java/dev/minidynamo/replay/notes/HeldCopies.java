@@ -1,16 +1,16 @@
 package dev.minidynamo.replay.notes;
 
-import dev.minidynamo.core.hints.HintManager;
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.Siblings;
-import dev.minidynamo.model.protocol.Request;
-import dev.minidynamo.model.version.CellMerge;
-import dev.minidynamo.storage.store.CellLog;
-import dev.minidynamo.storage.store.EntryPage;
-import dev.minidynamo.storage.store.StoredMeta;
-import dev.minidynamo.storage.store.WalStore;
+import dev.minidynamo.store.hints.HintManager;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.version.CellMerge;
+import dev.minidynamo.store.storage.CellLog;
+import dev.minidynamo.store.storage.EntryPage;
+import dev.minidynamo.store.storage.StoredMeta;
+import dev.minidynamo.store.storage.WalStore;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package dev.minidynamo.replay.notes;
 
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.ports.Clock;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.replay.notes.NotePage.Entry;
 
 import java.util.ArrayDeque;

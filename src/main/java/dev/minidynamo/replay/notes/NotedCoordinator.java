@@ -1,15 +1,15 @@
 package dev.minidynamo.replay.notes;
 
-import dev.minidynamo.core.antientropy.OwnNode;
-import dev.minidynamo.core.coordinator.CoordinatorOptions;
-import dev.minidynamo.core.coordinator.CoordinatorPorts;
-import dev.minidynamo.core.coordinator.OperationOptions;
-import dev.minidynamo.core.coordinator.QuorumCoordinator;
-import dev.minidynamo.core.coordinator.ReadOutcome;
-import dev.minidynamo.core.coordinator.Value;
-import dev.minidynamo.core.coordinator.WriteOutcome;
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.Key;
+import dev.minidynamo.store.merkle.OwnNode;
+import dev.minidynamo.store.coordinator.CoordinatorOptions;
+import dev.minidynamo.store.coordinator.CoordinatorPorts;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.Value;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
 import dev.minidynamo.replay.notes.Note.Wish;
 import dev.minidynamo.simulator.recording.Answer;
 

@@ -1,16 +1,16 @@
 package dev.minidynamo.replay.notes;
 
-import dev.minidynamo.core.antientropy.AntiEntropyScheduler;
-import dev.minidynamo.core.antientropy.OwnNode;
-import dev.minidynamo.core.coordinator.CoordinatorPorts;
-import dev.minidynamo.core.coordinator.QuorumCoordinator;
-import dev.minidynamo.core.hints.HintManager;
-import dev.minidynamo.core.node.NodeAssembly;
-import dev.minidynamo.core.node.NodeOptions;
-import dev.minidynamo.core.ring.Ring;
-import dev.minidynamo.model.ports.NodePorts;
-import dev.minidynamo.model.protocol.RequestHandler;
-import dev.minidynamo.storage.store.WalStore;
+import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
+import dev.minidynamo.store.merkle.OwnNode;
+import dev.minidynamo.store.coordinator.CoordinatorPorts;
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.hints.HintManager;
+import dev.minidynamo.store.NodeAssembly;
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.protocol.RequestHandler;
+import dev.minidynamo.store.storage.WalStore;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,10 +2,10 @@ package dev.minidynamo.replay.order;
 
 import static dev.minidynamo.replay.order.Exchange.NEVER;
 
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.protocol.Reply;
-import dev.minidynamo.model.protocol.Request;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,8 +2,8 @@ package dev.minidynamo.replay.order;
 
 import static dev.minidynamo.replay.order.Exchange.NEVER;
 
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.protocol.Reply;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.replay.notes.Note;
 import dev.minidynamo.replay.notes.NotePage;
 import dev.minidynamo.replay.order.Clocks.Flight;

@@ -1,7 +1,7 @@
 package dev.minidynamo.replay.order;
 
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.replay.notes.Note;
 import dev.minidynamo.replay.notes.NotePage;
 import dev.minidynamo.replay.order.Clocks.Flight;

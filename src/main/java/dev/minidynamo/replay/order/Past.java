@@ -1,6 +1,6 @@
 package dev.minidynamo.replay.order;
 
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.replay.notes.NotePage;
 
 import java.util.List;

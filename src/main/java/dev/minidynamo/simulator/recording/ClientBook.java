@@ -1,9 +1,9 @@
 package dev.minidynamo.simulator.recording;
 
-import dev.minidynamo.model.Key;
+import dev.minidynamo.store.model.Key;
 import dev.minidynamo.simulator.sim.OneCopy;
 import dev.minidynamo.simulator.sim.Shape;
-import dev.minidynamo.storage.wal.SyncMode;
+import dev.minidynamo.store.storage.wal.SyncMode;
 
 import java.util.ArrayList;
 import java.util.HashSet;

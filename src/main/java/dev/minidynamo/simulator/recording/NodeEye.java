@@ -1,18 +1,18 @@
 package dev.minidynamo.simulator.recording;
 
-import dev.minidynamo.core.node.Node;
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.Siblings;
-import dev.minidynamo.model.protocol.Reply;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.simulator.recording.NodeState.Belief;
 import dev.minidynamo.simulator.recording.NodeState.Hint;
 import dev.minidynamo.simulator.sim.Shape;
 import dev.minidynamo.simulator.sim.SimClock;
 import dev.minidynamo.simulator.sim.SimCluster;
 import dev.minidynamo.simulator.sim.SimNode;
-import dev.minidynamo.storage.store.StoredMeta;
-import dev.minidynamo.storage.wal.SyncMode;
+import dev.minidynamo.store.storage.StoredMeta;
+import dev.minidynamo.store.storage.wal.SyncMode;
 
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,12 +1,12 @@
 package dev.minidynamo.simulator.recording;
 
-import dev.minidynamo.core.antientropy.MerkleTree;
-import dev.minidynamo.core.node.Node;
-import dev.minidynamo.model.Digits;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.Version;
-import dev.minidynamo.model.protocol.Reply;
-import dev.minidynamo.model.protocol.Request;
+import dev.minidynamo.store.merkle.MerkleTree;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.Digits;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.simulator.sim.SimNode;
 
 import java.util.ArrayList;

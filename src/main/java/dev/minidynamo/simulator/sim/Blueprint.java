@@ -1,16 +1,16 @@
 package dev.minidynamo.simulator.sim;
 
-import dev.minidynamo.core.node.Node;
-import dev.minidynamo.core.node.NodeAssembly;
-import dev.minidynamo.core.node.NodeOptions;
-import dev.minidynamo.core.ring.Ring;
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.Membership;
-import dev.minidynamo.model.ports.NodePorts;
-import dev.minidynamo.model.protocol.BatchAdmission;
-import dev.minidynamo.model.protocol.BatchAnswer;
-import dev.minidynamo.model.protocol.RequestBatch;
-import dev.minidynamo.model.protocol.Transport;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.NodeAssembly;
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.protocol.BatchAdmission;
+import dev.minidynamo.store.protocol.BatchAnswer;
+import dev.minidynamo.store.protocol.RequestBatch;
+import dev.minidynamo.store.protocol.Transport;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package dev.minidynamo.simulator.sim;
 
-import dev.minidynamo.core.node.Node;
-import dev.minidynamo.model.protocol.Reply;
-import dev.minidynamo.model.protocol.Request;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
 
 import org.jspecify.annotations.Nullable;
 

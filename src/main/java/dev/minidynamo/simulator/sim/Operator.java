@@ -1,8 +1,8 @@
 package dev.minidynamo.simulator.sim;
 
-import dev.minidynamo.core.node.Node;
-import dev.minidynamo.model.Membership;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,11 +1,11 @@
 package dev.minidynamo.simulator.sim;
 
-import dev.minidynamo.core.ring.PreferenceList;
-import dev.minidynamo.core.ring.Ring;
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.storage.wal.SyncMode;
+import dev.minidynamo.store.ring.PreferenceList;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.storage.wal.SyncMode;
 
 import java.util.ArrayList;
 import java.util.List;

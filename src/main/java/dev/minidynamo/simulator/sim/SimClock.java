@@ -1,6 +1,6 @@
 package dev.minidynamo.simulator.sim;
 
-import dev.minidynamo.model.ports.Clock;
+import dev.minidynamo.store.ports.Clock;
 
 /** The clocks of one node. The wall clock can drift, jump and stand still. */
 public final class SimClock implements Clock {

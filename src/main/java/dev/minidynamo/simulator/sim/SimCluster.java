@@ -1,10 +1,10 @@
 package dev.minidynamo.simulator.sim;
 
-import dev.minidynamo.core.ring.Ring;
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.Membership;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
 
 import java.util.ArrayList;
 import java.util.HashMap;

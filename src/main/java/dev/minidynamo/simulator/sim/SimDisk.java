@@ -1,8 +1,8 @@
 package dev.minidynamo.simulator.sim;
 
-import dev.minidynamo.model.ports.Disk;
-import dev.minidynamo.model.ports.DiskFile;
-import dev.minidynamo.model.ports.DiskFullException;
+import dev.minidynamo.store.ports.Disk;
+import dev.minidynamo.store.ports.DiskFile;
+import dev.minidynamo.store.ports.DiskFullException;
 
 import org.jspecify.annotations.Nullable;
 

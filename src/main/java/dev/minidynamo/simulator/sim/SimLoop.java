@@ -1,6 +1,6 @@
 package dev.minidynamo.simulator.sim;
 
-import dev.minidynamo.model.ports.Scheduler;
+import dev.minidynamo.store.ports.Scheduler;
 
 import java.util.PriorityQueue;
 import java.util.function.BooleanSupplier;

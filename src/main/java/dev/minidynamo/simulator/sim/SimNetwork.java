@@ -1,13 +1,13 @@
 package dev.minidynamo.simulator.sim;
 
-import dev.minidynamo.core.node.Node;
-import dev.minidynamo.model.protocol.BatchAnswer;
-import dev.minidynamo.model.protocol.BatchCodec;
-import dev.minidynamo.model.protocol.MalformedMessageException;
-import dev.minidynamo.model.protocol.Reply;
-import dev.minidynamo.model.protocol.Request;
-import dev.minidynamo.model.protocol.RequestBatch;
-import dev.minidynamo.model.protocol.Transport;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.protocol.BatchAnswer;
+import dev.minidynamo.store.protocol.BatchCodec;
+import dev.minidynamo.store.protocol.MalformedMessageException;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.RequestBatch;
+import dev.minidynamo.store.protocol.Transport;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package dev.minidynamo.simulator.sim;
 
-import dev.minidynamo.core.node.Node;
-import dev.minidynamo.core.node.NodeOptions;
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.ports.NodePorts;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.NodePorts;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,17 +1,17 @@
 package dev.minidynamo.simulator.sim;
 
-import dev.minidynamo.core.antientropy.AntiEntropyOptions;
-import dev.minidynamo.core.coordinator.CoordinatorOptions;
-import dev.minidynamo.core.hints.HintOptions;
-import dev.minidynamo.core.node.NodeOptions;
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.SiblingLimits;
+import dev.minidynamo.store.merkle.AntiEntropyOptions;
+import dev.minidynamo.store.coordinator.CoordinatorOptions;
+import dev.minidynamo.store.hints.HintOptions;
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.SiblingLimits;
 import dev.minidynamo.simulator.sim.Shape.Comparison;
-import dev.minidynamo.storage.store.StoreOptions;
-import dev.minidynamo.storage.store.StoreOptions.Upkeep;
-import dev.minidynamo.storage.wal.LogOptions;
-import dev.minidynamo.storage.wal.SyncMode;
+import dev.minidynamo.store.storage.StoreOptions;
+import dev.minidynamo.store.storage.StoreOptions.Upkeep;
+import dev.minidynamo.store.storage.wal.LogOptions;
+import dev.minidynamo.store.storage.wal.SyncMode;
 
 /**
  * The options of simulated nodes. Compared to production, they use seconds instead of days, and

@@ -1,6 +1,6 @@
 package dev.minidynamo.simulator.sim;
 
-import dev.minidynamo.model.ports.Worker;
+import dev.minidynamo.store.ports.Worker;
 
 import java.io.IOException;
 import java.util.ArrayDeque;

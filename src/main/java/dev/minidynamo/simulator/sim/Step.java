@@ -1,6 +1,6 @@
 package dev.minidynamo.simulator.sim;
 
-import dev.minidynamo.model.ClusterConfig;
+import dev.minidynamo.store.model.ClusterConfig;
 
 import org.jspecify.annotations.Nullable;
 

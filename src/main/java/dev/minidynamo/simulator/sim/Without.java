@@ -1,18 +1,18 @@
 package dev.minidynamo.simulator.sim;
 
-import dev.minidynamo.core.hints.HintManager;
-import dev.minidynamo.core.node.NodeAssembly;
-import dev.minidynamo.core.node.NodeOptions;
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.ports.NodePorts;
-import dev.minidynamo.model.protocol.DataMark;
-import dev.minidynamo.model.protocol.Reply;
-import dev.minidynamo.model.protocol.Reply.Reason;
-import dev.minidynamo.model.protocol.Request;
-import dev.minidynamo.model.protocol.RequestHandler;
-import dev.minidynamo.model.protocol.Transport;
-import dev.minidynamo.storage.store.WalStore;
+import dev.minidynamo.store.hints.HintManager;
+import dev.minidynamo.store.NodeAssembly;
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.protocol.DataMark;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Reply.Reason;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.RequestHandler;
+import dev.minidynamo.store.protocol.Transport;
+import dev.minidynamo.store.storage.WalStore;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,11 +1,11 @@
 package dev.minidynamo.simulator.timemachine;
 
-import dev.minidynamo.core.coordinator.Mode;
-import dev.minidynamo.core.coordinator.OperationOptions;
-import dev.minidynamo.core.coordinator.Value;
-import dev.minidynamo.core.node.Node;
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.Key;
+import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.Value;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
 import dev.minidynamo.simulator.recording.NodeState;
 import dev.minidynamo.simulator.recording.Recording;
 import dev.minidynamo.simulator.recording.Words;

@@ -1,6 +1,6 @@
 package dev.minidynamo.simulator.timemachine;
 
-import dev.minidynamo.core.coordinator.Mode;
+import dev.minidynamo.store.coordinator.Mode;
 import dev.minidynamo.simulator.sim.Blueprint;
 import dev.minidynamo.simulator.sim.Part;
 import dev.minidynamo.simulator.sim.Without;

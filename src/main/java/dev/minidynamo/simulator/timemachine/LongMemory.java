@@ -1,10 +1,10 @@
 package dev.minidynamo.simulator.timemachine;
 
-import dev.minidynamo.core.antientropy.AntiEntropyOptions;
-import dev.minidynamo.core.hints.HintOptions;
-import dev.minidynamo.core.node.NodeAssembly;
-import dev.minidynamo.core.node.NodeOptions;
-import dev.minidynamo.model.ports.NodePorts;
+import dev.minidynamo.store.merkle.AntiEntropyOptions;
+import dev.minidynamo.store.hints.HintOptions;
+import dev.minidynamo.store.NodeAssembly;
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.simulator.sim.Blueprint;
 
 /**

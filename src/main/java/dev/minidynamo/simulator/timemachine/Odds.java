@@ -1,14 +1,14 @@
 package dev.minidynamo.simulator.timemachine;
 
-import dev.minidynamo.core.coordinator.Mode;
-import dev.minidynamo.core.coordinator.OperationOptions;
-import dev.minidynamo.core.coordinator.QuorumCoordinator;
-import dev.minidynamo.core.coordinator.ReadOutcome;
-import dev.minidynamo.core.coordinator.Value;
-import dev.minidynamo.core.coordinator.WriteOutcome;
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.Version;
+import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.Value;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Version;
 import dev.minidynamo.simulator.sim.Blueprint;
 import dev.minidynamo.simulator.sim.Scenario;
 import dev.minidynamo.simulator.sim.Shape;
@@ -16,7 +16,7 @@ import dev.minidynamo.simulator.sim.SimCluster;
 import dev.minidynamo.simulator.sim.SimNetwork;
 import dev.minidynamo.simulator.sim.SimNode;
 import dev.minidynamo.simulator.sim.SimRandom;
-import dev.minidynamo.storage.store.StoredMeta;
+import dev.minidynamo.store.storage.StoredMeta;
 
 import org.jspecify.annotations.Nullable;
 

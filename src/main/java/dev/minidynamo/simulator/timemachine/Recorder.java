@@ -1,10 +1,10 @@
 package dev.minidynamo.simulator.timemachine;
 
-import dev.minidynamo.core.ring.Ring;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.protocol.Reply;
-import dev.minidynamo.model.protocol.Request;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.simulator.recording.Answer;
 import dev.minidynamo.simulator.recording.Changes;
 import dev.minidynamo.simulator.recording.ClientBook;

@@ -1,6 +1,6 @@
 package dev.minidynamo.simulator.timemachine;
 
-import dev.minidynamo.model.Key;
+import dev.minidynamo.store.model.Key;
 import dev.minidynamo.simulator.recording.Finding;
 import dev.minidynamo.simulator.recording.Recording;
 import dev.minidynamo.simulator.sim.Scenario;

@@ -6,7 +6,7 @@ import static dev.minidynamo.simulator.sim.FaultKind.KILL;
 import static dev.minidynamo.simulator.sim.FaultKind.PAUSE;
 import static dev.minidynamo.simulator.sim.FaultKind.SLOW_LINK;
 
-import dev.minidynamo.model.Key;
+import dev.minidynamo.store.model.Key;
 import dev.minidynamo.simulator.sim.FaultKind;
 import dev.minidynamo.simulator.sim.Scenario;
 import dev.minidynamo.simulator.sim.Shape;
@@ -16,7 +16,7 @@ import dev.minidynamo.simulator.sim.SimNetwork;
 import dev.minidynamo.simulator.sim.SimRandom;
 import dev.minidynamo.simulator.sim.Step;
 import dev.minidynamo.simulator.sim.Step.Verb;
-import dev.minidynamo.storage.wal.SyncMode;
+import dev.minidynamo.store.storage.wal.SyncMode;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,9 +1,9 @@
 package dev.minidynamo.simulator.timemachine;
 
-import dev.minidynamo.core.coordinator.Mode;
-import dev.minidynamo.core.coordinator.OperationOptions;
-import dev.minidynamo.core.coordinator.QuorumCoordinator;
-import dev.minidynamo.model.Key;
+import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.model.Key;
 import dev.minidynamo.simulator.sim.Blueprint;
 import dev.minidynamo.simulator.sim.Scenario;
 import dev.minidynamo.simulator.sim.SimCluster;

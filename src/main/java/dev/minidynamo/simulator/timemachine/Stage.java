@@ -2,7 +2,7 @@ package dev.minidynamo.simulator.timemachine;
 
 import dev.minidynamo.simulator.sim.Shape;
 import dev.minidynamo.simulator.sim.SimNetwork;
-import dev.minidynamo.storage.wal.SyncMode;
+import dev.minidynamo.store.storage.wal.SyncMode;
 
 import java.util.Map;
 import java.util.Set;

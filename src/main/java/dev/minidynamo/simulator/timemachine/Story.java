@@ -1,6 +1,6 @@
 package dev.minidynamo.simulator.timemachine;
 
-import dev.minidynamo.core.ring.Ring;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.simulator.recording.Recording;
 import dev.minidynamo.simulator.sim.Shape;
 import dev.minidynamo.simulator.sim.SimCluster;

@@ -1,6 +1,6 @@
 package dev.minidynamo.simulator.timemachine;
 
-import dev.minidynamo.model.protocol.Request;
+import dev.minidynamo.store.protocol.Request;
 
 /** The topics of messages. A lesson shows the messages of some topics, and hides the others. */
 enum Topic {

@@ -1,7 +1,7 @@
 package dev.minidynamo.simulator.timemachine;
 
-import dev.minidynamo.core.coordinator.Mode;
-import dev.minidynamo.model.Key;
+import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.model.Key;
 import dev.minidynamo.simulator.sim.SimCluster;
 import dev.minidynamo.simulator.sim.SimNetwork.Links;
 import dev.minidynamo.simulator.sim.SimNode;

@@ -3,7 +3,7 @@ package dev.minidynamo.teaching.course;
 import static dev.minidynamo.teaching.course.CoursePromise.NO_ENDLESS_LOOPS;
 import static dev.minidynamo.teaching.course.CoursePromise.PLAIN_MESSAGES;
 
-import dev.minidynamo.model.ports.Scheduler;
+import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.simulator.sim.SimRandom;
 
 import org.jspecify.annotations.Nullable;

@@ -5,10 +5,10 @@ import static dev.minidynamo.teaching.course.CourseCluster.KEYS;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.Version;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Version;
 import dev.minidynamo.replay.film.Reel;
 import dev.minidynamo.replay.film.Replay;
 import dev.minidynamo.simulator.recording.Changes;

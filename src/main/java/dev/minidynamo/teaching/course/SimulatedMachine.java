@@ -2,7 +2,7 @@ package dev.minidynamo.teaching.course;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.minidynamo.model.ports.Scheduler;
+import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.simulator.sim.SimLife;
 import dev.minidynamo.teaching.course.CourseNode.Copy;
 import dev.minidynamo.teaching.course.CourseNode.Hint;

@@ -3,7 +3,7 @@ package dev.minidynamo.dashboard.copies;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.client.NodeHttp;
-import dev.minidynamo.model.Key;
+import dev.minidynamo.store.model.Key;
 
 import org.junit.jupiter.api.Test;
 

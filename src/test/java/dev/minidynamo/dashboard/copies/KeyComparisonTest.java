@@ -7,12 +7,12 @@ import dev.minidynamo.client.CopiesReport;
 import dev.minidynamo.client.CopiesReport.Hint;
 import dev.minidynamo.client.CopiesReport.KeyState;
 import dev.minidynamo.dashboard.copies.KeyComparison.Holding;
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.Siblings;
-import dev.minidynamo.model.Version;
-import dev.minidynamo.model.version.CellMerge;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.version.CellMerge;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

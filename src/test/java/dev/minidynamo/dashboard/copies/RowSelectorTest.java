@@ -2,7 +2,7 @@ package dev.minidynamo.dashboard.copies;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.model.Key;
+import dev.minidynamo.store.model.Key;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -25,8 +25,8 @@ import dev.minidynamo.dashboard.EventHub;
 import dev.minidynamo.dashboard.Reports;
 import dev.minidynamo.dashboard.Timeline;
 import dev.minidynamo.dashboard.Traffic;
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.processes.Fleet;
 import dev.minidynamo.processes.NodeState;
 

@@ -2,11 +2,11 @@ package dev.minidynamo.dashboard.scenario;
 
 import dev.minidynamo.client.KeyLookup;
 import dev.minidynamo.client.NodeReport;
-import dev.minidynamo.core.ring.Ring;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.dashboard.Reports;
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.processes.NodeControl;
 import dev.minidynamo.processes.NodeControl.Action;
 import dev.minidynamo.processes.NodeProcessView;

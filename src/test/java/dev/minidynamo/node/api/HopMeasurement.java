@@ -2,14 +2,14 @@ package dev.minidynamo.node.api;
 
 import com.sun.management.OperatingSystemMXBean;
 
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.Version;
-import dev.minidynamo.model.protocol.Reply;
-import dev.minidynamo.model.protocol.Request;
-import dev.minidynamo.model.protocol.Transport.Priority;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.Transport.Priority;
 
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.CompletableFuture;

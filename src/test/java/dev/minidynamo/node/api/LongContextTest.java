@@ -2,11 +2,11 @@ package dev.minidynamo.node.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.Siblings;
-import dev.minidynamo.model.Version;
-import dev.minidynamo.model.protocol.Reply;
-import dev.minidynamo.model.protocol.SiblingsCodec;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.SiblingsCodec;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

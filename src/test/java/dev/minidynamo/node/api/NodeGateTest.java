@@ -3,8 +3,8 @@ package dev.minidynamo.node.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.minidynamo.core.coordinator.Mode;
-import dev.minidynamo.model.protocol.Reply;
+import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.node.keys.ApiOptions;
 
 import org.jspecify.annotations.Nullable;

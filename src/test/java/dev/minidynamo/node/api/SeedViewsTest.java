@@ -3,9 +3,9 @@ package dev.minidynamo.node.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.client.Json;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.storage.store.StoreOptions;
-import dev.minidynamo.storage.wal.LogStatus;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.storage.StoreOptions;
+import dev.minidynamo.store.storage.wal.LogStatus;
 
 import org.junit.jupiter.api.Test;
 

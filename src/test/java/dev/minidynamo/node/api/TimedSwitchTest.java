@@ -2,7 +2,7 @@ package dev.minidynamo.node.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.model.ports.Scheduler;
+import dev.minidynamo.store.ports.Scheduler;
 
 import org.junit.jupiter.api.Test;
 

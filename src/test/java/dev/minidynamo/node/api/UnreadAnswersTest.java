@@ -3,7 +3,7 @@ package dev.minidynamo.node.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.minidynamo.core.coordinator.Mode;
+import dev.minidynamo.store.coordinator.Mode;
 import dev.minidynamo.node.keys.ApiOptions;
 
 import org.junit.jupiter.api.AfterEach;

@@ -4,17 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.client.Explained;
 import dev.minidynamo.client.Json;
-import dev.minidynamo.core.coordinator.Mode;
-import dev.minidynamo.core.coordinator.OperationOptions;
-import dev.minidynamo.core.coordinator.ReadOutcome;
-import dev.minidynamo.core.coordinator.Rounds;
-import dev.minidynamo.core.ring.Ring;
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.Siblings;
-import dev.minidynamo.model.Version;
+import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.Rounds;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
 
 import org.eclipse.jetty.http.HttpFields;
 import org.junit.jupiter.api.Test;

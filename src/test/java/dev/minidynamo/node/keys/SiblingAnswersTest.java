@@ -3,11 +3,11 @@ package dev.minidynamo.node.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.Siblings;
-import dev.minidynamo.model.Version;
-import dev.minidynamo.model.protocol.SiblingsCodec;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.SiblingsCodec;
 
 import org.eclipse.jetty.http.HttpFields;
 import org.junit.jupiter.api.Test;

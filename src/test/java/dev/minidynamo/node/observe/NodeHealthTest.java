@@ -2,10 +2,10 @@ package dev.minidynamo.node.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.core.membership.FailureDetector.Liveness;
-import dev.minidynamo.core.membership.FailureDetectorStatus;
-import dev.minidynamo.model.ClusterConfig;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
+import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
 
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.health.contributor.Health;

@@ -2,7 +2,7 @@ package dev.minidynamo.node.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.NodeId;
 
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;

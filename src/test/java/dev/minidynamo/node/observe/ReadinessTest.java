@@ -2,10 +2,10 @@ package dev.minidynamo.node.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.core.membership.FailureDetector.Liveness;
-import dev.minidynamo.core.membership.FailureDetectorStatus;
-import dev.minidynamo.core.node.NodeStatus;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
+import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
+import dev.minidynamo.store.NodeStatus;
+import dev.minidynamo.store.model.NodeId;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -2,13 +2,13 @@ package dev.minidynamo.replay.film;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.Version;
-import dev.minidynamo.model.protocol.Reply;
-import dev.minidynamo.model.protocol.Request;
-import dev.minidynamo.model.protocol.Request.Cause;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.Request.Cause;
 import dev.minidynamo.replay.film.Happening.Way;
 import dev.minidynamo.replay.notes.Note;
 import dev.minidynamo.replay.order.Exchange;

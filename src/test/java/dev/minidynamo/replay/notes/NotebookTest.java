@@ -2,8 +2,8 @@ package dev.minidynamo.replay.notes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.ports.Clock;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.ports.Clock;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

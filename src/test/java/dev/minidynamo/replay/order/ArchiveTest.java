@@ -2,8 +2,8 @@ package dev.minidynamo.replay.order;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.NodeId;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.replay.notes.Note;
 import dev.minidynamo.replay.notes.NotePage;
 import dev.minidynamo.replay.notes.NotePage.Entry;

@@ -1,7 +1,7 @@
 package dev.minidynamo.simulator.sim;
 
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.ports.Scheduler;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.ports.Scheduler;
 
 import java.util.Arrays;
 

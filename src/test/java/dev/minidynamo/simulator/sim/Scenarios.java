@@ -1,8 +1,8 @@
 package dev.minidynamo.simulator.sim;
 
-import dev.minidynamo.core.coordinator.CoordinatorOptions;
-import dev.minidynamo.core.node.NodeOptions;
-import dev.minidynamo.model.SiblingLimits;
+import dev.minidynamo.store.coordinator.CoordinatorOptions;
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.model.SiblingLimits;
 
 import java.util.Objects;
 import java.util.stream.Stream;

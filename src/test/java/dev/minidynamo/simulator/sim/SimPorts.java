@@ -1,7 +1,7 @@
 package dev.minidynamo.simulator.sim;
 
-import dev.minidynamo.model.ports.Clock;
-import dev.minidynamo.model.ports.NodePorts;
+import dev.minidynamo.store.ports.Clock;
+import dev.minidynamo.store.ports.NodePorts;
 
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;

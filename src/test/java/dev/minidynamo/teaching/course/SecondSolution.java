@@ -1,6 +1,6 @@
 package dev.minidynamo.teaching.course;
 
-import dev.minidynamo.model.ports.Scheduler;
+import dev.minidynamo.store.ports.Scheduler;
 
 import java.util.ArrayDeque;
 import java.util.Comparator;

@@ -12,7 +12,7 @@ import dev.minidynamo.simulator.sim.SimNetwork;
 import dev.minidynamo.simulator.sim.SimOptions;
 import dev.minidynamo.simulator.sim.SimRandom;
 import dev.minidynamo.simulator.sim.Step;
-import dev.minidynamo.storage.wal.SyncMode;
+import dev.minidynamo.store.storage.wal.SyncMode;
 
 import java.util.ArrayList;
 import java.util.Comparator;

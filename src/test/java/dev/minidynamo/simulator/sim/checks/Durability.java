@@ -1,9 +1,9 @@
 package dev.minidynamo.simulator.sim.checks;
 
-import dev.minidynamo.core.node.Node;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.Version;
-import dev.minidynamo.model.protocol.Request;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.simulator.sim.NodeTools;
 import dev.minidynamo.simulator.sim.SimCluster;
 import dev.minidynamo.simulator.sim.SimNode;

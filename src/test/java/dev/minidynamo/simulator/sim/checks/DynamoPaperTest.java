@@ -2,19 +2,19 @@ package dev.minidynamo.simulator.sim.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.core.coordinator.Mode;
-import dev.minidynamo.core.coordinator.ReadOutcome;
-import dev.minidynamo.core.coordinator.WriteOutcome;
-import dev.minidynamo.core.membership.FailureDetector.Liveness;
-import dev.minidynamo.core.node.Node;
-import dev.minidynamo.core.ring.Ring;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.Siblings;
+import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.simulator.sim.ClusterObserver;
 import dev.minidynamo.simulator.sim.Shape;
 import dev.minidynamo.simulator.sim.SimNode;
-import dev.minidynamo.storage.wal.SyncMode;
+import dev.minidynamo.store.storage.wal.SyncMode;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

@@ -1,17 +1,17 @@
 package dev.minidynamo.simulator.sim.checks;
 
-import dev.minidynamo.core.node.Node;
-import dev.minidynamo.core.replica.MayAnswer;
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.Version;
-import dev.minidynamo.model.protocol.Reply;
-import dev.minidynamo.model.protocol.Reply.Reason;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.replica.MayAnswer;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.simulator.sim.Scenario;
 import dev.minidynamo.simulator.sim.Scenarios;
 import dev.minidynamo.simulator.sim.SimCluster;
 import dev.minidynamo.simulator.sim.SimNode;
-import dev.minidynamo.storage.store.StoredMeta;
+import dev.minidynamo.store.storage.StoredMeta;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.minidynamo.simulator.sim.checks;
 
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.Version;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Version;
 import dev.minidynamo.simulator.sim.SimCluster;
 import dev.minidynamo.simulator.sim.SimNode;
 

@@ -2,10 +2,10 @@ package dev.minidynamo.simulator.sim.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.core.coordinator.Mode;
-import dev.minidynamo.core.coordinator.ReadOutcome;
-import dev.minidynamo.core.coordinator.WriteOutcome;
-import dev.minidynamo.model.Key;
+import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.model.Key;
 import dev.minidynamo.simulator.sim.ClusterObserver;
 import dev.minidynamo.simulator.sim.Shape;
 

@@ -2,12 +2,12 @@ package dev.minidynamo.simulator.sim.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.core.coordinator.Mode;
-import dev.minidynamo.core.replica.MayAnswer;
-import dev.minidynamo.core.replica.Replica;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.protocol.Reply;
-import dev.minidynamo.model.protocol.Request;
+import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.replica.MayAnswer;
+import dev.minidynamo.store.replica.Replica;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.simulator.sim.Shape;
 import dev.minidynamo.simulator.sim.SimNode;
 

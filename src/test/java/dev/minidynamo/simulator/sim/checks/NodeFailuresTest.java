@@ -2,7 +2,7 @@ package dev.minidynamo.simulator.sim.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.core.coordinator.Mode;
+import dev.minidynamo.store.coordinator.Mode;
 import dev.minidynamo.simulator.sim.SimDisk;
 import dev.minidynamo.simulator.sim.SimNode;
 import dev.minidynamo.simulator.sim.SimOptions;

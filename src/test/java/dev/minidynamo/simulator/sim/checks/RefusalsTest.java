@@ -2,11 +2,11 @@ package dev.minidynamo.simulator.sim.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.core.node.NodeAssembly;
-import dev.minidynamo.core.node.NodeOptions;
-import dev.minidynamo.model.ports.NodePorts;
-import dev.minidynamo.model.protocol.Reply;
-import dev.minidynamo.model.protocol.Reply.Reason;
+import dev.minidynamo.store.NodeAssembly;
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.simulator.sim.Blueprint;
 import dev.minidynamo.simulator.sim.scenarios.ScenarioGenerator;
 

@@ -2,22 +2,22 @@ package dev.minidynamo.simulator.sim.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.core.coordinator.Mode;
-import dev.minidynamo.core.coordinator.ReadOutcome;
-import dev.minidynamo.core.coordinator.ReplicaAnswer;
-import dev.minidynamo.core.coordinator.WriteOutcome;
-import dev.minidynamo.core.hints.HintManager;
-import dev.minidynamo.core.membership.FailureDetector.Liveness;
-import dev.minidynamo.core.membership.FailureDetectorStatus;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.Version;
+import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.ReplicaAnswer;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.hints.HintManager;
+import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
+import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Version;
 import dev.minidynamo.simulator.sim.NodeTools;
 import dev.minidynamo.simulator.sim.Shape;
 import dev.minidynamo.simulator.sim.SimDisk;
 import dev.minidynamo.simulator.sim.SimNode;
 import dev.minidynamo.simulator.sim.SimOptions;
-import dev.minidynamo.storage.wal.SyncMode;
+import dev.minidynamo.store.storage.wal.SyncMode;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

@@ -1,17 +1,17 @@
 package dev.minidynamo.simulator.sim.checks;
 
-import dev.minidynamo.core.antientropy.MerkleTree;
-import dev.minidynamo.core.node.Node;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.SiblingLimits;
-import dev.minidynamo.model.Siblings;
-import dev.minidynamo.model.protocol.Reply;
+import dev.minidynamo.store.merkle.MerkleTree;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.SiblingLimits;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.simulator.sim.ClusterObserver;
 import dev.minidynamo.simulator.sim.Scenarios;
 import dev.minidynamo.simulator.sim.SimCluster;
 import dev.minidynamo.simulator.sim.SimNode;
 import dev.minidynamo.simulator.sim.SimOptions;
-import dev.minidynamo.storage.store.WalStore;
+import dev.minidynamo.store.storage.WalStore;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.minidynamo.simulator.sim.checks;
 
-import dev.minidynamo.core.node.Node;
-import dev.minidynamo.core.replica.MayAnswer;
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.Siblings;
-import dev.minidynamo.model.protocol.Reply;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.replica.MayAnswer;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.simulator.sim.Blueprint;
 import dev.minidynamo.simulator.sim.FaultInjector;
 import dev.minidynamo.simulator.sim.Scenario;

@@ -1,14 +1,14 @@
 package dev.minidynamo.simulator.sim.checks;
 
-import dev.minidynamo.core.node.Node;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.Version;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Version;
 import dev.minidynamo.simulator.sim.NodeTools;
 import dev.minidynamo.simulator.sim.Scenarios;
 import dev.minidynamo.simulator.sim.SimCluster;
 import dev.minidynamo.simulator.sim.SimNode;
 import dev.minidynamo.simulator.sim.SimOptions;
-import dev.minidynamo.storage.store.StoredMeta;
+import dev.minidynamo.store.storage.StoredMeta;
 
 import java.util.ArrayList;
 import java.util.BitSet;

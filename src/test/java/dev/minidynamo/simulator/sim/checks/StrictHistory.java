@@ -1,9 +1,9 @@
 package dev.minidynamo.simulator.sim.checks;
 
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.Siblings;
-import dev.minidynamo.model.Version;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
 import dev.minidynamo.simulator.sim.OneCopy;
 import dev.minidynamo.simulator.sim.SimOptions;
 import dev.minidynamo.simulator.sim.Step;

@@ -1,16 +1,16 @@
 package dev.minidynamo.simulator.sim.checks;
 
-import dev.minidynamo.core.node.Node;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.Version;
-import dev.minidynamo.model.protocol.Reply;
-import dev.minidynamo.model.protocol.Request;
-import dev.minidynamo.model.protocol.Request.Cause;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.Request.Cause;
 import dev.minidynamo.simulator.sim.NodeTools;
 import dev.minidynamo.simulator.sim.Shape;
 import dev.minidynamo.simulator.sim.SimCluster;
 import dev.minidynamo.simulator.sim.SimNode;
-import dev.minidynamo.storage.wal.SyncMode;
+import dev.minidynamo.store.storage.wal.SyncMode;
 
 import java.util.ArrayList;
 import java.util.BitSet;

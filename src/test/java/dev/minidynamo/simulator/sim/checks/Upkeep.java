@@ -1,7 +1,7 @@
 package dev.minidynamo.simulator.sim.checks;
 
-import dev.minidynamo.core.hints.HintStatus;
-import dev.minidynamo.core.node.Node;
+import dev.minidynamo.store.hints.HintStatus;
+import dev.minidynamo.store.Node;
 import dev.minidynamo.simulator.sim.NodeTools;
 import dev.minidynamo.simulator.sim.Scenario;
 import dev.minidynamo.simulator.sim.SimCluster;

@@ -3,11 +3,11 @@ package dev.minidynamo.simulator.sim.mutants;
 import static dev.minidynamo.simulator.sim.mutants.MutantSeams.disk;
 import static dev.minidynamo.simulator.sim.mutants.MutantSeams.files;
 
-import dev.minidynamo.model.ports.Disk;
-import dev.minidynamo.model.ports.DiskFile;
-import dev.minidynamo.model.ports.DiskFullException;
-import dev.minidynamo.model.ports.PassingDisk;
-import dev.minidynamo.model.ports.PassingFile;
+import dev.minidynamo.store.ports.Disk;
+import dev.minidynamo.store.ports.DiskFile;
+import dev.minidynamo.store.ports.DiskFullException;
+import dev.minidynamo.store.ports.PassingDisk;
+import dev.minidynamo.store.ports.PassingFile;
 import dev.minidynamo.simulator.sim.FaultKind;
 import dev.minidynamo.simulator.sim.mutants.Mutants.Mutant;
 

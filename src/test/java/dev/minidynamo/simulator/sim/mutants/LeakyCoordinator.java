@@ -1,15 +1,15 @@
 package dev.minidynamo.simulator.sim.mutants;
 
-import dev.minidynamo.core.coordinator.OperationOptions;
-import dev.minidynamo.core.coordinator.QuorumCoordinator;
-import dev.minidynamo.core.coordinator.Value;
-import dev.minidynamo.core.coordinator.WriteOutcome;
-import dev.minidynamo.model.Cell;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.Version;
-import dev.minidynamo.model.protocol.Request;
-import dev.minidynamo.model.protocol.Transport.Priority;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.Value;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.Transport.Priority;
 
 import java.util.function.Consumer;
 

@@ -1,11 +1,11 @@
 package dev.minidynamo.simulator.sim.mutants;
 
-import dev.minidynamo.model.NodeId;
-import dev.minidynamo.model.protocol.Reply;
-import dev.minidynamo.model.protocol.Request;
-import dev.minidynamo.model.protocol.Request.Cause;
-import dev.minidynamo.model.protocol.Transport;
-import dev.minidynamo.model.protocol.Transport.Priority;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.Request.Cause;
+import dev.minidynamo.store.protocol.Transport;
+import dev.minidynamo.store.protocol.Transport.Priority;
 import dev.minidynamo.simulator.sim.Blueprint;
 import dev.minidynamo.simulator.sim.FaultKind;
 import dev.minidynamo.simulator.sim.Scenario;

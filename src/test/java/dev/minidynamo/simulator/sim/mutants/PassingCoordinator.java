@@ -1,14 +1,14 @@
 package dev.minidynamo.simulator.sim.mutants;
 
-import dev.minidynamo.core.coordinator.CoordinatorPorts;
-import dev.minidynamo.core.coordinator.OperationOptions;
-import dev.minidynamo.core.coordinator.QuorumCoordinator;
-import dev.minidynamo.core.coordinator.Value;
-import dev.minidynamo.core.coordinator.WriteOutcome;
-import dev.minidynamo.core.node.NodeOptions;
-import dev.minidynamo.core.ring.Ring;
-import dev.minidynamo.model.Key;
-import dev.minidynamo.model.ports.NodePorts;
+import dev.minidynamo.store.coordinator.CoordinatorPorts;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.Value;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.ports.NodePorts;
 
 import java.util.function.Consumer;
 
@@ -51,12 +51,12 @@ class PassingCoordinator extends QuorumCoordinator {
     public void get(
             Key key,
             OperationOptions how,
-            Consumer<dev.minidynamo.core.coordinator.ReadOutcome> done) {
+            Consumer<dev.minidynamo.store.coordinator.ReadOutcome> done) {
         real.get(key, how, done);
     }
 
     @Override
-    public dev.minidynamo.core.coordinator.CoordinatorStatus status() {
+    public dev.minidynamo.store.coordinator.CoordinatorStatus status() {
         return real.status();
     }
 }

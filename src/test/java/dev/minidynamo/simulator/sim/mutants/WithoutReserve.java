@@ -1,10 +1,10 @@
 package dev.minidynamo.simulator.sim.mutants;
 
-import dev.minidynamo.model.ports.Disk;
-import dev.minidynamo.model.ports.DiskFile;
-import dev.minidynamo.model.ports.DiskFullException;
-import dev.minidynamo.model.ports.PassingDisk;
-import dev.minidynamo.model.ports.PassingFile;
+import dev.minidynamo.store.ports.Disk;
+import dev.minidynamo.store.ports.DiskFile;
+import dev.minidynamo.store.ports.DiskFullException;
+import dev.minidynamo.store.ports.PassingDisk;
+import dev.minidynamo.store.ports.PassingFile;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,0 +1,39 @@
+package dev.minidynamo.store.tombstones;
+
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.simulator.timemachine.Rule;
+import dev.minidynamo.simulator.timemachine.VisitorRule;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Decides whether a tombstone may be forgotten, like the class {@code Forgetting} in {@code
+ * src/main}. This version is for browsers, where visitors of the lessons can replace the rule with
+ * their own.
+ */
+final class Forgetting {
+
+    enum Answer {
+        AGREES,
+        OBJECTS,
+        SILENT
+    }
+
+    private Forgetting() {}
+
+    static boolean isSafe(Map<NodeId, Answer> answers) {
+        if (VisitorRule.replaces(Rule.FORGET)) {
+            List<VisitorRule.Opinion> facts = new ArrayList<>();
+            answers.forEach((node, answer) -> facts.add(facts(node, answer)));
+            return VisitorRule.mayForget(facts);
+        }
+        return answers.values().stream().allMatch(answer -> answer == Answer.AGREES);
+    }
+
+    private static VisitorRule.Opinion facts(NodeId node, Answer answer) {
+        return new VisitorRule.Opinion(
+                node.value(), answer != Answer.SILENT, answer == Answer.AGREES);
+    }
+}

@@ -1,0 +1,159 @@
+package dev.minidynamo.store;
+
+import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
+import dev.minidynamo.store.merkle.OwnNode;
+import dev.minidynamo.store.tombstones.TombstoneReaper;
+import dev.minidynamo.store.coordinator.CoordinatorPorts;
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.hints.HintManager;
+import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.replica.LargeReadLimit;
+import dev.minidynamo.store.replica.MayAnswer;
+import dev.minidynamo.store.replica.Replica;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.protocol.RequestHandler;
+import dev.minidynamo.store.version.HybridLogicalClock;
+import dev.minidynamo.store.version.Stamps;
+import dev.minidynamo.store.storage.WalStore;
+
+import java.io.IOException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import dev.minidynamo.store.membership.RingKeeper;
+
+/**
+ * Builds a node from its parts, in the same way in production and in the simulator.
+ *
+ * <p>Lessons that disable a part, and the bugs that are planted to test the simulator, override the
+ * protected methods. All methods are called on the event loop.
+ */
+public class NodeAssembly {
+
+    private final NodeOptions options;
+    private final NodePorts ports;
+
+    public NodeAssembly(NodeOptions options, NodePorts ports) {
+        this.options = options;
+        this.ports = ports;
+    }
+
+    /** Opens the files and builds the node, but does not start it. */
+    public final void assemble(Consumer<Node> assembled, Consumer<IOException> failed) {
+        Ring ring = new Ring(ring(RingKeeper.lastRing(ports.disk(), options.cluster())));
+        NodeTransport transport = new NodeTransport(options.self(), ports, ring);
+        WalStore.open(
+                ports,
+                options.store(),
+                store -> {
+                    OwnNode own = ownNode(ring, transport, store);
+                    HintManager.open(
+                            own,
+                            options.hints(),
+                            hints -> assembled.accept(build(transport, own, hints)),
+                            failed);
+                },
+                failed);
+    }
+
+    private OwnNode ownNode(Ring ring, NodeTransport transport, WalStore store) {
+        FailureDetector failureDetector =
+                new FailureDetector(
+                        options.self(), ring.nodes(), ports.clock(), ports.scheduler(), transport);
+        store.expireBy(failureDetector::clusterMillis);
+        return new OwnNode(
+                options.self(),
+                ring,
+                store,
+                ports,
+                transport,
+                failureDetector,
+                options.antiEntropy(),
+                options.coordinator().siblingLimits());
+    }
+
+    private Node build(NodeTransport transport, OwnNode own, HintManager hints) {
+        WalStore store = own.store();
+        HybridLogicalClock hlc = hybridClock(store);
+        TimestampBound bound = new TimestampBound(own, hlc, options.coordinator().maxDriftMillis());
+        AntiEntropyScheduler antiEntropy = antiEntropy(own, hints);
+        RingKeeper rings = new RingKeeper(options.cluster(), this::ring, own, hints, antiEntropy);
+        Node node =
+                new Node(
+                        options,
+                        ports,
+                        transport,
+                        rings,
+                        own.ring(),
+                        hlc,
+                        bound,
+                        store,
+                        hints,
+                        own.failureDetector(),
+                        antiEntropy,
+                        new TombstoneReaper(own, hints::holdsOlderThan),
+                        new Replica(
+                                store,
+                                hints,
+                                antiEntropy::mayAnswer,
+                                mayAnswer(antiEntropy),
+                                bound,
+                                own.siblingLimits()),
+                        new LargeReadLimit(
+                                ports.scheduler(), options.coordinator().maxLargeReadBytes()),
+                        coordinator(own, bound),
+                        new NodeWatch(ports),
+                        ports.clock().wallMillis());
+        RequestHandler handler = handler(node::handle, store, hints);
+        transport.connect(new NodeTransport.Parts(handler, own.failureDetector(), rings));
+        return node;
+    }
+
+    private QuorumCoordinator coordinator(OwnNode own, Stamps stamps) {
+        CoordinatorPorts world =
+                new CoordinatorPorts(
+                        own.clock(),
+                        own.scheduler(),
+                        own.transport(),
+                        own.failureDetector(),
+                        stamps,
+                        ports.random());
+        QuorumCoordinator real =
+                new QuorumCoordinator(own.self(), own.ring(), world, options.coordinator());
+        return coordinator(real, world);
+    }
+
+    // ---- overridden by subclasses
+
+    protected Ring ring(Membership members) {
+        return new Ring(members);
+    }
+
+    /**
+     * Returns the hybrid clock. Its floor is the highest timestamp that this node may have given
+     * out before its restart.
+     */
+    protected HybridLogicalClock hybridClock(WalStore store) {
+        return new HybridLogicalClock(ports.clock(), store.hlcFloor());
+    }
+
+    protected AntiEntropyScheduler antiEntropy(OwnNode own, HintManager hints) {
+        return new AntiEntropyScheduler(own, hints::all);
+    }
+
+    /** Returns the function that decides whether this node may answer for one of its keys. */
+    protected Function<Key, MayAnswer> mayAnswer(AntiEntropyScheduler antiEntropy) {
+        return antiEntropy::mayAnswer;
+    }
+
+    protected RequestHandler handler(RequestHandler real, WalStore store, HintManager hints) {
+        return real;
+    }
+
+    /** Returns the coordinator of requests; a subclass may replace the given one. */
+    protected QuorumCoordinator coordinator(QuorumCoordinator real, CoordinatorPorts world) {
+        return real;
+    }
+}

@@ -1,0 +1,38 @@
+package dev.minidynamo.store;
+
+import dev.minidynamo.store.antientropy.AntiEntropyStatus;
+import dev.minidynamo.store.coordinator.CoordinatorStatus;
+import dev.minidynamo.store.hints.HintStatus;
+import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.storage.StoreStatus;
+
+import java.util.List;
+
+/**
+ * The status of a node at one moment, for the dashboard and the metrics.
+ *
+ * @param ringFingerprint in hexadecimal; nodes with different fingerprints refuse each other's
+ *     requests
+ */
+public record NodeStatus(
+        NodeId node,
+        String cluster,
+        long startedMillis,
+        String ringFingerprint,
+        long ringEpoch,
+        boolean synchronised,
+        ClockStatus clock,
+        StoreStatus store,
+        HintStatus hints,
+        AntiEntropyStatus antiEntropy,
+        CoordinatorStatus coordinator,
+        FailureDetectorStatus failureDetector,
+        List<NodeEvent> events) {
+
+    /**
+     * The node's wall clock, how far it is ahead of the majority's clocks, and the highest hybrid
+     * timestamp that the node has given out or seen.
+     */
+    public record ClockStatus(long wallMillis, long offsetMillis, long hlc) {}
+}

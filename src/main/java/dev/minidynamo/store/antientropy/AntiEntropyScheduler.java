@@ -1,0 +1,300 @@
+package dev.minidynamo.store.antientropy;
+
+import dev.minidynamo.store.hints.CellsForOthers;
+import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
+import dev.minidynamo.store.replica.MayAnswer;
+import dev.minidynamo.store.ring.Partitions;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.ports.Scheduler.Timer;
+import dev.minidynamo.store.ports.Worker;
+import dev.minidynamo.store.protocol.DataMark;
+import dev.minidynamo.store.protocol.Reply.LeafEntry;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import dev.minidynamo.store.catchup.CatchUp;
+import dev.minidynamo.store.catchup.DeletedElsewhere;
+import dev.minidynamo.store.catchup.OwnershipHandoff;
+import dev.minidynamo.store.catchup.StartCheck;
+import dev.minidynamo.store.merkle.MerkleTree;
+import dev.minidynamo.store.merkle.MerkleWalk;
+import dev.minidynamo.store.merkle.OwnNode;
+import dev.minidynamo.store.merkle.Round;
+
+/**
+ * Runs the anti-entropy of one node (Dynamo, SOSP 2007, §4.7). At each interval it compares this
+ * node with the next of its peers, and fetches the cells that are newer on the peer. If these are
+ * too many for one round, the next round with this peer follows after a short pause.
+ *
+ * <p>Rounds with different peers do not wait for each other, so a slow peer delays only its own
+ * rounds.
+ */
+public class AntiEntropyScheduler {
+
+    /** The minimum pause after a round that has reached its limit of keys. */
+    private static final long PAUSE_MILLIS = 10;
+
+    private final OwnNode node;
+    private final MerkleTree tree;
+    private final StartCheck start;
+    private final CatchUp catchUp;
+    private final AntiEntropyAnswers answers;
+    private final OwnershipHandoff handoff;
+    private final DeletedElsewhere deleted;
+    private final Map<NodeId, PeerRounds> peers = new TreeMap<>();
+
+    private boolean enabled;
+    private boolean running;
+    private Timer timer = () -> {};
+    private int turn;
+    private @Nullable Round last;
+    private long lastDurationMillis;
+    private String lastError = "";
+
+    /** The results of the rounds with one peer. */
+    private static final class PeerRounds {
+        @Nullable Round underWay;
+        @Nullable Round last;
+        long lastMillis;
+        long rounds;
+        long pulled;
+        long bytes;
+        long errors;
+
+        /** Ends the current round. Answers of the peer that arrive later are ignored. */
+        void cancel() {
+            if (underWay != null) {
+                underWay.cancel();
+            }
+        }
+    }
+
+    /** Creates the scheduler; {@code hints} supplies the hints of this node, by target. */
+    @SuppressWarnings("this-escape")
+    public AntiEntropyScheduler(OwnNode node, Supplier<List<? extends CellsForOthers>> hints) {
+        this.node = node;
+        tree = new MerkleTree(node.self(), node.ring());
+        node.store().onChange(tree);
+        start = new StartCheck(node);
+        deleted = new DeletedElsewhere(node, tree, hints);
+        catchUp = new CatchUp(node, tree, start, deleted);
+        answers = new AntiEntropyAnswers(node, tree, start, catchUp, new TreeMap<>());
+        handoff = new OwnershipHandoff(node, tree);
+        enabled = node.options().enabled();
+        node.failureDetector()
+                .onChange((peer, liveness) -> {
+                    if (liveness == Liveness.UP) {
+                        // Runs in a task of its own. By then, the failure detector has recorded
+                        // everything that the peer's answer says.
+                        node.scheduler().execute(catchUp::proceed);
+                    }
+                });
+    }
+
+    /**
+     * Adapts to a change of the ring. From then on, this node fetches the keys that it has become
+     * an owner of, and hands over the copies that it no longer owns.
+     *
+     * @param agreed whether this node has agreed to the change since its start
+     */
+    public void ringChanged(Ring before, boolean agreed) {
+        tree.arrange(node.ring());
+        List<NodeId> left = peers.keySet().stream().filter(id -> !node.isMember(id)).toList();
+        left.forEach(id -> with(id).cancel());
+        left.forEach(peers::remove);
+        turn = 0;
+        catchUp.ringChanged(before, agreed);
+    }
+
+    /** Returns a job that writes down what this node has, before it adopts the next ring. */
+    public Worker.Job<Boolean> noteBefore(Membership next) {
+        return catchUp.partitions.earlier.noteBefore(next);
+    }
+
+    public void start() {
+        running = true;
+        long period = node.options().intervalMillis();
+        timer = node.scheduler().every("anti-entropy", period, this::takeTurn);
+        catchUp.start();
+    }
+
+    public void stop() {
+        running = false;
+        timer.cancel();
+        catchUp.stop();
+        handoff.stop();
+        peers.values().forEach(PeerRounds::cancel);
+    }
+
+    public void setEnabled(boolean enabled) {
+        this.enabled = enabled;
+    }
+
+    /** Whether this node may answer reads at all, list its keys, and repair other nodes. */
+    public MayAnswer mayAnswer() {
+        return start.mayAnswer();
+    }
+
+    /** Whether this node, if it owns the key, may answer reads of it; if not, why. */
+    public MayAnswer mayAnswer(Key key) {
+        return catchUp.mayAnswer(Ring.partitionOf(key.token()));
+    }
+
+    /**
+     * Runs an action once this node may answer reads of the key. If it has to copy the key's
+     * partition first, it does so at once. If that fails, the action runs all the same.
+     */
+    public void onceReadable(Key key, Runnable action) {
+        catchUp.onceCopied(Ring.partitionOf(key.token()), action);
+    }
+
+    /** Whether the last change of the ring may be unfinished, on this node or on others. */
+    public boolean isRingChanging() {
+        return catchUp.partitions.isChanging();
+    }
+
+    /** Returns the partitions that this node owns and for which it may not answer yet. */
+    public BitSet partitionsToCompare() {
+        return catchUp.partitions.pending();
+    }
+
+    /**
+     * Returns the milliseconds since this node was last {@link MayAnswer#BLANK} and held nothing;
+     * -1 if it never was since its start.
+     */
+    public long blankMillisAgo() {
+        return start.blankMillisAgo();
+    }
+
+    /** Returns how much data this node has; {@link DataMark#NONE} if it may not answer. */
+    public DataMark mark() {
+        return start.isPassed() ? node.dataMark() : DataMark.NONE;
+    }
+
+    public AntiEntropyAnswers answers() {
+        return answers;
+    }
+
+    private void takeTurn() {
+        if (start.isPassed()) {
+            handoff.pass();
+        }
+        List<NodeId> ids = node.peers();
+        for (int i = 0; enabled && i < ids.size(); i++) {
+            NodeId peer = ids.get(turn);
+            turn = (turn + 1) % ids.size();
+            if (with(peer).underWay == null && mayCompare(peer)) {
+                begin(peer);
+                return;
+            }
+        }
+    }
+
+    private PeerRounds with(NodeId peer) {
+        return peers.computeIfAbsent(peer, _ -> new PeerRounds());
+    }
+
+    /**
+     * Whether to compare this node with a peer. A peer that may not answer is left out, because it
+     * may hold deleted values.
+     */
+    private boolean mayCompare(NodeId peer) {
+        return running
+                && enabled
+                && node.failureDetector().liveness(peer) == Liveness.UP
+                && node.failureDetector().mayAnswer(peer)
+                && !tree.shared(peer).isEmpty();
+    }
+
+    private void begin(NodeId peer) {
+        // New partitions are left to PartitionTransfer, or their keys would be fetched twice.
+        BitSet inTransfer = Partitions.and(catchUp.partitions.toCopy, catchUp.partitions.gained);
+        BitSet wanted = Partitions.without(tree.shared(peer), inTransfer);
+        MerkleWalk walk = new MerkleWalk(tree, peer, node.store()::leaf, wanted);
+        Round round = new Round(node, peer, walk, this::isRipe);
+        with(peer).underWay = round;
+        round.start(() -> ended(round));
+    }
+
+    /** Whether an entry is too old to belong to a write that is still under way. */
+    private boolean isRipe(LeafEntry entry) {
+        long written = entry.timestamp() >>> Version.COUNTER_BITS;
+        long age = node.failureDetector().clusterMillis() - written;
+        return Math.abs(age) >= node.options().youngMillis();
+    }
+
+    private void ended(Round round) {
+        PeerRounds peer = with(round.peer);
+        last = round;
+        lastDurationMillis = round.durationMillis();
+        peer.last = round;
+        peer.lastMillis = node.clock().wallMillis();
+        peer.rounds++;
+        peer.pulled += round.pulled;
+        peer.bytes += round.bytes;
+        if (!round.error.isEmpty()) {
+            peer.errors++;
+            lastError = round.peer + " " + round.error;
+        }
+        Runnable next =
+                () -> {
+                    peer.underWay = null;
+                    if (round.more && mayCompare(round.peer)) {
+                        begin(round.peer);
+                    }
+                };
+        if (round.more) {
+            node.scheduler().after(Math.max(PAUSE_MILLIS, round.pauseMillis()), next);
+        } else {
+            next.run();
+        }
+    }
+
+    public AntiEntropyStatus status() {
+        return new AntiEntropyStatus(
+                enabled,
+                node.options().intervalMillis(),
+                node.options().maxKeysPerRound(),
+                last == null ? null : last.peer,
+                last == null ? 0 : with(last.peer).lastMillis,
+                lastDurationMillis,
+                last == null ? 0 : last.entriesListed,
+                last == null ? 0 : last.pulled,
+                peers.values().stream().mapToLong(p -> p.pulled).sum(),
+                answers.given().values().stream().mapToLong(Long::longValue).sum(),
+                peers.values().stream().mapToLong(p -> p.errors).sum(),
+                lastError,
+                start.isPassed(),
+                start.isPassed() ? "" : start.mayAnswer().name().toLowerCase(Locale.ROOT),
+                catchUp.partitions.pending().cardinality(),
+                deleted.dropped,
+                tree.notOwned(),
+                handoff.handedOver,
+                node.peers().stream().map(this::statusOf).toList());
+    }
+
+    private AntiEntropyStatus.Peer statusOf(NodeId id) {
+        PeerRounds peer = with(id);
+        Round round = peer.last;
+        return new AntiEntropyStatus.Peer(
+                id,
+                peer.rounds,
+                round == null ? 0 : round.differing,
+                round != null && round.more,
+                peer.pulled,
+                answers.given().getOrDefault(id, 0L),
+                peer.bytes,
+                peer.errors,
+                peer.lastMillis);
+    }
+}

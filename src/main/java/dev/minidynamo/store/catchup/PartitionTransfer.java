@@ -1,0 +1,151 @@
+package dev.minidynamo.store.catchup;
+
+import dev.minidynamo.store.ring.Partitions;
+import dev.minidynamo.store.model.NodeId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import dev.minidynamo.store.merkle.MerkleTree;
+import dev.minidynamo.store.merkle.OwnNode;
+import dev.minidynamo.store.merkle.Round;
+
+/**
+ * Copies the partitions that this node has taken over from their earlier owners, a slice at a time.
+ *
+ * <p>The earlier owners take turns, so that nothing is fetched twice and clients are not slowed
+ * down. A slow owner does not hold up the others, because any N-W+1 of them suffice ({@link
+ * Copies}). The others go on beside it, and in the end copy its slice too.
+ */
+final class PartitionTransfer {
+
+    private static final int SLICE_PARTITIONS = 512;
+
+    /** A partition counts as copied only at the end of a round, so rounds are short. */
+    private static final int MAX_KEYS_PER_ROUND = 2_000;
+
+    private static final long RETRY_MILLIS = 1_000;
+
+    private final OwnNode node;
+    private final MerkleTree tree;
+    private final OwnPartitions partitions;
+    private final Runnable roundEnded;
+
+    /** The earlier owners; the one whose last turn is longest ago comes first. */
+    private final Map<NodeId, Source> sources = new LinkedHashMap<>();
+
+    private long pausedUntilMillis = Long.MIN_VALUE;
+
+    /** The state of the copy from one earlier owner. */
+    private static final class Source {
+        @Nullable Round round;
+
+        /** The partitions of the current round; empty between rounds. */
+        BitSet slice = new BitSet();
+
+        /** The partitions that are not requested again until all others have been. */
+        final BitSet tried = new BitSet();
+
+        long retryMillis = Long.MIN_VALUE;
+    }
+
+    /**
+     * @param roundEnded runs when {@link #proceed} should be called again
+     */
+    PartitionTransfer(
+            OwnNode node, MerkleTree tree, OwnPartitions partitions, Runnable roundEnded) {
+        this.node = node;
+        this.tree = tree;
+        this.partitions = partitions;
+        this.roundEnded = roundEnded;
+    }
+
+    /** Ends all rounds. Their answers are ignored. */
+    void cancel() {
+        for (Source source : sources.values()) {
+            if (source.round != null) {
+                source.round.cancel();
+            }
+        }
+        sources.clear();
+    }
+
+    /** Starts the next round, unless a round with a fast owner is under way. */
+    void proceed() {
+        long now = node.monotonicMillis();
+        if (partitions.toCopy.isEmpty()
+                || now < pausedUntilMillis
+                || sources.values().stream()
+                        .anyMatch(one -> one.round != null && !one.round.isSlow())) {
+            return;
+        }
+        Map<NodeId, BitSet> wanted =
+                partitions.earlier.sources(
+                        Partitions.without(partitions.toCopy, partitions.toCompare));
+        wanted.keySet().forEach(peer -> sources.computeIfAbsent(peer, _ -> new Source()));
+        for (Map.Entry<NodeId, Source> next : sources.entrySet()) {
+            Source source = next.getValue();
+            BitSet these = wanted.get(next.getKey());
+            if (these == null || source.round != null || now < source.retryMillis) {
+                continue;
+            }
+            source.slice = nextSlice(Partitions.without(these, source.tried));
+            if (!source.slice.isEmpty()) {
+                begin(next.getKey(), source);
+                return;
+            }
+            source.tried.clear(); // The owner lacks too much now.
+            source.retryMillis = now + RETRY_MILLIS;
+        }
+    }
+
+    /**
+     * Returns some of these partitions. Prefers those that no other round is copying, and among
+     * them those that another owner has sent already, because one more round can complete them.
+     */
+    private BitSet nextSlice(BitSet candidates) {
+        BitSet free = (BitSet) candidates.clone();
+        BitSet begun = new BitSet();
+        for (Source other : sources.values()) {
+            free.andNot(other.slice);
+            begun.or(other.tried);
+        }
+        begun.and(free);
+        BitSet best = free.isEmpty() ? candidates : free;
+        BitSet slice = new BitSet();
+        (begun.isEmpty() ? best : begun).stream().limit(SLICE_PARTITIONS).forEach(slice::set);
+        return slice;
+    }
+
+    private void begin(NodeId peer, Source source) {
+        sources.remove(peer);
+        sources.put(peer, source);
+        long changes = partitions.changes;
+        Round round = Round.ofAllEntries(node, tree, peer, source.slice);
+        round.endAfter(MAX_KEYS_PER_ROUND);
+        source.round = round;
+        round.start(() -> {
+            partitions.noticeDamage();
+            if (changes == partitions.changes) {
+                partitions.noteCopied(List.of(round), source.slice);
+                source.tried.or(round.more ? round.compared : source.slice);
+            }
+            end(source, round);
+        });
+    }
+
+    private void end(Source source, Round round) {
+        long now = node.monotonicMillis();
+        source.round = null;
+        source.slice = new BitSet();
+        if (!round.error.isEmpty()) {
+            source.retryMillis = now + RETRY_MILLIS;
+        }
+        long pause = round.pauseMillis();
+        pausedUntilMillis = now + pause;
+        node.scheduler().after(pause, roundEnded);
+    }
+}

@@ -1,0 +1,44 @@
+package dev.minidynamo.store.coordinator;
+
+import java.util.List;
+
+/**
+ * The coordinator's counters since the node started, its recent latencies, and its current memory
+ * use.
+ *
+ * @param indeterminate the number of failed writes that may still become visible, including those
+ *     that failed because of full disks
+ * @param repairsSkipped the number of background repairs that were left to anti-entropy, because
+ *     too many were under way
+ */
+public record CoordinatorStatus(
+        long written,
+        long rejected,
+        long indeterminate,
+        long reads,
+        long readsUnavailable,
+        long repairs,
+        long repairsSkipped,
+        long inFlightBytes,
+        Latency readLatency,
+        Latency writeLatency,
+        List<ModeStatus> modes) {
+
+    /**
+     * The latency of reads or writes, without rejected writes. The percentiles cover the last
+     * seconds; the count covers the time since the node started.
+     */
+    public record Latency(long count, long p50Micros, long p99Micros) {}
+
+    /** The numbers of operations that clients requested in one {@link Mode}, by outcome. */
+    public record ModeStatus(
+            Mode mode,
+            long written,
+            long rejected,
+            long indeterminate,
+            long diskFull,
+            long answered,
+            long unavailable,
+            LatencyCounts readLatency,
+            LatencyCounts writeLatency) {}
+}

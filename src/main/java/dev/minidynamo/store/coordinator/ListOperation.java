@@ -1,0 +1,177 @@
+package dev.minidynamo.store.coordinator;
+
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Reply.PageEntry;
+import dev.minidynamo.store.protocol.Request;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Lists one page of keys. Every node that is up returns the next keys for which it holds a value.
+ * For each partition, at least R owners must answer.
+ *
+ * <p>A node may return only a part of its keys. Its later keys are then unknown, so the page ends
+ * at the smallest key at which a node stopped. Example: n1 returns the keys from a to f and has
+ * more, and n2 returns the keys from a to k. The page ends at f.
+ *
+ * <p>If one owner returns a key and another owner does not, the coordinator asks the other owner
+ * about this key. That owner may hold a delete that the first one has missed. This is not done for
+ * keys that keep siblings.
+ */
+final class ListOperation {
+
+    private final QuorumCoordinator coordinator;
+    private final OperationOptions how;
+    private final Consumer<ListOutcome> done;
+    private final long deadlineNanos;
+    private Request.Scan asked;
+
+    private final Map<NodeId, Set<Key>> told = new TreeMap<>();
+
+    ListOperation(
+            QuorumCoordinator coordinator,
+            Request.Scan asked,
+            OperationOptions how,
+            Consumer<ListOutcome> done) {
+        this.coordinator = coordinator;
+        this.asked = asked;
+        this.how = how;
+        this.done = done;
+        this.deadlineNanos = coordinator.nanos() + how.timeoutMillis() * 1_000_000;
+    }
+
+    void start() {
+        List<NodeId> up =
+                coordinator.ring.nodes().stream()
+                        .filter(coordinator.ports.failureDetector()::isUp)
+                        .toList();
+        told.clear();
+        coordinator.askAll(up, asked, leftMillis(), this::replied);
+    }
+
+    private long leftMillis() {
+        return (deadlineNanos - coordinator.nanos()) / 1_000_000;
+    }
+
+    private void replied(Map<NodeId, Reply> replies) {
+        List<Reply.Page> pages = new ArrayList<>();
+        replies.forEach((node, reply) -> {
+            if (reply instanceof Reply.Page page) {
+                pages.add(page);
+                told.put(
+                        node,
+                        page.entries().stream().map(PageEntry::key).collect(Collectors.toSet()));
+            }
+        });
+        int answered = (int) fewestOwners();
+        if (answered < how.quorum()) {
+            done.accept(new ListOutcome.Unavailable(answered, how.quorum()));
+        } else {
+            confirm(merge(pages));
+        }
+    }
+
+    /** Returns the number of owners that answered, for the partition with the fewest answers. */
+    private long fewestOwners() {
+        return coordinator.ring.preferenceLists().stream()
+                .mapToLong(list -> list.primaries().stream().filter(told::containsKey).count())
+                .min()
+                .orElse(0);
+    }
+
+    private ListOutcome.Page merge(List<Reply.Page> pages) {
+        TreeMap<Key, PageEntry> newest = new TreeMap<>();
+        Key end = null;
+        for (Reply.Page page : pages) {
+            page.entries().forEach(entry -> newest.merge(entry.key(), entry, this::newer));
+            if (page.more()) {
+                Key last = page.entries().getLast().key();
+                end = end == null || last.compareTo(end) < 0 ? last : end;
+            }
+        }
+        SortedMap<Key, PageEntry> complete = end == null ? newest : newest.headMap(end, true);
+        List<PageEntry> alive =
+                complete.values().stream().filter(this::isAlive).limit(asked.limit()).toList();
+        boolean isCut =
+                alive.size() == asked.limit() && !alive.getLast().key().equals(complete.lastKey());
+        return new ListOutcome.Page(alive, isCut ? alive.getLast().key() : end);
+    }
+
+    private boolean isAlive(PageEntry entry) {
+        return entry.deadSinceMillis() > coordinator.clusterMillis();
+    }
+
+    /**
+     * Returns the entry that decides whether a key is listed. For a key that keeps siblings, this
+     * is the entry that expires later: the replica with the higher version may lack a value that
+     * the other replica holds.
+     */
+    private PageEntry newer(PageEntry a, PageEntry b) {
+        if (a.deadSinceMillis() != b.deadSinceMillis() && coordinator.ring.keepsSiblings(a.key())) {
+            return a.deadSinceMillis() > b.deadSinceMillis() ? a : b;
+        }
+        return b.version().isNewerThan(a.version()) ? b : a;
+    }
+
+    /**
+     * For each key, asks the owners that did not return it whether they hold a delete. Removes
+     * deleted keys from the page.
+     */
+    private void confirm(ListOutcome.Page page) {
+        List<PageEntry> alive = new ArrayList<>(page.entries());
+        Scheduler.forEach(
+                page.entries(),
+                (entry, end) -> confirm(entry, alive, end),
+                () -> answer(alive, page.next()));
+    }
+
+    private void confirm(PageEntry entry, List<PageEntry> alive, Runnable end) {
+        Consumer<Map<NodeId, Reply>> heard =
+                replies -> {
+                    if (replies.values().stream().anyMatch(reply -> hides(reply, entry))) {
+                        alive.remove(entry);
+                    }
+                    end.run();
+                };
+        Request inspect = new Request.Inspect(entry.key());
+        coordinator.askAll(withoutIt(entry.key()), inspect, leftMillis(), heard);
+    }
+
+    private List<NodeId> withoutIt(Key key) {
+        if (coordinator.ring.keepsSiblings(key)) {
+            return List.of();
+        }
+        return coordinator.ring.preferenceList(key).primaries().stream()
+                .filter(owner -> told.containsKey(owner) && !told.get(owner).contains(key))
+                .toList();
+    }
+
+    private boolean hides(Reply reply, PageEntry entry) {
+        return reply instanceof Reply.Inspected inspected
+                && inspected.own() != null
+                && !isAlive(inspected.own())
+                && !newer(entry, inspected.own()).equals(entry);
+    }
+
+    /** Answers the client, or skips an empty page if more keys follow and there is time. */
+    private void answer(List<PageEntry> alive, @Nullable Key next) {
+        if (alive.isEmpty() && next != null && leftMillis() > 0) {
+            asked = new Request.Scan(asked.prefix(), next, asked.limit());
+            start();
+        } else {
+            done.accept(new ListOutcome.Page(alive, next));
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package dev.minidynamo.store.coordinator;
+
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Request.Cause;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A write of one key (Dynamo §4.5), in two or three steps:
+ *
+ * <ol>
+ *   <li>A strict write first asks the replicas for their newest version, and waits for N-W+1
+ *       answers. The write then gets a higher version (P5).
+ *   <li>This node assigns a version to the write.
+ *   <li>The cell goes to all N replicas. The client gets its answer when W copies are on disk. A
+ *       hint that a fallback keeps for an owner can be one of them, see {@link StoreRound}.
+ * </ol>
+ *
+ * <p>{@link SiblingPut} adds what shopping carts need. The promises, such as P5, are in {@code
+ * docs/promises.md}.
+ */
+sealed class Put extends Operation<WriteOutcome> permits SiblingPut {
+
+    /** The value to write, or null for a delete. */
+    final @Nullable Value value;
+
+    @Nullable Cell cell;
+    @Nullable ReadRound read;
+    private @Nullable StoreRound store;
+
+    /** Whether replicas may have stored the write before the ring changed. */
+    private boolean mayBeStored;
+
+    Put(QuorumCoordinator coordinator, @Nullable Value value, Call<WriteOutcome> call) {
+        super(coordinator, call);
+        this.value = value;
+    }
+
+    /**
+     * Starts the first round, also after a change of the ring. A write that already has a version
+     * keeps it, so that the write takes effect only once (P6).
+     */
+    @Override
+    final void run() {
+        mayBeStored |= store != null;
+        read = null;
+        store = null;
+        prepare();
+    }
+
+    // ---- 1. learn the newest version
+
+    void prepare() {
+        if (quorums.strict()) {
+            read = new ReadRound(this, quorums.r(), quorums.r());
+            begin(read, this::assignVersion);
+        } else {
+            assignVersion();
+        }
+    }
+
+    /** Returns a replica's copy without its value, because a write needs only the version. */
+    @Override
+    Cell keep(Cell found) {
+        return new Cell.Tombstone(found.version());
+    }
+
+    // ---- 2. assign a version
+
+    final void assignVersion() {
+        if (replicas.live() < quorums.w()) {
+            refuse("too few of the key's replicas can be reached");
+        } else if (cell != null) {
+            store(cell);
+        } else {
+            stamp((version, now) -> store(newCell(version, now)));
+        }
+    }
+
+    Cell newCell(Version version, long nowMillis) {
+        return value == null ? new Cell.Tombstone(version) : value.cell(version, nowMillis);
+    }
+
+    // ---- 3. store the cell
+
+    private void store(Cell stamped) {
+        cell = stamped;
+        store =
+                quorums.siblings()
+                        ? new SiblingStoreRound(this, stamped)
+                        : new StoreRound(
+                                this, stamped, Cause.CLIENT, quorums.strict() ? read : null);
+        begin(store, () -> answer(new WriteOutcome.Written(stamped.version(), rounds())));
+    }
+
+    // ---- errors
+
+    @Override
+    final void onFailure(Round failed) {
+        if (store == null) {
+            onReadFailure();
+        } else if (store.isRefusedByAll() && !mayBeStored) {
+            answer(store.refusedByAll(rounds()));
+        } else if (store.metFullDisks()) {
+            answer(new WriteOutcome.DiskFull(store.filled(), quorums.w(), repeatWith(), rounds()));
+        } else {
+            answer(indeterminate(store.filled()));
+        }
+    }
+
+    void onReadFailure() {
+        refuse("too few of the key's replicas told their newest version in time");
+    }
+
+    /** Ends a write that was not sent to the replicas of the current ring. */
+    @Override
+    final void refuse(String why) {
+        answer(
+                mayBeStored
+                        ? indeterminate(0)
+                        : new WriteOutcome.Rejected(why, replicas.live(), quorums.w(), rounds()));
+    }
+
+    private WriteOutcome indeterminate(int acks) {
+        return new WriteOutcome.Indeterminate(acks, quorums.w(), repeatWith(), rounds());
+    }
+
+    /** Returns the context that a client needs to repeat the write, or null if it needs none. */
+    @Nullable Siblings repeatWith() {
+        return null;
+    }
+
+    final Rounds rounds() {
+        return report(read, store);
+    }
+}

@@ -1,0 +1,183 @@
+package dev.minidynamo.store.coordinator;
+
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Reply.Reason;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.Transport.Priority;
+
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
+import java.util.function.Supplier;
+
+/**
+ * The coordinator of a node. It carries out the puts, gets and deletes of its clients on the
+ * replicas of each key (Dynamo, SOSP 2007, §4.5). {@link Put} and {@link Get} contain the steps.
+ *
+ * <p>All methods must be called on the event loop. They call their callbacks there too.
+ */
+public class QuorumCoordinator {
+
+    private static final long LATENCY_WINDOW_MILLIS = 5_000;
+    private static final int MOST_BACKGROUND_REPAIRS = 1_024;
+
+    final NodeId self;
+    final Ring ring;
+    final CoordinatorPorts ports;
+    final CoordinatorOptions options;
+    final Counters counters = new Counters();
+    final BytesInFlight inFlight;
+    final ChainMemory chains;
+    private Scheduler.Timer latencyTimer = () -> {};
+    boolean stopped;
+
+    public QuorumCoordinator(
+            NodeId self, Ring ring, CoordinatorPorts ports, CoordinatorOptions options) {
+        this.self = self;
+        this.ring = ring;
+        this.ports = ports;
+        this.options = options;
+        this.inFlight = new BytesInFlight(options.maxInFlightBytes());
+        this.chains = new ChainMemory(ports.random(), options.siblingLimits());
+    }
+
+    public void start() {
+        latencyTimer = ports.scheduler().every(LATENCY_WINDOW_MILLIS, counters::rollLatencies);
+    }
+
+    /** Stops the checks for silent replicas. Requests that are under way continue to their end. */
+    public void stop() {
+        stopped = true;
+        latencyTimer.cancel();
+    }
+
+    /** Stores a value; {@code done} is called once, on the event loop. */
+    public void put(Key key, Value value, OperationOptions how, Consumer<WriteOutcome> done) {
+        write(key, value, how, done);
+    }
+
+    /** Deletes a key, whether or not it holds a value. */
+    public void delete(Key key, OperationOptions how, Consumer<WriteOutcome> done) {
+        write(key, null, how, done);
+    }
+
+    private void write(
+            Key key, @Nullable Value value, OperationOptions how, Consumer<WriteOutcome> done) {
+        Supplier<Quorums> quorums =
+                () -> Quorums.ofWrite(how, ring.members().config(), ring.keepsSiblings(key));
+        int bytes = key.bytes().length + (value == null ? 0 : value.bytes().length);
+        ObjLongConsumer<WriteOutcome> counted =
+                (outcome, nanos) -> {
+                    counters.wrote(how.mode(), outcome, nanos);
+                    done.accept(outcome);
+                };
+        Operation.Call<WriteOutcome> call = new Operation.Call<>(key, how, quorums, counted);
+        Put put =
+                ring.keepsSiblings(key)
+                        ? new SiblingPut(this, value, call)
+                        : new Put(this, value, call);
+        put.start(bytes);
+    }
+
+    public void get(Key key, OperationOptions how, Consumer<ReadOutcome> done) {
+        Supplier<Quorums> quorums =
+                () -> Quorums.ofRead(how, ring.members().config(), ring.keepsSiblings(key));
+        ObjLongConsumer<ReadOutcome> counted =
+                (outcome, nanos) -> {
+                    counters.read(how.mode(), outcome, nanos);
+                    done.accept(outcome);
+                };
+        new Get(this, new Operation.Call<>(key, how, quorums, counted)).start(0);
+    }
+
+    /**
+     * Sends the newest cell to a replica that lacks it, in the background. Does nothing if the
+     * version is very young, because its write may still be under way, or if too many repairs are
+     * under way.
+     */
+    void repair(NodeId stale, Request.Write newest, OperationOptions how) {
+        long age = wallMillis() - newest.cell().version().wallMillis();
+        if (Math.abs(age) < options.youngMillis()) {
+            return;
+        }
+        if (counters.backgroundRepairs >= MOST_BACKGROUND_REPAIRS) {
+            counters.repairsSkipped++;
+            return;
+        }
+        counters.repairs++;
+        counters.backgroundRepairs++;
+        Consumer<Reply> onReply = _ -> counters.backgroundRepairs--;
+        ports.transport().send(stale, newest, Priority.CLIENT, how.timeoutMillis(), onReply);
+    }
+
+    Replicas replicas(Key key, OperationOptions how) {
+        return new Replicas(
+                self,
+                ring.preferenceList(key),
+                ring.members().leaving(),
+                how.mode() == Mode.STRICT,
+                ports.failureDetector());
+    }
+
+    /** Sends a request to several nodes; {@code done} gets all replies at once, sorted by node. */
+    public void askAll(
+            List<NodeId> nodes,
+            Request request,
+            long timeoutMillis,
+            Consumer<Map<NodeId, Reply>> done) {
+        ports.transport().sendAll(nodes, _ -> request, Priority.CLIENT, timeoutMillis, done);
+    }
+
+    /**
+     * Assigns the version of a cart's write for a coordinator of an older release, which then sends
+     * the returned siblings to all replicas.
+     */
+    public Reply answer(Request.Update update) {
+        Siblings context = update.change().context();
+        if (ports.stamps().isTooFarAhead(context.version())) {
+            return new Reply.Refused(Reason.CONFLICT, SiblingPut.FOREIGN_CONTEXT);
+        }
+        ports.stamps().observe(context.version());
+        Version stamp = ports.stamps().next();
+        if (stamp == null) {
+            return new Reply.Refused(Reason.CLOCK_AHEAD, "this node may not assign versions now");
+        }
+        Siblings named = chains.add(update.key(), context, stamp);
+        for (Cell.Live sent : update.change().values()) {
+            named = named.adding(sent.withVersion(named.version()));
+        }
+        return new Reply.Found(named);
+    }
+
+    public void list(Request.Scan page, OperationOptions how, Consumer<ListOutcome> done) {
+        new ListOperation(this, page, how, done).start();
+    }
+
+    public CoordinatorStatus status() {
+        return counters.status(inFlight.total());
+    }
+
+    long nanos() {
+        return ports.clock().monotonicNanos();
+    }
+
+    long wallMillis() {
+        return ports.clock().wallMillis();
+    }
+
+    /** Returns the majority's time, which decides when values expire. */
+    long clusterMillis() {
+        return ports.stamps().nowMillis();
+    }
+}

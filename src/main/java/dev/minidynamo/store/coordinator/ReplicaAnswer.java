@@ -1,0 +1,59 @@
+package dev.minidynamo.store.coordinator;
+
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Version;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Locale;
+
+/**
+ * The answer of one node in a round of a request.
+ *
+ * @param fallbackFor the owner that the node stands in for, or null if it is an owner itself
+ * @param version the version that the node holds, or the version that superseded the write; null if
+ *     there is none
+ */
+public record ReplicaAnswer(
+        NodeId node,
+        @Nullable NodeId fallbackFor,
+        Answer answer,
+        @Nullable Version version,
+        long elapsedMicros,
+        String detail) {
+
+    public enum Answer {
+        /** The node has stored the write durably. */
+        ACK,
+        /** The node holds a newer version than the write. */
+        SUPERSEDED,
+        /** The node has not stored the write, but another node keeps a durable hint for it. */
+        HINTED,
+        /** The node holds the newest version that was read. */
+        NEWEST,
+        /**
+         * The node holds an older version, or nothing. An owner is then repaired, unless the newest
+         * version is very young.
+         */
+        STALE,
+        /** The node holds nothing, and is a fallback or no other node has a copy. */
+        MISSING,
+        /** The node received the request and refused it. */
+        REFUSED,
+        /** The node did not answer in time, or could not be reached. */
+        FAILED,
+        /** The node is known to be down and was not asked. */
+        DOWN,
+        /** The node was not asked, because the request was refused or answered before. */
+        UNASKED,
+        /** The node had not answered when the client got its answer. */
+        PENDING;
+
+        private final String word = name().toLowerCase(Locale.ROOT);
+
+        /** Returns the name of this answer in headers and JSON. */
+        public String word() {
+            return word;
+        }
+    }
+}

@@ -1,0 +1,212 @@
+package dev.minidynamo.store.hints;
+
+import dev.minidynamo.store.hints.HintManager.Loss;
+import dev.minidynamo.store.hints.TargetHints.Ending;
+import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Reply.KeyCell;
+import dev.minidynamo.store.protocol.Reply.Reason;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.Transport.Priority;
+import dev.minidynamo.store.storage.EntryPage;
+import dev.minidynamo.store.storage.StoredMeta;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Delivers the hints for one target, one {@link DeliveryWindow} at a time.
+ *
+ * <p>While the target is up, each hint is sent to it. Some hints cannot be delivered, because the
+ * target has left the ring or the write is too old. This node moves such hints to its own store,
+ * because they may be the last copies of acknowledged writes (P1).
+ *
+ * <p>Each target has its own delivery, so that a slow or stopped target delays no other. A worker
+ * does all disk work (P12).
+ */
+final class HintDelivery {
+
+    private static final long TIMEOUT_MILLIS = 2_000;
+
+    final DeliveryWindow window = new DeliveryWindow();
+    private final TargetHints hints;
+    private final HintManager manager;
+    private final HintPorts node;
+
+    /**
+     * The hints that the target has refused because it cannot read them, as keys and versions. They
+     * are kept until they are too old, but not sent again.
+     */
+    private final Map<Key, Version> aside = new HashMap<>();
+
+    private int leaf;
+    private boolean closed;
+    private Scheduler.@Nullable Timer pause;
+
+    private int outstanding;
+    private int taken;
+    private boolean turnedAway;
+    private long sentNanos;
+
+    HintDelivery(TargetHints hints, HintManager manager) {
+        this.hints = hints;
+        this.manager = manager;
+        this.node = manager.node;
+    }
+
+    void close() {
+        closed = true;
+        endPause();
+    }
+
+    void targetUp() {
+        window.reset();
+        resume();
+    }
+
+    private void resume() {
+        endPause();
+        proceed();
+    }
+
+    private void endPause() {
+        if (pause != null) {
+            pause.cancel();
+            pause = null;
+        }
+    }
+
+    /**
+     * Handles the next hints: each is delivered, taken into this node's own store, or dropped.
+     * Hints for which this is not possible now are skipped. Does nothing while earlier hints are
+     * under way, or during a pause.
+     */
+    void proceed() {
+        if (closed || outstanding > 0 || pause != null) {
+            return;
+        }
+        boolean up =
+                !manager.paused && node.failureDetector().liveness(hints.target) == Liveness.UP;
+        EntryPage page = hints.page(up, leaf, window.size());
+        boolean more = page.nextLeaf() != EntryPage.END;
+        leaf = more ? page.nextLeaf() : 0;
+        List<Key> due =
+                page.entries().stream()
+                        .filter(hint -> isDue(hint, up))
+                        .map(StoredMeta::key)
+                        .toList();
+        if (!due.isEmpty()) {
+            outstanding = 1;
+            hints.cells.read(due, read -> send(read, due.size()));
+        } else if (more && page.entries().isEmpty()) {
+            node.scheduler().execute(this::proceed);
+        }
+    }
+
+    private boolean isDue(StoredMeta hint, boolean up) {
+        return switch (hints.endingOf(hint.key(), hint.version())) {
+            case DELIVERED ->
+                    up
+                            && !node.mayBeReaped(hint.version())
+                            && !hint.version().equals(aside.get(hint.key()));
+            case ADOPTED -> node.mayAnswer();
+            case DROPPED -> true;
+        };
+    }
+
+    private void send(List<KeyCell> cells, int due) {
+        taken = 0;
+        turnedAway = cells.size() < due;
+        sentNanos = node.clock().monotonicNanos();
+        outstanding += cells.size();
+        for (KeyCell hint : cells) {
+            Ending how = hints.endingOf(hint.key(), hint.cell().version());
+            switch (how) {
+                case DELIVERED -> deliver(hint);
+                case ADOPTED -> node.take(hint.key(), hint.cell(), held -> endIf(held, hint, how));
+                case DROPPED -> endIf(true, hint, how);
+            }
+        }
+        oneLess(false);
+    }
+
+    private void deliver(KeyCell hint) {
+        if (manager.paused) { // paused while the hint was read
+            oneLess(true);
+            return;
+        }
+        Request write = new Request.Write(hint.key(), hint.cell(), Request.Cause.HINT, null);
+        Consumer<Reply> heard = reply -> answered(hint, reply);
+        node.transport().send(hints.target, write, Priority.HINTS, TIMEOUT_MILLIS, heard);
+    }
+
+    private void answered(KeyCell hint, Reply reply) {
+        switch (reply) {
+            case Reply.Written _, Reply.Superseded _ -> endIf(true, hint, Ending.DELIVERED);
+            case Reply.Refused refusal -> {
+                hints.refused(refusal);
+                boolean unreadable =
+                        reply.isRefusal(Reason.UNREADABLE) || reply.isRefusal(Reason.UNSUPPORTED);
+                if (unreadable) {
+                    aside.put(hint.key(), hint.cell().version());
+                    hints.lost(hint.key(), Loss.SET_ASIDE);
+                }
+                oneLess(!unreadable);
+            }
+            default -> {
+                hints.failed(reply);
+                oneLess(true);
+            }
+        }
+    }
+
+    /**
+     * Deletes a hint if {@code may} is true; otherwise it is tried again later. Until the deletion
+     * is on disk, a crash can bring the hint back. So the hint stays in the index until then, which
+     * prevents the removal of newer tombstones of its key (P7).
+     */
+    private void endIf(boolean may, KeyCell hint, Ending how) {
+        if (may) {
+            hints.cells.giveUp(hint, gone -> ended(gone, hint.key(), how));
+        } else {
+            oneLess(true);
+        }
+    }
+
+    private void ended(boolean gone, Key key, Ending how) {
+        if (gone) {
+            hints.ended(key, how);
+            taken++;
+        }
+        aside.remove(key);
+        oneLess(!gone);
+    }
+
+    /**
+     * Notes that one hint of the current window is no longer under way. After the last one, the
+     * next window begins, if necessary after a pause.
+     *
+     * @param again whether the hint has to be tried again
+     */
+    private void oneLess(boolean again) {
+        turnedAway |= again;
+        outstanding--;
+        if (outstanding > 0 || closed) {
+            return;
+        }
+        long elapsed = (node.clock().monotonicNanos() - sentNanos) / 1_000_000;
+        long millis = window.answered(taken, turnedAway, elapsed);
+        if (millis > 0) {
+            pause = node.scheduler().after(millis, this::resume);
+        } else {
+            proceed();
+        }
+    }
+}

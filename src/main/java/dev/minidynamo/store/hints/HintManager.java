@@ -1,0 +1,345 @@
+package dev.minidynamo.store.hints;
+
+import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.ports.Disk;
+import dev.minidynamo.store.ports.DiskFullException;
+import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.store.ports.Worker;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Reply.Reason;
+import dev.minidynamo.store.version.CellMerge;
+import dev.minidynamo.store.storage.CellLog;
+import dev.minidynamo.store.storage.StoredMeta;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * The hints of a node: writes that another replica has missed. They are kept on disk until that
+ * replica has them (Dynamo, SOSP 2007, §4.6).
+ *
+ * <p>A target is a node that has missed writes. Each target has its own log and its own {@link
+ * HintDelivery}. A hint is deleted once its target has it, or once a newer hint replaces it.
+ *
+ * <p>No tombstone is removed while a node has a hint for an older version. So a late hint cannot
+ * bring a deleted value back (P7).
+ *
+ * <p>All methods are called on the event loop.
+ */
+public final class HintManager {
+
+    private static final String DIRECTORY = "hints";
+    private static final long HOUSEKEEPING_MILLIS = 250;
+
+    final HintPorts node;
+    final HintOptions options;
+
+    boolean paused;
+
+    /** The number of hints moved to this node's store, because their target left the ring. */
+    long adopted;
+
+    private final Worker worker;
+    private final Map<NodeId, TargetHints> targets = new TreeMap<>();
+
+    /** The hints for targets whose log is being opened or deleted. They are stored afterwards. */
+    private final Map<NodeId, List<Waiting>> waiting = new TreeMap<>();
+
+    private long waitingBytes;
+
+    private final List<LossListener> listeners = new ArrayList<>();
+    private Scheduler.Timer timer = () -> {};
+    private boolean closed;
+
+    /** The reason why a hint will not be delivered. */
+    public enum Loss {
+        OVERFLOWED,
+        /** The write is older than {@link HintOptions#maxAgeMillis}. */
+        EXPIRED,
+        /** The target cannot read the hint. */
+        SET_ASIDE,
+        /** The hint failed its checksum. */
+        DAMAGED
+    }
+
+    /**
+     * Receives a report for hints that will not be delivered. The key is null if it is not known
+     * which keys are lost.
+     */
+    public interface LossListener {
+        void lost(NodeId target, @Nullable Key key, Loss loss);
+    }
+
+    private record Waiting(Key key, Cell cell, Consumer<Reply> done) {}
+
+    private HintManager(HintPorts node, HintOptions options) {
+        this.node = node;
+        this.options = options;
+        this.worker = node.ports().hintWorker();
+    }
+
+    static String directory(NodeId target) {
+        return DIRECTORY + "/" + target;
+    }
+
+    /**
+     * Reads the hints from disk, even if some are damaged, and starts to deliver them.
+     *
+     * @param opened gets the manager before it delivers anything
+     */
+    public static void open(
+            HintPorts node,
+            HintOptions options,
+            Consumer<HintManager> opened,
+            Consumer<IOException> failed) {
+        HintManager manager = new HintManager(node, options);
+        manager.worker.submit(
+                manager::readAll,
+                found -> {
+                    found.forEach(manager::add);
+                    manager.begin();
+                    // The rest of the node decides about mayAnswer(), so it is built first.
+                    opened.accept(manager);
+                    manager.targets.values().forEach(hints -> hints.delivery.proceed());
+                },
+                failed);
+    }
+
+    /**
+     * Reads the logs of all targets. Ignores directories that are not named after a node. Skips an
+     * empty log that cannot be created because the disk is full.
+     */
+    private Map<NodeId, CellLog> readAll() throws IOException {
+        Disk disk = node.ports().disk();
+        Map<NodeId, CellLog> found = new TreeMap<>();
+        for (String name : disk.list(DIRECTORY)) {
+            NodeId target = parse(name);
+            if (target == null || disk.list(directory(target)).isEmpty()) {
+                continue;
+            }
+            try {
+                found.put(target, TargetHints.read(target, node, options));
+            } catch (DiskFullException full) {
+                if (!disk.list(directory(target)).isEmpty()) {
+                    throw full;
+                }
+            }
+        }
+        return found;
+    }
+
+    private static @Nullable NodeId parse(String name) {
+        try {
+            return new NodeId(name);
+        } catch (IllegalArgumentException stranger) {
+            return null;
+        }
+    }
+
+    private TargetHints add(NodeId target, CellLog found) {
+        TargetHints hints = new TargetHints(target, this, found);
+        targets.put(target, hints);
+        return hints;
+    }
+
+    private void begin() {
+        node.failureDetector()
+                .onChange((peer, liveness) -> {
+                    TargetHints hints = targets.get(peer);
+                    if (hints != null && liveness == Liveness.UP && !closed) {
+                        hints.delivery.targetUp();
+                    }
+                });
+        timer = node.scheduler().every("hints", HOUSEKEEPING_MILLIS, this::keepHouse);
+    }
+
+    private void keepHouse() {
+        for (TargetHints hints : List.copyOf(targets.values())) {
+            hints.keepHouse();
+            if (hints.isDoneWith()) {
+                targets.remove(hints.target);
+                // A new log for the target would have the same directory.
+                waiting.put(hints.target, new ArrayList<>());
+                hints.close(() -> deleteLog(hints.target));
+            }
+        }
+    }
+
+    private void deleteLog(NodeId target) {
+        Disk disk = node.ports().disk();
+        String directory = directory(target);
+        Runnable done =
+                () -> {
+                    if (List.of().equals(waiting.get(target))) {
+                        waiting.remove(target);
+                    } else {
+                        open(target);
+                    }
+                };
+        worker.submit(
+                () -> {
+                    for (String name : disk.list(directory)) {
+                        disk.delete(directory + "/" + name);
+                    }
+                    disk.syncDirectory(directory);
+                    disk.delete(directory);
+                    return true;
+                },
+                deleted -> done.run(),
+                failure -> done.run());
+    }
+
+    void lost(NodeId target, @Nullable Key key, Loss loss) {
+        listeners.forEach(listener -> listener.lost(target, key, loss));
+    }
+
+    /**
+     * Calls {@code listener} for every hint that is lost, and at once for each log that is already
+     * known to be damaged.
+     */
+    public void onLoss(LossListener listener) {
+        listeners.add(listener);
+        targets.values().stream()
+                .filter(hints -> hints.count(Loss.DAMAGED) > 0)
+                .forEach(hints -> listener.lost(hints.target, null, Loss.DAMAGED));
+    }
+
+    /**
+     * Stores a hint for a node that has missed a write. {@code done} gets the result once the hint
+     * is durable or refused. It may be called before this method returns, and is never called after
+     * the disk has failed.
+     */
+    public void store(NodeId target, Key key, Cell cell, Consumer<Reply> done) {
+        TargetHints hints = targets.get(target);
+        if (closed) {
+            return;
+        }
+        if (hints != null) {
+            hints.store(key, cell, done);
+            return;
+        }
+        if (waitingBytes >= TargetHints.MOST_PENDING_BYTES) { // P12
+            lost(target, key, Loss.OVERFLOWED);
+            done.accept(new Reply.Refused(Reason.OVERLOADED, "too much waits for the disk"));
+            return;
+        }
+        if (!waiting.containsKey(target)) {
+            open(target);
+        }
+        waitingBytes += TargetHints.bytesOf(key, cell);
+        waiting.computeIfAbsent(target, _ -> new ArrayList<>()).add(new Waiting(key, cell, done));
+    }
+
+    private void open(NodeId target) {
+        worker.submit(
+                () -> TargetHints.read(target, node, options),
+                found -> {
+                    TargetHints opened = add(target, found);
+                    takeWaiting(target)
+                            .forEach(hint -> opened.store(hint.key, hint.cell, hint.done));
+                },
+                failure -> {
+                    List<Waiting> hints = takeWaiting(target);
+                    if (failure instanceof DiskFullException) {
+                        Reply full = new Reply.Refused(Reason.DISK_FULL, "the disk is full");
+                        hints.forEach(hint -> hint.done.accept(full));
+                    } else {
+                        String why = "the hint log for " + target + " cannot be made: ";
+                        node.ports().fatal().accept(why + failure.getMessage());
+                    }
+                });
+    }
+
+    private List<Waiting> takeWaiting(NodeId target) {
+        List<Waiting> hints = Objects.requireNonNullElse(waiting.remove(target), List.of());
+        hints.forEach(hint -> waitingBytes -= TargetHints.bytesOf(hint.key, hint.cell));
+        return hints;
+    }
+
+    /**
+     * Returns the newest durable hint for a key, for any target, or null. Reads the disk. Ignores
+     * hints whose value may have been deleted while this node was away.
+     */
+    public @Nullable Cell find(Key key) {
+        Cell found = null;
+        for (TargetHints hints : targets.values()) {
+            Cell cell = hints.cells.read(key);
+            if (cell != null && !node.mayBeReaped(cell.version())) {
+                found = found == null ? cell : CellMerge.join(found, cell);
+            }
+        }
+        return found;
+    }
+
+    /** Returns the log of each target. Callers only read from them. */
+    public Map<NodeId, CellLog> logs() {
+        Map<NodeId, CellLog> logs = new TreeMap<>();
+        targets.forEach((target, hints) -> logs.put(target, hints.cells));
+        return logs;
+    }
+
+    public List<CellsForOthers> all() {
+        return List.copyOf(targets.values());
+    }
+
+    /** Returns the durable hints for a key, in the order of their targets. */
+    public List<Reply.HeldHint> heldFor(Key key) {
+        List<Reply.HeldHint> held = new ArrayList<>();
+        for (TargetHints hints : targets.values()) {
+            StoredMeta hint = hints.cells.meta(key);
+            if (hint != null) {
+                long age = hints.ageOf(hint.version().wallMillis());
+                held.add(new Reply.HeldHint(hints.target, hint.version(), hint.tombstone(), age));
+            }
+        }
+        return held;
+    }
+
+    /** Whether a hint may still deliver a value that is older than a delete (P7). */
+    public boolean holdsOlderThan(Key key, Version delete) {
+        return targets.values().stream().anyMatch(hints -> hints.cells.holdsOlderThan(key, delete));
+    }
+
+    /** Pauses or resumes delivery; for tests and scenarios. */
+    public void setPaused(boolean now) {
+        paused = now;
+    }
+
+    public void dropAll(NodeId target) {
+        TargetHints hints = targets.get(target);
+        if (hints != null) {
+            hints.dropAll();
+        }
+    }
+
+    public HintStatus status() {
+        List<HintStatus.Target> list = targets.values().stream().map(TargetHints::status).toList();
+        return new HintStatus(
+                list.stream().mapToLong(HintStatus.Target::count).sum(),
+                list.stream().mapToLong(HintStatus.Target::bytes).sum(),
+                list.stream().mapToLong(HintStatus.Target::logBytes).sum(),
+                paused,
+                list,
+                adopted);
+    }
+
+    /** Stops delivery and closes the logs. The hints stay on disk. */
+    public void close(Runnable done) {
+        closed = true;
+        timer.cancel();
+        Runnable one = Scheduler.countdown(targets.size() + 1, done);
+        targets.values().forEach(hints -> hints.close(one));
+        node.scheduler().execute(one);
+    }
+}

@@ -1,0 +1,42 @@
+package dev.minidynamo.store.hints;
+
+import dev.minidynamo.store.model.NodeId;
+
+import java.util.List;
+
+/**
+ * The hints that a node holds, and its counters since it started.
+ *
+ * @param paused whether delivery is paused by {@link HintManager#setPaused}
+ * @param adopted the number of hints that this node has moved to its own store, because their
+ *     target left the ring
+ */
+public record HintStatus(
+        long count, long bytes, long logBytes, boolean paused, List<Target> targets, long adopted) {
+
+    /**
+     * The hints for one target, and the counters for this target since the node started.
+     *
+     * @param overflowed the number of hints that were refused because the limit was reached
+     * @param setAside the number of hints that the target could not read
+     * @param damaged the number of hints, or parts of the log, that failed their checksum
+     * @param window the number of hints that may be under way at once
+     */
+    public record Target(
+            NodeId target,
+            long count,
+            long bytes,
+            long oldestAgeMillis,
+            long logBytes,
+            int segments,
+            long stored,
+            long delivered,
+            long expired,
+            long overflowed,
+            long setAside,
+            long damaged,
+            long refused,
+            long failed,
+            int window,
+            String lastProblem) {}
+}

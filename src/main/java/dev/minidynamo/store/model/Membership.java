@@ -1,0 +1,167 @@
+package dev.minidynamo.store.model;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * One version of the ring and its members.
+ *
+ * @param epoch the number of this version: -1 for the ring of a {@code nodes.json} on which the
+ *     cluster has not agreed yet, 0 for the first ring on which the cluster has agreed, and higher
+ *     after each change. Of two rings, the one with the higher epoch is valid
+ * @param config the members, and the settings that a change of the members does not affect
+ * @param leaving the member that no longer owns any key and is handing over its data; null if no
+ *     member is leaving
+ * @param ofFiles whether all changes so far came from changed {@code nodes.json} files. Only then
+ *     may the next change come from such files too
+ */
+public record Membership(
+        long epoch, ClusterConfig config, @Nullable NodeId leaving, boolean ofFiles) {
+
+    /**
+     * Returns the ring that a {@code nodes.json} describes. The cluster has not agreed on it yet.
+     */
+    public static Membership of(ClusterConfig config) {
+        return new Membership(-1, config, null, true);
+    }
+
+    /** Returns this ring as one on which the cluster has agreed: the epoch is at least 0. */
+    public Membership agreed() {
+        return new Membership(changes(), config, leaving, ofFiles);
+    }
+
+    /** Returns this ring with another value of {@code ofFiles}. */
+    public Membership ofFiles(boolean so) {
+        return new Membership(epoch, config, leaving, so);
+    }
+
+    /** Returns the epoch, or 0 for a ring on which the cluster has not agreed yet. */
+    public long changes() {
+        return Math.max(0, epoch);
+    }
+
+    /**
+     * Raises the epoch if members were removed without handing over their data. Each of these
+     * members may have made one change after {@code before} that no other member knows, and this
+     * ring must win over it. Example: n1 adds n5, and crashes before it tells any other node. The
+     * others remove n1. When n1 comes back, its ring has a lower epoch than theirs.
+     *
+     * @param possible the highest epoch that such an unknown ring is known to have, or -1
+     */
+    public Membership outranking(Membership before, long possible) {
+        long gone = before.staying().stream().filter(member -> !contains(member)).count();
+        long least = gone == 0 ? epoch : possible + 1;
+        return new Membership(Math.max(epoch + gone, least), config, leaving, ofFiles);
+    }
+
+    /** Returns this ring with the {@code r} and {@code w} of a {@code nodes.json}. */
+    public Membership withQuorumsOf(ClusterConfig file) {
+        return new Membership(epoch, config.withQuorumsOf(file), leaving, ofFiles);
+    }
+
+    /**
+     * Returns this ring with the addresses and agents that a {@code nodes.json} gives to its
+     * members. A member whose address belongs to another one now cannot be reached. It was probably
+     * removed while this node was down, which this node will learn from the others.
+     */
+    public Membership updatedBy(ClusterConfig file) {
+        List<ClusterConfig.Member> displaced = displacedBy(file);
+        List<ClusterConfig.Member> nodes = new ArrayList<>();
+        for (ClusterConfig.Member member : config.nodes()) {
+            if (file.ids().contains(member.id())) {
+                nodes.add(member.at(file.member(member.id())));
+            } else {
+                nodes.add(displaced.contains(member) ? member.unreachable() : member);
+            }
+        }
+        return new Membership(epoch, config.withNodes(nodes), leaving, ofFiles);
+    }
+
+    /**
+     * Returns the members that a {@code nodes.json} does not list, and whose address or agent it
+     * gives to another node.
+     */
+    public List<ClusterConfig.Member> displacedBy(ClusterConfig file) {
+        return config.nodes().stream()
+                .filter(member -> !file.ids().contains(member.id()))
+                .filter(member -> file.nodes().stream().anyMatch(member::sharesAddressWith))
+                .toList();
+    }
+
+    public boolean contains(NodeId node) {
+        return config.ids().contains(node);
+    }
+
+    /** Whether this ring has a member that an earlier one lacks. */
+    public boolean hasNewMembers(Membership before) {
+        return !before.config.ids().containsAll(config.ids());
+    }
+
+    /** Returns the members that own data: all except the one that is leaving. */
+    public List<NodeId> staying() {
+        return config.ids().stream().filter(node -> !node.equals(leaving)).toList();
+    }
+
+    /**
+     * Returns the next ring, with one more member. Throws {@link IllegalArgumentException} if the
+     * id or address is taken.
+     */
+    public Membership with(ClusterConfig.Member member) {
+        if (contains(member.id())) {
+            throw new IllegalArgumentException(
+                    member.id()
+                            + " is a member already, at "
+                            + config.member(member.id()).address());
+        }
+        List<ClusterConfig.Member> nodes = new ArrayList<>(config.nodes());
+        nodes.add(member);
+        return next(nodes, leaving);
+    }
+
+    /**
+     * Returns the next ring, in which {@code member} is leaving and hands over its data. Throws
+     * {@link IllegalArgumentException} if another member is leaving already, or if fewer than N
+     * members would remain.
+     */
+    public Membership leaving(NodeId member) {
+        requireSpare(List.of(member));
+        if (leaving != null) {
+            throw new IllegalArgumentException(
+                    leaving + " is leaving, and hands over what it has; one goes after the other");
+        }
+        return next(config.nodes(), member);
+    }
+
+    private void requireSpare(List<NodeId> members) {
+        members.forEach(config::member);
+        if (config.nodes().size() - members.size() < config.n()) {
+            throw new IllegalArgumentException(
+                    members.stream().map(NodeId::value).collect(Collectors.joining(" and "))
+                            + " cannot go: each key has "
+                            + config.n()
+                            + " replicas, and so many nodes there are; add another one first, or if"
+                            + " it is dead, start it anew with an empty data folder");
+        }
+    }
+
+    /**
+     * Returns the next ring, without members that have left or are dead. Throws {@link
+     * IllegalArgumentException} if fewer than N members would remain. If exactly N members remain,
+     * each key needs all of them, so a member that was leaving stays.
+     */
+    public Membership without(NodeId... gone) {
+        List<NodeId> members = List.of(gone);
+        requireSpare(members);
+        List<ClusterConfig.Member> others =
+                config.nodes().stream().filter(node -> !members.contains(node.id())).toList();
+        boolean stays = others.size() == config.n();
+        return next(others, leaving == null || stays || members.contains(leaving) ? null : leaving);
+    }
+
+    private Membership next(List<ClusterConfig.Member> nodes, @Nullable NodeId goes) {
+        return new Membership(changes() + 1, config.withNodes(nodes), goes, false);
+    }
+}

@@ -1,0 +1,141 @@
+package dev.minidynamo.store.protocol;
+
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/**
+ * A request from one node to another, or to itself. The comment of each request names the {@link
+ * Reply} that it gets if it succeeds.
+ */
+public sealed interface Request {
+
+    /**
+     * Whether a node accepts the request even if the sender has another version of the ring. This
+     * is so for the requests with which nodes agree on a ring.
+     */
+    default boolean isAboutTheRing() {
+        return this instanceof ShareRing
+                || this instanceof ChangeRing
+                || this instanceof PrepareChange;
+    }
+
+    /**
+     * The reason for a write. After a {@code HINT} or {@code ANTI_ENTROPY} write, the sender may
+     * delete its own copy, so the receiver replies only when the cell is synced to disk.
+     */
+    enum Cause {
+        CLIENT,
+        HINT,
+        READ_REPAIR,
+        ANTI_ENTROPY
+    }
+
+    record KeyVersion(Key key, Version version) {}
+
+    /**
+     * Stores a cell. The reply is {@link Reply.Written} or {@link Reply.Superseded} once the cell
+     * is durable.
+     *
+     * @param hintFor the primary for which the receiver keeps the cell as a hint, or null
+     */
+    record Write(Key key, Cell cell, Cause cause, @Nullable NodeId hintFor) implements Request {}
+
+    /**
+     * Asks an owner of a key to assign the version of a client's write to siblings. Only nodes of
+     * older releases send this request. The reply is {@link Reply.Found} with the siblings that the
+     * sender then sends to all replicas.
+     *
+     * @param change the versions that the client has read and, unless the write is a delete, the
+     *     new value
+     */
+    record Update(Key key, Siblings change) implements Request {}
+
+    /**
+     * Reads a cell. The reply is {@link Reply.Found}, {@link Reply.Same} or {@link Reply.Missing}.
+     *
+     * @param known the version that the sender already has, or null. If the receiver holds the same
+     *     version, it does not send the value again
+     * @param hints whether the receiver may answer with a hint that it keeps for the key
+     */
+    record Read(Key key, @Nullable Version known, boolean hints) implements Request {}
+
+    /** A heartbeat. The reply is {@link Reply.Pong}. */
+    record Ping(long wallMillis) implements Request {}
+
+    /**
+     * Requests hashes from the hash tree. They cover only the partitions that both the sender and
+     * the receiver own. The reply is {@link Reply.Hashes}.
+     *
+     * @param level the tree's level: 0 root, 1 group of partitions, 2 partition, 3 leaf
+     */
+    record TreeHashes(int level, List<Integer> indexes) implements Request {}
+
+    /** Requests the entries of leaves of the hash tree. The reply is {@link Reply.LeafEntries}. */
+    record LeafList(List<Integer> leaves) implements Request {}
+
+    /** Requests cells by the tokens of their keys. The reply is {@link Reply.Cells}. */
+    record Fetch(List<Long> tokens) implements Request {}
+
+    /**
+     * Asks whether tombstones can be removed. The reply is {@link Reply.Confirmed}. An owner of the
+     * key agrees if it holds exactly the tombstone's version. Any other node agrees if it has no
+     * older copy. No node agrees while it keeps an older hint for the key.
+     */
+    record ConfirmTombstones(List<KeyVersion> tombstones) implements Request {}
+
+    /** Removes tombstones that every node has confirmed. The reply is {@link Reply.Done}. */
+    record ReapTombstones(List<KeyVersion> tombstones) implements Request {}
+
+    /**
+     * Requests a page of the receiver's keys, in key order. The reply is {@link Reply.Page}.
+     *
+     * @param after the last key of the previous page, or null
+     */
+    record Scan(byte[] prefix, @Nullable Key after, int limit) implements Request {}
+
+    /** Requests the cell and the hints of a key. The reply is {@link Reply.Inspected}. */
+    record Inspect(Key key) implements Request {}
+
+    /**
+     * Sends the sender's ring. The receiver adopts it if it is newer than its own. The reply is
+     * {@link Reply.SharedRing}.
+     */
+    record ShareRing(Membership members) implements Request {}
+
+    /**
+     * Requests what a leader has to know before it changes the ring. The reply is {@link
+     * Reply.Prepared}.
+     */
+    record PrepareChange() implements Request {}
+
+    /**
+     * Proposes a change of the ring. The reply is {@link Reply.Done}, or a refusal with the reason.
+     */
+    record ChangeRing(Membership next, Part part) implements Request {
+
+        /** The role of the receiver in the change. */
+        public enum Part {
+            /** Asks the members whether they agree to the change, and makes it if all do. */
+            ORDER,
+            /** Says whether it agrees to the change. */
+            AGREE,
+            /** Says whether it can join the ring. */
+            JOIN,
+            /**
+             * Like {@link #ORDER}, for a change that removes dead members. They are not asked, and
+             * hand over no data.
+             */
+            ORDER_REMOVAL,
+            /** Like {@link #AGREE}, for a change that removes dead members. */
+            AGREE_TO_REMOVAL
+        }
+    }
+}

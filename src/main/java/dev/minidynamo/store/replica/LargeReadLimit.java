@@ -1,0 +1,48 @@
+package dev.minidynamo.store.replica;
+
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.store.protocol.Reply;
+
+/**
+ * Limits the memory of the large values that a replica reads in one turn of the event loop (promise
+ * P12). The size of a value is unknown when its read is admitted. So 400 reads of one value of 1
+ * MiB, which arrive together, would otherwise put 400 MiB on the heap before the first one is sent.
+ */
+public final class LargeReadLimit {
+
+    /** The reply that takes the place of a value for which there is no memory. */
+    public static final Reply NO_MEMORY =
+            new Reply.Refused(Reply.Reason.OVERLOADED, "the values of other reads use all memory");
+
+    private static final int MAX_SMALL_BYTES = 16 * 1024;
+
+    private final Scheduler scheduler;
+    private final long maxBytes;
+    private long bytesInThisTurn;
+
+    public LargeReadLimit(Scheduler scheduler, long maxBytes) {
+        this.scheduler = scheduler;
+        this.maxBytes = maxBytes;
+    }
+
+    /** Whether a value is large. The limit on the number of requests suffices for the others. */
+    public static boolean isLarge(Cell cell) {
+        return cell.valueBytes() > MAX_SMALL_BYTES;
+    }
+
+    /**
+     * Returns the reply to a read, or {@link #NO_MEMORY}. The first value of a turn always passes.
+     */
+    public Reply admit(Reply reply) {
+        if (reply instanceof Reply.Found(Cell cell) && isLarge(cell)) {
+            if (bytesInThisTurn == 0) {
+                scheduler.execute(() -> bytesInThisTurn = 0);
+            } else if (bytesInThisTurn + cell.valueBytes() > maxBytes) {
+                return NO_MEMORY;
+            }
+            bytesInThisTurn += cell.valueBytes();
+        }
+        return reply;
+    }
+}

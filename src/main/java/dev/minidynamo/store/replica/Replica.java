@@ -1,0 +1,164 @@
+package dev.minidynamo.store.replica;
+
+import dev.minidynamo.store.hints.HintManager;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.SiblingLimits;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Reply.Reason;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.version.CellMerge;
+import dev.minidynamo.store.version.Stamps;
+import dev.minidynamo.store.version.Winner;
+import dev.minidynamo.store.storage.StoredMeta;
+import dev.minidynamo.store.storage.WalStore;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Carries out reads, writes and listings on the local store and hints. The requests come from the
+ * coordinators of all nodes, including this one.
+ *
+ * <p>A write is refused if its timestamp is too far ahead of the clocks of most nodes. Otherwise,
+ * it would win over every later write of its key (promise P8).
+ */
+public record Replica(
+        WalStore store,
+        HintManager hints,
+        Supplier<MayAnswer> mayList,
+        Function<Key, MayAnswer> mayAnswer,
+        Stamps stamps,
+        SiblingLimits siblingLimits) {
+
+    static final Reply DISK_HANGS =
+            new Reply.Refused(Reason.OVERLOADED, "the disk does not answer");
+    static final Reply MAY_NOT_ANSWER =
+            new Reply.Refused(Reason.NOT_SYNCHRONISED, "this replica has not caught up yet");
+
+    /** Stores a cell, or a hint; replies once it is durable. */
+    public void write(Request.Write write, Consumer<Reply> onReply) {
+        if (stamps.isTooFarAhead(write.cell().version())) {
+            onReply.accept(
+                    new Reply.Refused(
+                            Reason.CLOCK_AHEAD, "the timestamp is ahead of the majority's clocks"));
+        } else if (write.hintFor() != null) {
+            hints.store(
+                    write.hintFor(),
+                    write.key(),
+                    write.cell(),
+                    reply -> onReply.accept(reply.isStored() ? new Reply.Written() : reply));
+        } else if (write.cell() instanceof Siblings sent) { // are merged with the cell on disk
+            Runnable merge =
+                    write.cause() == Request.Cause.CLIENT
+                            ? () -> add(write, sent, onReply)
+                            : () -> apply(write, onReply);
+            store.onceReadable(write.key(), merge, () -> onReply.accept(DISK_HANGS));
+        } else {
+            apply(write, onReply);
+        }
+    }
+
+    /**
+     * Adds a client's write to the siblings of a key, and removes expired values. Refuses the write
+     * if the key is full. Writes for other reasons are never refused, because their values have
+     * been accepted before.
+     */
+    private void add(Request.Write write, Siblings sent, Consumer<Reply> onReply) {
+        Reply stored = store.readNewest(write.key());
+        Siblings held =
+                stored instanceof Reply.Found(Cell cell) ? Siblings.of(cell) : Siblings.NONE;
+        if (stamps.knowsMajority()) { // Otherwise, this node's clock may be far ahead.
+            held = held.withoutExpired(stamps.nowMillis());
+        }
+        Siblings merged = siblingLimits.makeRoom(Siblings.of(CellMerge.join(held, sent)));
+        String refusal = siblingLimits.refusal(held, merged);
+        if (refusal == null) {
+            apply(new Request.Write(write.key(), merged, write.cause(), null), onReply);
+        } else {
+            onReply.accept(new Reply.Refused(Reason.CONFLICT, refusal));
+        }
+    }
+
+    private void apply(Request.Write write, Consumer<Reply> onReply) {
+        store.apply(
+                write.key(),
+                write.cell(),
+                reply -> {
+                    switch (write.cause()) {
+                        // After the reply, the sender may delete its own copy or hint. So this
+                        // copy is synced first (P1).
+                        case HINT, ANTI_ENTROPY -> store.whenSynced(() -> onReply.accept(reply));
+                        case CLIENT, READ_REPAIR -> onReply.accept(reply);
+                    }
+                });
+    }
+
+    /**
+     * Replies with this node's copy of a key. If the request allows it, merges the copy with the
+     * hints that this node holds for the key. Refuses if the node may lack writes ({@link
+     * MayAnswer}), or if its disk hangs.
+     */
+    public void read(Request.Read read, Consumer<Reply> onReply) {
+        store.onceReadable(
+                read.key(), () -> onReply.accept(read(read)), () -> onReply.accept(DISK_HANGS));
+    }
+
+    private Reply read(Request.Read read) {
+        Cell hinted = read.hints() ? hints.find(read.key()) : null;
+        boolean sloppy = read.hints();
+        MayAnswer may = mayAnswer.apply(read.key());
+        if (may == MayAnswer.NOT_COMPARED) {
+            // This node may hold only an old hint, from the time before it became an owner. The
+            // coordinator would count this hint as the copy of an owner.
+            return MAY_NOT_ANSWER;
+        }
+        if (!may.allows(sloppy)) {
+            StoredMeta held = store.meta(read.key());
+            boolean outdated =
+                    hinted == null
+                            || (held != null
+                                    && Winner.compare(held.version(), hinted.version()) > 0);
+            return outdated ? MAY_NOT_ANSWER : toReply(hinted, read.known());
+        }
+        if (hinted == null && read.known() != null && store.holds(read.key(), read.known())) {
+            return new Reply.Same();
+        }
+        return switch (store.read(read.key())) {
+            case Reply.Missing() -> toReply(hinted, read.known());
+            case Reply.Found(Cell cell) ->
+                    toReply(hinted == null ? cell : CellMerge.join(cell, hinted), read.known());
+            case Reply damaged -> damaged;
+        };
+    }
+
+    private static Reply toReply(@Nullable Cell cell, @Nullable Version known) {
+        if (cell == null) {
+            return new Reply.Missing();
+        }
+        boolean same = !(cell instanceof Siblings) && cell.version().equals(known);
+        return same ? new Reply.Same() : new Reply.Found(cell);
+    }
+
+    public void scan(Request.Scan scan, Consumer<Reply> onReply) {
+        if (!mayList.get().allows(true)) {
+            onReply.accept(MAY_NOT_ANSWER);
+        } else {
+            store.scan(scan, onReply::accept);
+        }
+    }
+
+    /** Returns what this node holds for a key, including hints. */
+    public Reply inspect(Key key) {
+        StoredMeta meta = store.meta(key);
+        return new Reply.Inspected(
+                meta == null ? null : meta.entry(meta.deadSinceMillis()),
+                meta != null && meta.tombstone(),
+                hints.heldFor(key));
+    }
+}

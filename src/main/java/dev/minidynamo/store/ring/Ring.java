@@ -1,0 +1,210 @@
+package dev.minidynamo.store.ring;
+
+import dev.minidynamo.store.model.Bytes;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The consistent-hash ring that a node currently uses. It determines which nodes own which keys.
+ *
+ * <p>The key space is divided into fixed partitions of equal size. Every node has {@code vnodes}
+ * hashed tokens. A partition belongs to the nodes whose tokens come first clockwise from its end
+ * (Dynamo, SOSP 2007, §6.2, strategy 2). When a node joins or leaves, partitions change their
+ * owners, but not their bounds. So Merkle trees and transfers can always use the same partitions.
+ * This class is thread-safe.
+ */
+public final class Ring {
+
+    /** The number of upper bits of a token that determine its partition. */
+    public static final int PARTITION_BITS = 14;
+
+    public static final int PARTITIONS = 1 << PARTITION_BITS;
+
+    private static final BitSet NONE = new BitSet();
+
+    private volatile Layout now;
+
+    public Ring(Membership members) {
+        now = new Layout(members);
+    }
+
+    public Ring(ClusterConfig config) {
+        this(Membership.of(config));
+    }
+
+    /** Copies a ring. */
+    public Ring(Ring other) {
+        now = other.now;
+    }
+
+    /** Replaces the members and tokens by those of another ring. */
+    public void become(Ring other) {
+        now = other.now;
+    }
+
+    public Membership members() {
+        return now.members;
+    }
+
+    /** Returns all nodes, in the order of {@code nodes.json}. */
+    public List<NodeId> nodes() {
+        return now.nodes;
+    }
+
+    /** Returns all tokens, clockwise from zero. */
+    public List<Vnode> vnodes() {
+        return now.vnodes;
+    }
+
+    /** Returns the partition of a token, from 0 to {@link #PARTITIONS} - 1. */
+    public static int partitionOf(long token) {
+        return (int) (token >>> (Long.SIZE - PARTITION_BITS));
+    }
+
+    public PreferenceList preferenceList(int partition) {
+        return now.preferenceLists[partition];
+    }
+
+    public PreferenceList preferenceList(Key key) {
+        return preferenceList(partitionOf(key.token()));
+    }
+
+    /** Returns all preference lists, without repetitions. */
+    public List<PreferenceList> preferenceLists() {
+        return now.distinctLists;
+    }
+
+    /** Whether both of two concurrent writes of this key are kept. */
+    public boolean keepsSiblings(Key key) {
+        for (byte[] prefix : now.siblings) {
+            if (key.startsWith(prefix)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the partitions that a node owns. The caller must not modify the set. */
+    public BitSet ownedBy(NodeId node) {
+        return now.owned.getOrDefault(node, NONE);
+    }
+
+    /** Returns the share of all replicas that {@code node} owns. All shares together are 1. */
+    public double ownership(NodeId node) {
+        return ownedBy(node).cardinality() / ((double) PARTITIONS * members().config().n());
+    }
+
+    /** Returns a hash that two rings share only if they assign every key to the same nodes. */
+    public long fingerprint() {
+        return now.fingerprint;
+    }
+
+    /** Returns the {@link #fingerprint} of the ring of these members. */
+    public static long fingerprintOf(Membership members) {
+        return tokenOf(describe(members));
+    }
+
+    private static long tokenOf(String text) {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        return Bytes.hash(bytes, 0, bytes.length);
+    }
+
+    /** Returns the members and settings as text, for the error about different rings. */
+    public String describe() {
+        return describe(now.members);
+    }
+
+    private static String describe(Membership members) {
+        ClusterConfig config = members.config();
+        List<String> names =
+                config.nodes().stream()
+                        .map(m -> m.zone().isEmpty() ? m.id().value() : m.id() + "@" + m.zone())
+                        .sorted()
+                        .toList();
+        return "cluster="
+                + config.cluster()
+                + " n="
+                + config.n()
+                + " vnodes="
+                + config.vnodes()
+                + " nodes="
+                + names
+                + (config.siblings().isEmpty() ? "" : " siblings=" + config.siblings())
+                + (members.changes() == 0 ? "" : " change=" + members.epoch())
+                + (members.leaving() == null ? "" : " leaving=" + members.leaving());
+    }
+
+    /**
+     * The members of the ring, and everything that is computed from them. A change of the ring
+     * replaces the whole object.
+     */
+    private static final class Layout {
+
+        final Membership members;
+        final List<NodeId> nodes;
+        final List<Vnode> vnodes;
+        final PreferenceList[] preferenceLists = new PreferenceList[PARTITIONS];
+        final List<PreferenceList> distinctLists;
+        final Map<NodeId, BitSet> owned = new HashMap<>();
+        final long fingerprint;
+        final byte[][] siblings;
+
+        Layout(Membership members) {
+            this.members = members;
+            ClusterConfig config = members.config();
+            nodes = config.ids();
+            vnodes = tokens();
+            Set<PreferenceList> distinct = new LinkedHashSet<>();
+            int first = 0;
+            for (int i = 0; i <= vnodes.size(); i++) { // the partitions that end before vnode i
+                int end = i < vnodes.size() ? partitionOf(vnodes.get(i).token()) : PARTITIONS;
+                if (first < end) {
+                    PreferenceList list = PreferenceList.of(walkFrom(i), config);
+                    distinct.add(list);
+                    Arrays.fill(preferenceLists, first, end, list);
+                    for (NodeId owner : list.primaries()) {
+                        owned.computeIfAbsent(owner, _ -> new BitSet()).set(first, end);
+                    }
+                }
+                first = end;
+            }
+            distinctLists = List.copyOf(distinct);
+            fingerprint = fingerprintOf(members);
+            siblings =
+                    config.siblings().stream()
+                            .map(prefix -> prefix.getBytes(StandardCharsets.UTF_8))
+                            .toArray(byte[][]::new);
+        }
+
+        private List<Vnode> tokens() {
+            List<Vnode> all = new ArrayList<>();
+            for (NodeId node : members.staying()) {
+                for (int i = 0; i < members.config().vnodes(); i++) {
+                    all.add(new Vnode(tokenOf(node + "/" + i), node));
+                }
+            }
+            all.sort(null);
+            return List.copyOf(all);
+        }
+
+        private List<NodeId> walkFrom(int start) {
+            Set<NodeId> met = new LinkedHashSet<>();
+            for (int i = 0; i < vnodes.size() && met.size() < nodes.size(); i++) {
+                met.add(vnodes.get((start + i) % vnodes.size()).node());
+            }
+            return List.copyOf(met);
+        }
+    }
+}

@@ -1,0 +1,220 @@
+package dev.minidynamo.store.storage;
+
+import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.store.protocol.SiblingsCodec;
+import dev.minidynamo.store.storage.Bucket.Slot;
+import dev.minidynamo.store.storage.KeyIndex.Place;
+import dev.minidynamo.store.storage.wal.LogMark;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Copies the records that are still needed out of the oldest segment, then deletes the segment.
+ *
+ * <p>The oldest segment always comes first, because a tombstone lies in the log after all values
+ * that it hides. Example: a value is in segment 3. Its tombstone, which is no longer needed, is in
+ * segment 5. If segment 5 were deleted first, the next start would find the value in segment 3 and
+ * bring it back. To begin with the emptiest segment would copy less, but would not be safe.
+ *
+ * <p>A record is copied only while the index still points at it and no other record of its key is
+ * waiting or being written. So the records of a key stay in the order of their versions.
+ */
+final class Compactor {
+
+    private static final int CHUNK_BYTES = 256 << 10;
+    private static final int LEAVES_PER_STEP = 2048;
+    private static final double MOST_DEAD = 0.4;
+    private static final String DISK_FULL = "Compaction stopped because the disk is full.";
+
+    private final CellLog cells;
+    private final List<Consumer<String>> waiting = new ArrayList<>();
+    private boolean running;
+
+    /** Whether all segments are compacted, even those with few dead records. */
+    private boolean all;
+
+    /** The last segment to compact in this pass. Later segments have to wait for the next one. */
+    private long last;
+
+    private long segment;
+    private int leaf;
+    private @Nullable String refusal;
+
+    private long segmentsDone;
+    private long movedBytes;
+    private long freedBytes;
+    private long lastAtMillis;
+    private String lastOutcome = "";
+
+    Compactor(CellLog cells) {
+        this.cells = cells;
+    }
+
+    StoreStatus.Compaction status() {
+        return new StoreStatus.Compaction(
+                running, lastAtMillis, segmentsDone, movedBytes, freedBytes, lastOutcome);
+    }
+
+    /**
+     * Starts a compaction if more than 40 % of the log is no longer needed, and one of these is
+     * true: the log has at least {@code fromBytes}, the disk is full, or no record in the log is
+     * needed.
+     */
+    void runIfNeeded(long fromBytes) {
+        boolean worthIt =
+                cells.log.bytes() >= fromBytes
+                        || cells.log.isSpaceShort()
+                        || cells.index.entries == 0;
+        if (!running && !cells.closed && worthIt && tooMuchIsDead()) {
+            start(false);
+        }
+    }
+
+    private boolean tooMuchIsDead() {
+        long total = cells.log.recordBytes();
+        return total - cells.index.liveBytes > MOST_DEAD * total;
+    }
+
+    void runAll(Consumer<String> done) {
+        waiting.add(done);
+        start(true);
+    }
+
+    private void start(boolean everySegment) {
+        all = everySegment;
+        last = cells.log.end().segment();
+        if (!running) {
+            running = true;
+            nextSegment();
+        }
+    }
+
+    private void nextSegment() {
+        if (cells.closed) {
+            return;
+        }
+        segment = cells.log.firstSegment();
+        leaf = 0;
+        refusal = null;
+        if (segment > last || !(all || tooMuchIsDead())) {
+            end("Compacted the log to " + cells.log.recordBytes() + " bytes.");
+        } else if (segment < cells.log.end().segment()) {
+            copySome();
+        } else {
+            cells.log.rotate(() -> {
+                if (segment < cells.log.end().segment()) {
+                    copySome();
+                } else {
+                    end(cells.log.isSpaceShort() ? DISK_FULL : "There is nothing to compact.");
+                }
+            });
+        }
+    }
+
+    /**
+     * Copies the records that the next few leaves of the index still need from the segment. Other
+     * tasks can run on the event loop before the next step.
+     */
+    private void copySome() {
+        if (cells.closed) {
+            return;
+        }
+        if (refusal != null) {
+            end(refusal);
+            return;
+        }
+        if (cells.index.recordsIn(segment) == 0) {
+            drop();
+            return;
+        }
+        List<Place> chunk = new ArrayList<>();
+        int bytes = 0;
+        int to = Math.min(leaf + LEAVES_PER_STEP, KeyIndex.LEAVES);
+        for (; leaf < to && bytes < CHUNK_BYTES; leaf = cells.index.nextLeaf(leaf + 1)) {
+            for (Slot slot : cells.index.slots(leaf)) {
+                if (LogMark.segmentOf(slot.position()) == segment) {
+                    chunk.add(Place.of(slot));
+                    bytes += slot.frameBytes();
+                }
+            }
+        }
+        boolean onceMore = leaf == KeyIndex.LEAVES; // for keys that were being written
+        leaf = onceMore ? 0 : leaf;
+        if (chunk.isEmpty()) {
+            cells.ports.node().scheduler().after(onceMore ? 1 : 0, this::copySome);
+            return;
+        }
+        chunk.sort(Comparator.comparingLong(Place::position));
+        cells.readRecords(chunk, payloads -> append(chunk, payloads));
+    }
+
+    private void append(List<Place> chunk, List<@Nullable ByteBuffer> payloads) {
+        Scheduler scheduler = cells.ports.node().scheduler();
+        Runnable oneEnded =
+                Scheduler.countdown(chunk.size(), () -> scheduler.execute(this::copySome));
+        for (int i = 0; i < chunk.size(); i++) {
+            append(chunk.get(i), payloads.get(i), oneEnded);
+        }
+    }
+
+    private void append(Place place, @Nullable ByteBuffer payload, Runnable ended) {
+        Slot slot = cells.index.find(place);
+        byte[] bytes =
+                slot == null || payload == null
+                        ? new byte[0]
+                        : SiblingsCodec.bytes(payload, payload.remaining());
+        List<CellRecord> records = cells.form.readKnown(ByteBuffer.wrap(bytes));
+        if (slot != null && records.isEmpty()) {
+            cells.meetDamage(slot);
+        }
+        if (records.isEmpty() || cells.applier.isBusy(records.getFirst().key())) {
+            ended.run();
+            return;
+        }
+        cells.log.append(
+                bytes,
+                true,
+                (position, frameBytes) -> {
+                    Slot now = cells.index.find(place);
+                    if (now != null) {
+                        cells.index.move(now, position, frameBytes);
+                        movedBytes += frameBytes;
+                    }
+                    ended.run();
+                },
+                (diskFull, why) -> {
+                    refusal = diskFull ? DISK_FULL : "Compaction stopped because " + why + ".";
+                    ended.run();
+                });
+    }
+
+    private void drop() {
+        long before = cells.log.bytes();
+        cells.log.dropBefore(
+                segment + 1,
+                dropped -> {
+                    if (dropped == 0) {
+                        end(DISK_FULL);
+                        return;
+                    }
+                    segmentsDone += dropped;
+                    freedBytes += Math.max(0, before - cells.log.bytes());
+                    nextSegment();
+                });
+    }
+
+    private void end(String outcome) {
+        running = false;
+        lastAtMillis = cells.ports.node().clock().wallMillis();
+        lastOutcome = outcome;
+        List<Consumer<String>> told = List.copyOf(waiting);
+        waiting.clear();
+        told.forEach(listener -> listener.accept(outcome));
+    }
+}

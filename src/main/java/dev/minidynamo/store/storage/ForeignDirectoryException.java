@@ -1,0 +1,18 @@
+package dev.minidynamo.store.storage;
+
+import java.io.IOException;
+
+/** Thrown if the data directory holds the data of another node or cluster. */
+public final class ForeignDirectoryException extends IOException {
+
+    private static final long serialVersionUID = 1L;
+
+    ForeignDirectoryException(NodeFile found, NodeFile wanted) {
+        super(
+                "the data directory belongs to "
+                        + found
+                        + ", not to "
+                        + wanted
+                        + "; give this node its own --data-dir.");
+    }
+}

@@ -1,0 +1,318 @@
+package dev.minidynamo.store.storage;
+
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.ports.Invariants;
+import dev.minidynamo.store.version.Winner;
+import dev.minidynamo.store.storage.Bucket.Slot;
+import dev.minidynamo.store.storage.wal.LogMark;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * The index in memory. It has the version, the hash and the log position of every key, in 65,536
+ * buckets by the upper 16 bits of the token.
+ *
+ * <p>A bucket is a leaf of the Merkle tree, so a leaf is listed without a search. At 5 million keys
+ * a bucket has 76 entries, and a look-up is a binary search in an array of longs.
+ */
+final class KeyIndex {
+
+    /** The number of leaves of the Merkle tree, and of buckets. */
+    static final int LEAVES = 1 << 16;
+
+    private static final int BUCKET_BYTES = 96;
+    private static final int PAGE_LEAVES = 8192;
+    private static final Bucket EMPTY = new Bucket();
+
+    private final Bucket[] buckets = new Bucket[LEAVES];
+    private final BitSet occupied = new BitSet(LEAVES);
+    final WriterTable writers = new WriterTable();
+    private final List<LeafListener> listeners = new ArrayList<>();
+    private final Map<Long, Integer> recordsBySegment = new HashMap<>();
+    private final Expiries expiries = new Expiries();
+    private long entryBytes;
+    long entries;
+    long tombstones;
+
+    /** The total size of the log records that the index points at. */
+    long liveBytes;
+
+    /** The highest timestamp that any entry has ever had. */
+    long maxTimestamp;
+
+    /**
+     * The place of an entry's record. Unlike a {@link Slot}, it stays valid when the index changes.
+     */
+    record Place(long token, long position, int frameBytes) {
+
+        static Place of(Slot slot) {
+            return new Place(slot.token(), slot.position(), slot.frameBytes());
+        }
+    }
+
+    KeyIndex() {
+        Arrays.fill(buckets, EMPTY);
+    }
+
+    static int leafOf(long token) {
+        return (int) (token >>> 48);
+    }
+
+    /** Returns the number of records of a segment that the index points at. */
+    int recordsIn(long segment) {
+        return recordsBySegment.getOrDefault(segment, 0);
+    }
+
+    /** Returns the number of entries with a value that has not expired. */
+    long alive(long wallMillis) {
+        return entries - tombstones - expiries.passed(wallMillis);
+    }
+
+    /**
+     * Returns the approximate memory that the index takes, in bytes. Arrays that grow have room for
+     * an eighth more.
+     */
+    long bytes() {
+        long buckets = BUCKET_BYTES * Math.min(entries, LEAVES);
+        return entryBytes + entryBytes / 8 + buckets + expiries.bytes();
+    }
+
+    /** Adds a listener. It is called now for every existing entry, and later for every change. */
+    void listen(LeafListener next) {
+        listeners.add(next);
+        for (int leaf = nextLeaf(0); leaf < LEAVES; leaf = nextLeaf(leaf + 1)) {
+            for (Slot slot : slots(leaf)) {
+                next.changed(leaf, 0, visibleHash(slot));
+            }
+        }
+    }
+
+    Bucket bucket(int leaf) {
+        return buckets[leaf];
+    }
+
+    /** Returns the entries of a leaf in unsigned order of their tokens. */
+    List<Slot> slots(int leaf) {
+        return buckets[leaf].slots();
+    }
+
+    List<EntryRef> entries(int leaf) {
+        List<EntryRef> entries = new ArrayList<>();
+        for (Slot slot : slots(leaf)) {
+            if (!slot.damaged()) {
+                entries.add(
+                        new EntryRef(slot.token(), slot.timestamp(), slot.hash(), slot.siblings()));
+            }
+        }
+        return entries;
+    }
+
+    /**
+     * Returns the first leaf from {@code leaf} on that has entries; {@link #LEAVES} if there is
+     * none.
+     */
+    int nextLeaf(int leaf) {
+        int next = occupied.nextSetBit(leaf);
+        return next < 0 ? LEAVES : next;
+    }
+
+    /**
+     * Returns a page of about {@code limit} wanted entries, beginning at a leaf. A page can be
+     * shorter, because it covers a limited number of leaves.
+     */
+    EntryPage page(Predicate<Slot> wanted, int fromLeaf, int limit) {
+        List<StoredMeta> found = new ArrayList<>();
+        int end = Math.min(LEAVES, fromLeaf + PAGE_LEAVES);
+        int leaf = Math.min(end, nextLeaf(fromLeaf));
+        while (leaf < end && found.size() < limit) {
+            for (Slot slot : slots(leaf)) {
+                if (!slot.damaged() && wanted.test(slot)) {
+                    found.add(meta(slot));
+                }
+            }
+            leaf = Math.min(end, nextLeaf(leaf + 1));
+        }
+        return new EntryPage(found, leaf == LEAVES ? EntryPage.END : leaf);
+    }
+
+    @Nullable Slot find(Key key) {
+        long token = key.token();
+        return buckets[leafOf(token)].find(token, key.bytes());
+    }
+
+    /** Returns the entry that points at this record; null if there is none any more. */
+    @Nullable Slot find(Place place) {
+        for (Slot slot : find(place.token)) {
+            if (slot.position() == place.position) {
+                return slot;
+            }
+        }
+        return null;
+    }
+
+    List<Slot> find(long token) {
+        return buckets[leafOf(token)].find(token);
+    }
+
+    /**
+     * Releases the writer numbers that no entry uses, so that new writers can get them. Does
+     * nothing while few numbers are taken.
+     */
+    void reuseWriters() {
+        if (writers.isFilling()) {
+            BitSet used = new BitSet();
+            for (int leaf = nextLeaf(0); leaf < LEAVES; leaf = nextLeaf(leaf + 1)) {
+                slots(leaf).forEach(slot -> used.set(slot.writer()));
+            }
+            writers.reuseAllBut(used);
+        }
+    }
+
+    Version version(Slot slot) {
+        return writers.version(slot.writer(), slot.timestamp());
+    }
+
+    StoredMeta meta(Slot slot) {
+        return new StoredMeta(
+                slot.key(),
+                version(slot),
+                slot.valueBytes(),
+                slot.deadSinceMillis(),
+                slot.tombstone(),
+                slot.siblings());
+    }
+
+    private static long visibleHash(Slot slot) {
+        return slot.damaged() ? 0 : slot.hash();
+    }
+
+    void load(int leaf, Bucket bucket) {
+        setBucket(leaf, bucket);
+        bucket.slots().forEach(slot -> count(slot, 1));
+    }
+
+    private void setBucket(int leaf, Bucket bucket) {
+        buckets[leaf] = bucket;
+        occupied.set(leaf, bucket != EMPTY);
+    }
+
+    /**
+     * Points the entry of a key at the record at {@code position}, without comparing versions. Adds
+     * the entry if there is none.
+     */
+    void put(CellRecord record, long position, int frameBytes) {
+        long token = record.key().token();
+        int leaf = leafOf(token);
+        if (buckets[leaf] == EMPTY) {
+            setBucket(leaf, new Bucket());
+        }
+        byte[] key = record.key().bytes();
+        Slot slot = buckets[leaf].find(token, key);
+        long before = 0;
+        if (slot != null) {
+            before = visibleHash(slot);
+            count(slot, -1);
+            if (slot.expires() != record.expires()) {
+                slot.remove();
+                slot = null;
+            }
+        }
+        if (slot == null) {
+            slot = buckets[leaf].add(token, key, record.expires());
+        }
+        Version version = record.cell().version();
+        slot.set(record, writers.numberOf(version.writer(), version.incarnation()));
+        slot.setPlace(position, frameBytes);
+        count(slot, 1);
+        tell(leaf, before, slot.hash());
+    }
+
+    private void tell(int leaf, long hashBefore, long hashAfter) {
+        if (hashBefore != hashAfter) {
+            listeners.forEach(listener -> listener.changed(leaf, hashBefore, hashAfter));
+        }
+    }
+
+    /** Adds an entry to the totals, or subtracts it if {@code sign} is -1. */
+    private void count(Slot slot, int sign) {
+        entries += sign;
+        entryBytes += (long) sign * slot.bytes();
+        if (slot.tombstone()) {
+            tombstones += sign;
+        } else if (slot.expires()) {
+            expiries.count(slot.deadSinceMillis(), sign);
+        }
+        maxTimestamp = Math.max(maxTimestamp, slot.timestamp());
+        liveBytes += (long) sign * slot.frameBytes();
+        recordsBySegment.merge(
+                LogMark.segmentOf(slot.position()), sign, (a, b) -> a + b == 0 ? null : a + b);
+    }
+
+    /** Points an entry at another copy of its record. */
+    void move(Slot slot, long position, int frameBytes) {
+        count(slot, -1);
+        slot.setPlace(position, frameBytes);
+        count(slot, 1);
+    }
+
+    void remove(Slot slot) {
+        int leaf = leafOf(slot.token());
+        long before = visibleHash(slot);
+        count(slot, -1);
+        slot.remove();
+        if (slot.bucket().count == 0) {
+            setBucket(leaf, EMPTY);
+        }
+        tell(leaf, before, 0);
+    }
+
+    void removeDamaged(int leaf) {
+        slots(leaf).reversed().stream().filter(Slot::damaged).forEach(this::remove);
+    }
+
+    /**
+     * Marks the record of an entry as unreadable. The entry keeps its version, so that no older
+     * cell is accepted.
+     */
+    void markDamaged(Slot slot) {
+        Invariants.check(!slot.damaged(), "an entry is marked as damaged once");
+        long before = visibleHash(slot);
+        move(slot, 0, 0);
+        slot.setDamaged();
+        tell(leafOf(slot.token()), before, 0);
+    }
+
+    /**
+     * Applies a record of the log while the log is opened.
+     *
+     * <p>The higher version wins. Of two equal versions, the later record wins: either it replaced
+     * the first one, or it is a copy that compaction has made. Of two records with siblings, the
+     * later one wins too: it has an older version only if the first one could not be read when it
+     * was replaced. A record with {@link CellRecord#givenUp} removes the entry of the key if the
+     * entry has the same version or an older one.
+     */
+    void replay(CellRecord record, long position, int frameBytes) {
+        Slot held = find(record.key());
+        boolean siblings = held != null && held.siblings() && record.cell() instanceof Siblings;
+        if (held != null
+                && !siblings
+                && Winner.compare(version(held), record.cell().version()) > 0) {
+            return;
+        }
+        if (!record.givenUp()) {
+            put(record, position, frameBytes);
+        } else if (held != null) {
+            remove(held);
+        }
+    }
+}

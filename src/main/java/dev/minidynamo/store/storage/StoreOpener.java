@@ -1,0 +1,257 @@
+package dev.minidynamo.store.storage;
+
+import dev.minidynamo.store.ports.Disk;
+import dev.minidynamo.store.ports.DiskFullException;
+import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.storage.Bucket.Slot;
+import dev.minidynamo.store.storage.wal.CheckedFile;
+import dev.minidynamo.store.storage.wal.LogMark;
+import dev.minidynamo.store.storage.wal.OpenRequest;
+import dev.minidynamo.store.storage.wal.Quarantine;
+import dev.minidynamo.store.storage.wal.Recovery.Damage;
+import dev.minidynamo.store.storage.wal.SegmentedLog;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Opens a data directory. It checks to which node the directory belongs, loads the snapshot of the
+ * index, replays the part of the log that the snapshot does not cover, and determines which keys
+ * damaged records may affect. Runs on the log's worker.
+ */
+final class StoreOpener {
+
+    private final CellLog.Ports cells;
+    private final NodePorts ports;
+    private final StoreOptions options;
+    private final Disk disk;
+    private final String directory;
+    private final List<String> notes = new ArrayList<>();
+    private KeyIndex index = new KeyIndex();
+    private LogMark from = LogMark.START;
+
+    /**
+     * The contents of a data directory. The snapshot of the index covers the log up to {@code
+     * snapshotMark}.
+     */
+    record Found(
+            NodeFile identity,
+            ClockRecord clock,
+            LogMark snapshotMark,
+            CellLog cells,
+            DamageMap damage,
+            BitSet complete,
+            StoreStatus.Start start) {}
+
+    StoreOpener(CellLog.Ports cells, StoreOptions options) {
+        this.cells = cells;
+        this.ports = cells.node();
+        this.options = options;
+        this.disk = ports.disk();
+        this.directory = options.log().directory();
+    }
+
+    Found open() throws IOException {
+        long begun = ports.clock().monotonicNanos();
+        boolean hasLog = disk.exists(directory + "/manifest") || hasSegments();
+        NodeFile identity = hasLog ? identity() : newIdentity();
+        ClockRecord clock = hasLog ? clock() : blankClock();
+        if (!hasLog) {
+            for (String name : List.of("damage", "complete", "snapshot")) {
+                setAside(directory + "/" + name);
+            }
+        }
+        CheckedFile damageFile = damageFile(disk, options);
+        DamageMap damage =
+                read(damageFile, DamageMap::decode, new DamageMap(), DamageMap.ofUnknown());
+        BitSet complete = // empty if the file is damaged, so all partitions are compared again
+                read(
+                        CompletePartitions.file(disk, options),
+                        CompletePartitions::decode,
+                        new BitSet(),
+                        new BitSet());
+        readSnapshot();
+        Long snapshotKeys = from.equals(LogMark.START) ? null : index.entries;
+        OpenRequest request = new OpenRequest(from, clock.durable(), ports.progress());
+        CellLog found = new CellLog(cells, options.log(), new CellRecord.Form() {}, index, request);
+        if (!judge(found.log, damage) || isWritten(damageFile, damage)) {
+            found.log.acknowledgeDamage();
+        }
+        notes.addAll(found.log.recovery().notes());
+        if (found.unknownRecords > 0) {
+            notes.add(
+                    found.unknownRecords
+                            + " whole records were not cells and have been passed over.");
+        }
+        notes.forEach(ports.progress());
+        long millis = (ports.clock().monotonicNanos() - begun) / 1_000_000;
+        StoreStatus.Start start =
+                new StoreStatus.Start(millis, snapshotKeys, found.log.recovery(), notes);
+        return new Found(identity, clock, from, found, damage, complete, start);
+    }
+
+    /**
+     * Whether there are segments of a log whose manifest is missing. The manifest can be rebuilt
+     * from them. A single segment counts only if there is a clock file, because without one the
+     * segment may be left from a first start that failed.
+     */
+    private boolean hasSegments() throws IOException {
+        long segments = disk.list(directory).stream().filter(name -> name.endsWith(".seg")).count();
+        return segments > 1 || (segments == 1 && disk.exists(ClockRecord.PATH));
+    }
+
+    // ---- identity and clock
+
+    private NodeFile identity() throws IOException {
+        NodeFile found = NodeFile.read(disk);
+        if (found == null) {
+            String copy = setAside(NodeFile.PATH);
+            notes.add(
+                    "node.json was "
+                            + (copy.isEmpty() ? "missing" : "damaged and is now " + copy)
+                            + ", so this is a new incarnation.");
+            return newIdentity();
+        }
+        NodeFile wanted = identity(found.incarnation());
+        if (!wanted.equals(found)) {
+            throw new ForeignDirectoryException(found, wanted);
+        }
+        return found;
+    }
+
+    private NodeFile newIdentity() throws IOException {
+        NodeFile drawn = identity((int) ports.random().nextLong());
+        drawn.write(disk);
+        return drawn;
+    }
+
+    private NodeFile identity(int incarnation) {
+        return NodeFile.of(options.cluster(), options.node().value(), incarnation);
+    }
+
+    private ClockRecord clock() throws IOException {
+        ClockRecord found = ClockRecord.read(disk);
+        if (found == null && disk.exists(ClockRecord.PATH)) {
+            notes.add(
+                    "The clock file was damaged; its timestamps are taken from the data, and the"
+                            + " node counts as not synchronised.");
+        }
+        return found == null ? ClockRecord.NONE : found;
+    }
+
+    /** Marks the directory as new in the clock file, before the log is created. */
+    private ClockRecord blankClock() throws IOException {
+        ClockRecord.write(disk, ClockRecord.BLANK.encode());
+        return ClockRecord.BLANK;
+    }
+
+    // ---- snapshot and small files
+
+    private void readSnapshot() throws IOException {
+        String path = Snapshotter.path(options);
+        try {
+            from = disk.exists(path) ? SnapshotFormat.load(disk, path, index) : LogMark.START;
+        } catch (IOException damaged) {
+            index = new KeyIndex();
+            notes.add(
+                    "The index snapshot was damaged ("
+                            + damaged.getMessage()
+                            + ") and is now "
+                            + setAside(path)
+                            + ". The whole log is replayed.");
+        }
+    }
+
+    /**
+     * Writes the damage map; returns false if the disk is full. In this case, the log reports the
+     * damage again at the next start.
+     */
+    private static boolean isWritten(CheckedFile file, DamageMap damage) throws IOException {
+        try {
+            file.write(damage.encode());
+            return true;
+        } catch (DiskFullException full) {
+            return false;
+        }
+    }
+
+    static CheckedFile damageFile(Disk disk, StoreOptions options) {
+        return new CheckedFile(disk, options.log().directory(), "damage", DamageMap.MAGIC);
+    }
+
+    /**
+     * Reads a small file; returns {@code missing} if there is none. If the file fails its check, it
+     * is moved to the quarantine, and {@code damaged} is returned.
+     */
+    private <T> T read(CheckedFile file, Function<byte[], @Nullable T> decode, T missing, T damaged)
+            throws IOException {
+        try {
+            CheckedFile.Contents contents = file.read();
+            if (contents == null) {
+                return missing;
+            }
+            boolean known = contents.version() == CheckedFile.VERSION;
+            T found = known ? decode.apply(contents.body()) : null;
+            if (found != null) {
+                return found;
+            }
+        } catch (CheckedFile.DamagedException unreadable) {
+            notes.add(String.valueOf(unreadable.getMessage()));
+        }
+        setAside(file.path());
+        return damaged;
+    }
+
+    private String setAside(String path) throws IOException {
+        String name = path.substring(path.lastIndexOf('/') + 1);
+        return new Quarantine(disk).take(path, name + "-" + ports.clock().wallMillis());
+    }
+
+    // ---- damage
+
+    /**
+     * Marks index entries whose records are lost, and the leaves of the Merkle tree that may lack
+     * keys because of damage. Returns whether it has marked any. Removes entries whose segments
+     * were deleted by compaction after the snapshot.
+     */
+    private boolean judge(SegmentedLog log, DamageMap doubts) {
+        List<Damage> damages = log.recovery().damage();
+        long end = log.end().position();
+        boolean changed = false;
+        for (int leaf = index.nextLeaf(0);
+                leaf < KeyIndex.LEAVES;
+                leaf = index.nextLeaf(leaf + 1)) {
+            for (Slot slot : index.slots(leaf).reversed()) {
+                if (slot.damaged()) {
+                    continue;
+                }
+                long position = slot.position();
+                boolean dropped = LogMark.segmentOf(position) < log.firstSegment();
+                boolean lost =
+                        position >= end
+                                || (!dropped && !log.holds(position))
+                                || damages.stream().anyMatch(damage -> damage.covers(position));
+                if (lost) {
+                    doubts.addLeaf(leaf);
+                    index.markDamaged(slot);
+                    changed = true;
+                } else if (dropped) {
+                    index.remove(slot);
+                }
+            }
+        }
+        for (Damage damage : damages) {
+            boolean anywhere = damage.fromOffset() == damage.toOffset();
+            if (anywhere || damage.end() >= from.position()) {
+                doubts.addUnknown(damage.end(), end);
+                changed = true;
+            }
+        }
+        return changed;
+    }
+}

@@ -1,0 +1,55 @@
+package dev.minidynamo.store.storage;
+
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.storage.wal.LogOptions;
+
+/**
+ * The settings of a store.
+ *
+ * @param cluster the name of the cluster. The data directory must belong to this cluster and node
+ * @param indexBytes the maximum memory for all keys together, those of hints included
+ */
+public record StoreOptions(
+        String cluster, NodeId node, LogOptions log, long indexBytes, Upkeep upkeep) {
+
+    private static final long MEBIBYTE = 1 << 20;
+
+    /**
+     * When a snapshot of the index is written, and when the log is compacted.
+     *
+     * @param snapshotBytes a snapshot is written when the log has grown by so many bytes
+     * @param snapshotMillis a snapshot is also written after this time, if the log has grown at all
+     * @param compactBytes a log that is smaller than this is compacted only if the disk is full, or
+     *     if no record in the log is needed
+     * @param everyMillis how often these conditions are checked
+     */
+    public record Upkeep(
+            long snapshotBytes, long snapshotMillis, long compactBytes, long everyMillis) {}
+
+    public static StoreOptions defaults(String cluster, NodeId node) {
+        return new StoreOptions(
+                cluster,
+                node,
+                LogOptions.defaults("kv", CellRecord.VERSION).withReserve(32 * MEBIBYTE),
+                Long.MAX_VALUE / 2,
+                new Upkeep(64 * MEBIBYTE, Long.MAX_VALUE, 128 * MEBIBYTE, 5000));
+    }
+
+    public StoreOptions withLog(LogOptions options) {
+        return new StoreOptions(cluster, node, options, indexBytes, upkeep);
+    }
+
+    public StoreOptions withIndexBytes(long bytes) {
+        return new StoreOptions(cluster, node, log, bytes, upkeep);
+    }
+
+    public StoreOptions withUpkeep(Upkeep other) {
+        return new StoreOptions(cluster, node, log, indexBytes, other);
+    }
+
+    /** Returns these options with a snapshot after each interval in which something was written. */
+    public StoreOptions withSnapshotEvery(long millis) {
+        long often = Math.min(upkeep.everyMillis, millis);
+        return withUpkeep(new Upkeep(upkeep.snapshotBytes, millis, upkeep.compactBytes, often));
+    }
+}

@@ -1,0 +1,67 @@
+package dev.minidynamo.store.storage;
+
+import dev.minidynamo.store.storage.wal.LogStatus;
+import dev.minidynamo.store.storage.wal.Recovery;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/**
+ * Figures of a store, for {@code /debug/persist} and the metrics.
+ *
+ * @param keys the number of index entries, tombstones and expired values included
+ * @param indexBytes the memory that all keys take, those of hints included
+ * @param liveBytes the size of the log records that the index points at
+ */
+public record StoreStatus(
+        long keys,
+        long liveKeys,
+        long tombstones,
+        long indexBytes,
+        long indexBytesMost,
+        LogStatus log,
+        long liveBytes,
+        long deadBytes,
+        int damagedLeaves,
+        long damagedReads,
+        long reads,
+        Snapshot snapshot,
+        Compaction compaction,
+        Start start) {
+
+    /** Whether the memory for keys is nearly full, and should be made larger. */
+    public boolean isMemoryShort() {
+        return indexBytes > indexBytesMost / 5 * 4;
+    }
+
+    /**
+     * What the store found on disk when it last started. The notes are sentences for the operator.
+     *
+     * @param snapshotKeys the number of keys in the snapshot; null if no snapshot was loaded
+     */
+    public record Start(
+            long millis, @Nullable Long snapshotKeys, Recovery recovery, List<String> notes) {
+
+        public boolean foundData() {
+            return snapshotKeys != null || recovery.records() > 0;
+        }
+    }
+
+    /** The last snapshot since the start, and the bytes of log that it does not cover. */
+    public record Snapshot(
+            boolean running,
+            long atMillis,
+            long tookMillis,
+            long bytes,
+            long logBytesSince,
+            String lastError) {}
+
+    public record Compaction(
+            boolean running,
+            long atMillis,
+            long segments,
+            long movedBytes,
+            long freedBytes,
+            String lastOutcome) {}
+}

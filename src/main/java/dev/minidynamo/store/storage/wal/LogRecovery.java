@@ -1,0 +1,270 @@
+package dev.minidynamo.store.storage.wal;
+
+import dev.minidynamo.store.ports.DiskFile;
+import dev.minidynamo.store.ports.DiskFullException;
+import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.storage.wal.Manifest.Segment;
+import dev.minidynamo.store.storage.wal.Recovery.Damage;
+import dev.minidynamo.store.storage.wal.Recovery.Torn;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/** Reads a log: finds its segments, replays them, cuts a torn tail and reports damage. */
+final class LogRecovery {
+
+    private final NodePorts ports;
+    private final SpaceReserve space;
+    private final LogOptions options;
+    private final OpenRequest request;
+    private final OpenRequest.Replay replay;
+    private final SegmentFiles files;
+    private final Quarantine quarantine;
+    private final Map<Long, SegmentReader> readers = new TreeMap<>();
+    private final List<Torn> torn = new ArrayList<>();
+    private final List<Damage> damage = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+    private final Manifest manifest;
+    private long records;
+    private long bytes;
+    private LogMark end = LogMark.START;
+    private LogMark from;
+
+    record Ready(
+            Manifest manifest,
+            Map<Long, SegmentReader> readers,
+            DiskFile active,
+            LogMark end,
+            long allocated,
+            Recovery recovery) {}
+
+    LogRecovery(
+            SegmentedLog.Ports log,
+            LogOptions options,
+            OpenRequest request,
+            OpenRequest.Replay replay)
+            throws IOException {
+        this.ports = log.node();
+        this.space = log.space();
+        this.options = options;
+        this.request = request;
+        this.replay = replay;
+        this.from = request.from();
+        this.files = new SegmentFiles(this.ports.disk(), options.directory());
+        this.quarantine = new Quarantine(this.ports.disk());
+        this.manifest = new ManifestFinder(this.ports, options, damage, notes).find();
+    }
+
+    /**
+     * Checks all segments, replays the records from the requested point on, and cuts off a torn
+     * tail.
+     */
+    Ready recover() throws IOException {
+        Segment last = manifest.last();
+        if (from.segment() > last.id()) {
+            String why = "the log ends before the point from which it should be replayed";
+            damage.add(new Damage(last.id(), 0, 0, 0, 0, why, ""));
+            from = LogMark.START;
+        }
+        int total = manifest.segments().size();
+        for (int i = 0; i < total; i++) {
+            Segment segment = manifest.segments().get(i);
+            LogMark sealedEnd =
+                    segment.equals(last)
+                            ? null
+                            : new LogMark(
+                                    segment.id(),
+                                    segment.bytes(),
+                                    manifest.segments().get(i + 1).baseSequence());
+            scan(segment, sealedEnd);
+            if (total > 1) {
+                request.progress()
+                        .accept(
+                                "Replayed "
+                                        + (i + 1)
+                                        + " of "
+                                        + total
+                                        + " log segments, "
+                                        + records
+                                        + " records.");
+            }
+        }
+        return finish();
+    }
+
+    /**
+     * @param sealedEnd where the segment ends, according to the manifest; null for the last
+     *     segment, whose end is not known yet
+     */
+    private void scan(Segment segment, @Nullable LogMark sealedEnd) throws IOException {
+        if (!ports.disk().exists(files.path(segment.id())) && !replaceLost(segment, sealedEnd)) {
+            return;
+        }
+        SegmentHeader header = manifest.header(segment);
+        DiskFile file = files.open(segment.id());
+        readers.put(segment.id(), new SegmentReader(header, file));
+        checkLength(file, segment, SegmentHeader.BYTES);
+        checkHeader(file, segment);
+        if (segment.id() < from.segment()) {
+            checkLength(file, segment, segment.bytes());
+        } else if (segment.id() == from.segment()) {
+            checkLength(file, segment, from.offset());
+            replay(file, header, from, sealedEnd);
+        } else {
+            replay(file, header, header.start(), sealedEnd);
+        }
+    }
+
+    private void replay(
+            DiskFile file, SegmentHeader header, LogMark begin, @Nullable LogMark sealedEnd)
+            throws IOException {
+        SegmentScanner.Result result =
+                new SegmentScanner(header, file, replay, manifest.gaps())
+                        .scan(begin, request.durable(), sealedEnd);
+        records += result.records();
+        bytes += result.end().offset() - begin.offset();
+        end = result.end();
+        for (Damage found : result.damage()) {
+            long to = Math.min(found.toOffset(), file.size());
+            damage.add(found.keptAs(keep(file, found.fromOffset(), to, "damaged")));
+        }
+        if (!result.whole() && sealedEnd == null) {
+            // Bytes that cannot be read are treated as zeros. At the end of the log, they look like
+            // space that was never used, although they may be records.
+            long at = end.offset();
+            String why = "some of it cannot be read";
+            damage.add(new Damage(header.segment(), at, at, 0, 0, why, ""));
+        }
+    }
+
+    /**
+     * Copies a range of a file into the quarantine. The file must be the segment that was replayed
+     * last, because the copy is named after this segment.
+     */
+    private String keep(DiskFile file, long from, long to, String kind) throws IOException {
+        String log = options.directory().replace('/', '-');
+        String name = log + "-" + end.segment() + "-" + from + "-" + ports.clock().wallMillis();
+        return quarantine.keep(file, from, to, name + "." + kind);
+    }
+
+    /**
+     * Reports a segment whose file is missing. If it is the last segment of the log, creates an
+     * empty one in its place and returns true.
+     */
+    private boolean replaceLost(Segment segment, @Nullable LogMark sealedEnd) throws IOException {
+        boolean known =
+                manifest.gaps().stream()
+                        .anyMatch(g -> g.segment() == segment.id() && g.fromOffset() == 0);
+        LogMark until = sealedEnd == null ? manifest.header(segment).start() : sealedEnd;
+        if (!known) {
+            long base = segment.baseSequence();
+            String why = "the file is missing";
+            damage.add(
+                    new Damage(segment.id(), 0, until.offset(), base, until.sequence(), why, ""));
+        }
+        if (sealedEnd == null) {
+            files.create(manifest.header(segment)).close();
+        }
+        return sealedEnd == null;
+    }
+
+    private void checkHeader(DiskFile file, Segment segment) throws IOException {
+        SegmentHeader expected = manifest.header(segment);
+        if (expected.equals(SegmentFiles.header(file))) {
+            return;
+        }
+        notes.add(
+                "The header of "
+                        + files.path(segment.id())
+                        + " was damaged and has been written again from the manifest.");
+        if (segment.equals(manifest.last())) {
+            // What damaged the header may also have turned records into zeros, which look like
+            // unused space.
+            report(segment, 1, SegmentHeader.BYTES, "the header does not pass its checksum");
+        }
+        file.write(0, ByteBuffer.wrap(expected.encode()));
+        file.sync();
+    }
+
+    private void checkLength(DiskFile file, Segment segment, long expected) throws IOException {
+        if (file.size() < expected) {
+            report(segment, file.size(), expected, "the file is shorter than it was");
+        }
+    }
+
+    private void report(Segment segment, long from, long to, String why) {
+        long base = segment.baseSequence();
+        damage.add(new Damage(segment.id(), from, to, base, base, why, ""));
+    }
+
+    private Ready finish() throws IOException {
+        SegmentReader last = readers.get(manifest.last().id());
+        DiskFile active = Objects.requireNonNull(last, "the last segment is open").file();
+        long allocated = cutTail(active);
+        LogMark durable = request.durable();
+        long known = durable.segment() == end.segment() ? durable.offset() : 0;
+        syncAgain(active, Math.max(SegmentHeader.BYTES, known));
+        Recovery recovery = new Recovery(records, bytes, torn, damage, notes);
+        return new Ready(manifest, readers, active, end, allocated, recovery);
+    }
+
+    /**
+     * Writes the last records again and syncs them. If the disk is too full for this, deletes the
+     * {@link SpaceReserve} and tries again. If there is no reserve, the records stay as they are.
+     */
+    private void syncAgain(DiskFile active, long from) throws IOException {
+        try {
+            writeAgain(active, from, end.offset(), 1 << 20);
+            active.sync();
+        } catch (DiskFullException full) {
+            if (space.release()) {
+                syncAgain(active, from);
+            }
+        }
+    }
+
+    /**
+     * Writes the replayed part of the last segment again, in the same place.
+     *
+     * <p>After a failed sync, the operating system may still return records from its cache that are
+     * not on the device. It considers their pages clean, so it will never write them ("fsyncgate",
+     * 2018; Rebello et al., USENIX ATC 2020). Once a page has been written again, the next sync
+     * includes it. A page that cannot be read is left as it is.
+     */
+    private static void writeAgain(DiskFile file, long from, long to, int step) throws IOException {
+        for (long at = from; at < to; at += step) {
+            ByteBuffer copy = ByteBuffer.allocate((int) Math.min(step, to - at));
+            try {
+                file.read(at, copy);
+            } catch (IOException unreadable) {
+                if (step > FilePart.PAGE) {
+                    writeAgain(file, at, at + copy.capacity(), FilePart.PAGE);
+                }
+                continue;
+            }
+            file.write(at, copy.flip());
+        }
+    }
+
+    /**
+     * Cuts off a torn tail after the last record, and keeps a copy of it. Returns the offset up to
+     * which records can be written without extending the file.
+     */
+    private long cutTail(DiskFile file) throws IOException {
+        long dirtyEnd = FilePart.usedEnd(file, end.offset());
+        if (dirtyEnd <= end.offset()) {
+            return Math.max(file.size(), end.offset());
+        }
+        String copy = keep(file, end.offset(), dirtyEnd, "torn");
+        torn.add(new Torn(end.segment(), end.offset(), dirtyEnd - end.offset(), copy));
+        file.truncate(end.offset());
+        return end.offset();
+    }
+}

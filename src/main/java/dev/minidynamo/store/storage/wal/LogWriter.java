@@ -1,0 +1,267 @@
+package dev.minidynamo.store.storage.wal;
+
+import dev.minidynamo.store.ports.DiskFile;
+import dev.minidynamo.store.ports.DiskFullException;
+import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.storage.wal.BatchQueue.Waiting;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The part of a log that runs on its worker: it writes the current segment and the manifest.
+ *
+ * <p>If the disk is full, the partly written batch is cut off, and its records are refused. After
+ * any other error, the content of the file is unknown, and the node ends (Rebello et al., USENIX
+ * ATC 2020).
+ */
+final class LogWriter {
+
+    /**
+     * The number of unsynced bytes above which the log is synced before the {@link
+     * SyncMode.Interval} ends, because unsynced records are kept in memory.
+     */
+    private static final long MOST_UNSYNCED_BYTES = 16 << 20;
+
+    private final NodePorts ports;
+    private final LogOptions options;
+    private final SegmentFiles files;
+    private final CheckedFile manifestFile;
+    private final SpaceReserve reserve;
+    private Manifest manifest;
+    private DiskFile active;
+    private RecordFrame frame;
+    private long offset;
+    private long allocated;
+    private long sequence;
+
+    /**
+     * Whether a part of a refused batch is still in the file, because the full disk also refused to
+     * cut it off.
+     */
+    private boolean hasRest;
+
+    private final Unsynced unsynced = new Unsynced();
+
+    /**
+     * The result of a batch.
+     *
+     * @param full the reason why the whole batch was refused; null if it was written
+     * @param written tasks that report the position of each record to its caller
+     * @param begun the segment that was begun for this batch, or null
+     */
+    record Outcome(
+            @Nullable String full,
+            List<Runnable> written,
+            LogMark end,
+            long syncNanos,
+            @Nullable SegmentReader begun) {}
+
+    LogWriter(NodePorts ports, LogOptions options, SpaceReserve reserve, LogRecovery.Ready ready) {
+        this.ports = ports;
+        this.options = options;
+        this.files = new SegmentFiles(ports.disk(), options.directory());
+        this.manifestFile = ManifestFinder.file(ports, options);
+        this.reserve = reserve;
+        this.manifest = ready.manifest();
+        this.active = ready.active();
+        this.frame = new RecordFrame(manifest.header(manifest.last()));
+        this.offset = ready.end().offset();
+        this.allocated = ready.allocated();
+        this.sequence = ready.end().sequence();
+    }
+
+    private LogMark end() {
+        return new LogMark(manifest.last().id(), offset, sequence);
+    }
+
+    /**
+     * Writes a batch, in a new segment if {@code rotate} is set. {@link RecordFrame} explains the
+     * watermark.
+     */
+    Outcome write(List<Waiting> batch, long watermark, boolean rotate) throws IOException {
+        SegmentReader begun = null;
+        List<Runnable> written = new ArrayList<>();
+        ByteBuffer records;
+        long syncNanos;
+        try {
+            makeReady();
+            if (rotate) {
+                begun = rotate();
+            }
+            records = encode(batch, watermark, written);
+            grow(offset + records.limit());
+            active.write(offset, records);
+            syncNanos = options.sync() instanceof SyncMode.Always ? sync() : 0;
+        } catch (DiskFullException full) {
+            cutRest();
+            String why = full.getMessage() == null ? "the disk is full" : full.getMessage();
+            return new Outcome(why, List.of(), end(), 0, begun);
+        }
+        if (options.sync() instanceof SyncMode.Interval) {
+            unsynced.add(offset, records);
+        }
+        offset += records.limit();
+        allocated = Math.max(allocated, offset);
+        sequence += batch.size();
+        return new Outcome(null, written, end(), syncNanos, begun);
+    }
+
+    private void makeReady() throws IOException {
+        if (hasRest) {
+            cutTail();
+            hasRest = false;
+        }
+        if (unsynced.bytes() > MOST_UNSYNCED_BYTES) {
+            sync();
+        }
+    }
+
+    /**
+     * Cuts off the part of a refused batch that is already in the file. If the full disk refuses
+     * this too, the next write tries it again first.
+     */
+    private void cutRest() throws IOException {
+        hasRest = true;
+        try {
+            cutTail();
+        } catch (DiskFullException stillFull) {
+            return;
+        }
+        hasRest = false;
+    }
+
+    private ByteBuffer encode(List<Waiting> batch, long watermark, List<Runnable> written) {
+        ByteBuffer out = ByteBuffer.allocate(batch.stream().mapToInt(Waiting::upperBytes).sum());
+        for (Waiting record : batch) {
+            long at = offset + out.position();
+            long position = LogMark.position(manifest.last().id(), at);
+            long number = sequence + written.size();
+            int bytes = frame.encode(out, at, number, watermark, record.payload());
+            written.add(() -> record.durable().at(position, bytes));
+        }
+        return out.flip();
+    }
+
+    /**
+     * Extends the segment with zeros in large steps, so that most syncs need not write a new file
+     * length.
+     */
+    private void grow(long needed) throws IOException {
+        long target = Math.min(allocated + options.growBytes(), options.segmentBytes());
+        if (needed <= allocated || target <= needed) {
+            return;
+        }
+        try {
+            SegmentFiles.fillWithZeros(active, allocated, target);
+        } catch (DiskFullException full) {
+            active.truncate(allocated);
+            return;
+        }
+        allocated = target; // not within the try, where the compiler for browsers sets it too early
+    }
+
+    private void cutTail() throws IOException {
+        active.truncate(offset);
+        sync();
+        allocated = offset;
+    }
+
+    /** Syncs what has been written; returns how long it took, in nanoseconds. */
+    long sync() throws IOException {
+        long start = ports.clock().monotonicNanos();
+        try {
+            unsynced.sync(active);
+        } catch (DiskFullException full) {
+            if (options.sync() instanceof SyncMode.Os) {
+                // The unsynced records may be lost, because there is no copy to write again.
+                throw new IOException(full.getMessage(), full);
+            }
+            throw full;
+        }
+        return ports.clock().monotonicNanos() - start;
+    }
+
+    private SegmentReader rotate() throws IOException {
+        if (active.size() < offset) {
+            // The end of the file is missing, for example because it was copied while the node ran.
+            SegmentFiles.fillWithZeros(active, active.size(), offset);
+        }
+        cutTail();
+        Manifest rotated = manifest.rotated(end());
+        SegmentHeader header = rotated.header(rotated.last());
+        DiskFile file = files.create(header);
+        try {
+            manifestFile.write(options.version(), rotated.encode());
+        } catch (DiskFullException full) {
+            file.close();
+            throw full;
+        }
+        manifest = rotated;
+        active = file;
+        frame = new RecordFrame(header);
+        offset = SegmentHeader.BYTES;
+        allocated = offset;
+        return new SegmentReader(header, file);
+    }
+
+    /**
+     * Removes the segments before {@code segment} from the manifest, then deletes them. Does
+     * nothing if the disk is too full to write the manifest, or to sync the records that compaction
+     * has copied.
+     */
+    Manifest dropBefore(long segment) throws IOException {
+        Manifest before = manifest;
+        long first = Math.min(segment, before.last().id());
+        if (first == before.firstId()) {
+            return before;
+        }
+        try {
+            sync(); // Compaction's copies of live records must be durable, whatever the mode.
+        } catch (DiskFullException full) {
+            return before;
+        }
+        if (replaceManifest(before.without(first))) {
+            for (Manifest.Segment each : before.segments()) {
+                if (each.id() < first) {
+                    ports.disk().delete(files.path(each.id()));
+                }
+            }
+            ports.disk().syncDirectory(options.directory());
+        }
+        return manifest;
+    }
+
+    /**
+     * Adds damage to the manifest, so that it is not reported again. If the disk is too full for
+     * this, the next start reports the damage again.
+     */
+    void acknowledge(List<Recovery.Damage> damage) throws IOException {
+        List<Manifest.Gap> gaps =
+                damage.stream()
+                        .filter(d -> d.segment() >= manifest.firstId())
+                        .map(d ->
+                                new Manifest.Gap(
+                                        d.segment(), d.fromOffset(), d.toOffset(), d.toSequence()))
+                        .toList();
+        replaceManifest(manifest.withGaps(gaps));
+    }
+
+    /**
+     * Writes the manifest. If the disk is full, deletes the {@link SpaceReserve} and tries again;
+     * returns false if there is no reserve to delete.
+     */
+    private boolean replaceManifest(Manifest next) throws IOException {
+        try {
+            manifestFile.write(options.version(), next.encode());
+        } catch (DiskFullException full) {
+            return reserve.release() && replaceManifest(next);
+        }
+        manifest = next;
+        return true;
+    }
+}

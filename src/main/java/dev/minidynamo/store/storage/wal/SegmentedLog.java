@@ -1,0 +1,399 @@
+package dev.minidynamo.store.storage.wal;
+
+import dev.minidynamo.store.ports.DiskFullException;
+import dev.minidynamo.store.ports.Invariants;
+import dev.minidynamo.store.ports.LatencyWindow;
+import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.store.ports.Worker;
+import dev.minidynamo.store.storage.wal.BatchQueue.Waiting;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+
+/**
+ * An append-only log in segments, with a checksum for each record and group commit.
+ *
+ * <p>After {@link #start}, all methods are called on the event loop. While the worker writes and
+ * syncs one batch, new records wait. They form the next batch, which takes one write and one sync.
+ * Records are acknowledged in the order of their appends, as soon as they are as durable as {@link
+ * SyncMode} says.
+ *
+ * <p>After a failed write or sync, no record is acknowledged any more, and {@link NodePorts#fatal}
+ * is called once (promise P10). A full disk does not count as a failure.
+ */
+public final class SegmentedLog {
+
+    private static final long SYNC_AGAIN_MILLIS = 1_000;
+
+    private final NodePorts ports;
+    private final Worker worker;
+    private final LogOptions options;
+    private final LogWriter writer;
+    private final Recovery recovery;
+    private final Map<Long, SegmentReader> readers;
+    private final SpaceReserve space;
+    private final BatchQueue queue;
+    private final LatencyWindow syncs = new LatencyWindow();
+    private final List<Runnable> afterRotation = new ArrayList<>();
+    private final List<Runnable> afterSync = new ArrayList<>();
+    private Scheduler.@Nullable Timer syncTimer;
+    Manifest manifest;
+    private LogMark end;
+    private LogMark durable;
+    private long appended;
+    private long batches;
+    private boolean busy;
+    private long busySinceNanos;
+    private boolean failed;
+    private @Nullable Runnable closed;
+
+    /**
+     * The parts of a node that a log uses.
+     *
+     * @param worker the only worker that writes the log
+     */
+    public record Ports(NodePorts node, Worker worker, SpaceReserve space) {}
+
+    /** Called on the event loop once a record is as durable as {@link SyncMode} says. */
+    public interface Durable {
+
+        /** Receives the record's {@link LogMark#position} and its length on disk. */
+        void at(long position, int frameBytes);
+    }
+
+    /** Called on the event loop if a record was refused and is not part of the log. */
+    public interface Refused {
+
+        /** Receives the reason: the disk is full, or too many bytes wait to be written. */
+        void because(boolean diskFull, String why);
+    }
+
+    /**
+     * Opens the log of a directory, or creates it if there is none. Runs on the log's worker.
+     * Records can be appended after {@link #start}.
+     */
+    public SegmentedLog(
+            Ports ports, LogOptions options, OpenRequest request, OpenRequest.Replay replay)
+            throws IOException {
+        LogRecovery.Ready ready = new LogRecovery(ports, options, request, replay).recover();
+        this.ports = ports.node;
+        this.worker = ports.worker;
+        this.space = ports.space;
+        this.options = options;
+        this.recovery = ready.recovery();
+        this.manifest = ready.manifest();
+        this.readers = ready.readers();
+        this.end = ready.end();
+        this.durable = ready.end();
+        this.writer = new LogWriter(ports.node, options, space, ready);
+        this.queue = new BatchQueue(options);
+    }
+
+    /** Starts the periodic sync, if there is one. From now on, only the event loop uses the log. */
+    public void start() {
+        if (options.sync() instanceof SyncMode.Interval interval) {
+            syncTimer = ports.scheduler().every(interval.millis(), this::syncNow);
+        }
+    }
+
+    public Recovery recovery() {
+        return recovery;
+    }
+
+    /**
+     * Appends a record. Calls either {@code written} or {@code refused} once, unless a write or
+     * sync of the log has failed.
+     *
+     * @param payload 1 byte to 8 MiB, which must not be modified any more
+     * @param urgent whether the record may use the {@link SpaceReserve} when the disk is full
+     */
+    public void append(byte[] payload, boolean urgent, Durable written, Refused refused) {
+        Invariants.check(
+                payload.length > 0 && payload.length <= RecordFrame.MAX_PAYLOAD,
+                "a record has 1 byte to 8 MiB");
+        Invariants.check(closed == null, "nothing is appended to a closed log");
+        if (space.isShort() && !urgent) {
+            ports.scheduler().execute(() -> refused.because(true, "the disk is full"));
+        } else if (queue.offer(new Waiting(payload, urgent, written, refused))) {
+            writeSoon();
+        } else {
+            ports.scheduler().execute(() -> refused.because(false, "too much waits for the disk"));
+        }
+    }
+
+    /** Returns the payload of an appended or replayed record; null if it cannot be read. */
+    public @Nullable ByteBuffer read(long position, int frameBytes) {
+        return reading(position, frameBytes).get();
+    }
+
+    /** Returns a function that reads the record later, on any thread. */
+    public Supplier<@Nullable ByteBuffer> reading(long position, int frameBytes) {
+        SegmentReader reader = readers.get(LogMark.segmentOf(position));
+        return () -> reader == null ? null : reader.read(position, frameBytes);
+    }
+
+    /** Whether the log still has the segment of this position. */
+    public boolean holds(long position) {
+        return readers.containsKey(LogMark.segmentOf(position));
+    }
+
+    /** Returns the duration of the current write so far; 0 if there is none. */
+    public long writingNanos() {
+        return busy ? ports.clock().monotonicNanos() - busySinceNanos : 0;
+    }
+
+    public LogMark end() {
+        return end;
+    }
+
+    public LogMark durable() {
+        return durable;
+    }
+
+    public long firstSegment() {
+        return manifest.firstId();
+    }
+
+    /** Begins a new segment if the last has records and there is room. Always runs {@code done}. */
+    public void rotate(Runnable done) {
+        afterRotation.add(done);
+        writeSoon();
+    }
+
+    /**
+     * Deletes the segments before {@code segment}, but never the one being written. {@code done}
+     * receives the number of deleted segments, which is 0 if a full disk prevents the deletion.
+     */
+    public void dropBefore(long segment, IntConsumer done) {
+        if (closed != null) {
+            return;
+        }
+        worker.submit(
+                () -> writer.dropBefore(segment),
+                left -> {
+                    int dropped = manifest.segments().size() - left.segments().size();
+                    manifest = left;
+                    List<SegmentReader> gone = new ArrayList<>(readers.values());
+                    gone.removeIf(reader -> reader.header().segment() >= left.firstId());
+                    gone.forEach(reader -> readers.remove(reader.header().segment()));
+                    closeLater(gone, () -> {});
+                    done.accept(dropped);
+                },
+                this::fail);
+    }
+
+    private void closeLater(List<SegmentReader> gone, Runnable done) {
+        worker.submit(
+                () -> {
+                    for (SegmentReader reader : gone) {
+                        reader.file().close();
+                    }
+                    return true;
+                },
+                closedNow -> done.run(),
+                this::fail);
+    }
+
+    /** Keeps the next opening from reporting this damage again. Called before {@link #start}. */
+    public void acknowledgeDamage() throws IOException {
+        if (!recovery.damage().isEmpty()) {
+            writer.acknowledge(recovery.damage());
+        }
+    }
+
+    /** Syncs all written records, whatever the sync mode; then runs {@code done}. */
+    public void sync(Runnable done) {
+        if (closed == null) {
+            Runnable later = () -> ports.scheduler().after(SYNC_AGAIN_MILLIS, () -> sync(done));
+            worker.submit(writer::sync, nanos -> done.run(), failure -> syncFailed(failure, later));
+        }
+    }
+
+    /**
+     * Handles a failed sync. If the disk is full, no record is lost ({@link Unsynced}): deletes the
+     * {@link SpaceReserve} to make room, and runs {@code full}.
+     */
+    private void syncFailed(IOException failure, Runnable full) {
+        if (failure instanceof DiskFullException) {
+            space.foundFull(true, worker);
+            full.run();
+        } else {
+            fail(failure);
+        }
+    }
+
+    /** Runs {@code done} once all written records are synced; with {@link SyncMode.Os}, at once. */
+    public void whenSynced(Runnable done) {
+        if (syncTimer == null || isSynced()) {
+            done.run();
+            return;
+        }
+        afterSync.add(done);
+        if (afterSync.size() == 1) {
+            syncNow();
+        }
+    }
+
+    private boolean isSynced() {
+        return durable.sequence() == end.sequence();
+    }
+
+    private void syncNow() {
+        if (!isSynced() && !failed && closed == null) {
+            LogMark upTo = end;
+            worker.submit(
+                    writer::sync,
+                    nanos -> synced(upTo, nanos),
+                    failure -> syncFailed(failure, () -> {})); // the next interval tries again
+        }
+    }
+
+    private void synced(LogMark upTo, long nanos) {
+        syncs.record(nanos);
+        if (syncs.count() % 1024 == 0) {
+            syncs.roll();
+        }
+        if (upTo.position() > durable.position()) {
+            durable = upTo;
+        }
+        // These tasks wait only for records written before this sync: the worker works in order.
+        List<Runnable> told = List.copyOf(afterSync);
+        afterSync.clear();
+        told.forEach(Runnable::run);
+    }
+
+    public long bytes() {
+        return manifest.sealedBytes() + end.offset();
+    }
+
+    public boolean isSpaceShort() {
+        return space.isShort();
+    }
+
+    public long recordBytes() {
+        return bytes() - (long) readers.size() * SegmentHeader.BYTES;
+    }
+
+    /** Writes the next batch after the waiting tasks of the event loop, which may append more. */
+    private void writeSoon() {
+        if (!busy && !failed) {
+            busy = true;
+            busySinceNanos = ports.clock().monotonicNanos();
+            ports.scheduler().execute(this::takeBatch);
+        }
+    }
+
+    private void takeBatch() {
+        if (queue.size() == 0 && afterRotation.isEmpty()) {
+            busy = false;
+            finishClose();
+            return;
+        }
+        boolean asked = !afterRotation.isEmpty() && end.offset() != SegmentHeader.BYTES;
+        List<Waiting> fitting = asked ? List.of() : queue.take(end.offset());
+        boolean rotate = asked || (fitting.isEmpty() && queue.size() > 0);
+        List<Waiting> batch = rotate ? queue.take(SegmentHeader.BYTES) : fitting;
+        long watermark = rotate ? end.sequence() : durable.sequence();
+        List<Runnable> rotated = List.copyOf(afterRotation);
+        afterRotation.clear();
+        worker.submit(
+                () -> writer.write(batch, watermark, rotate),
+                outcome -> written(batch, rotated, outcome),
+                this::fail);
+    }
+
+    private void written(List<Waiting> batch, List<Runnable> rotated, LogWriter.Outcome outcome) {
+        if (failed) {
+            return;
+        }
+        SegmentReader begun = outcome.begun();
+        if (begun != null) {
+            manifest = manifest.rotated(end);
+            readers.put(begun.header().segment(), begun);
+            durable = begun.header().start();
+        }
+        end = outcome.end();
+        if (outcome.full() == null) {
+            batches += batch.isEmpty() ? 0 : 1;
+            appended += batch.size();
+            if (options.sync() instanceof SyncMode.Always) {
+                synced(end, outcome.syncNanos());
+            }
+            outcome.written().forEach(Runnable::run);
+        } else {
+            refuse(batch, outcome.full(), !rotated.isEmpty());
+        }
+        rotated.forEach(Runnable::run);
+        busy = false;
+        writeSoon();
+    }
+
+    /** Refuses records on a full disk. Rotations are urgent, because compaction begins with one. */
+    private void refuse(List<Waiting> batch, String why, boolean rotation) {
+        List<Waiting> waiting = queue.drainWith(batch);
+        boolean again =
+                space.foundFull(rotation || waiting.stream().anyMatch(Waiting::urgent), worker);
+        for (Waiting record : waiting) {
+            if (record.urgent() && again) {
+                queue.add(record);
+            } else {
+                record.refused().because(true, why);
+            }
+        }
+    }
+
+    private void fail(IOException cause) {
+        if (!failed) {
+            failed = true;
+            ports.fatal()
+                    .accept(
+                            "The log in "
+                                    + options.directory()
+                                    + " could not be written ("
+                                    + cause.getMessage()
+                                    + "). Nothing more is acknowledged.");
+        }
+    }
+
+    public LogStatus status() {
+        return new LogStatus(
+                readers.size(),
+                bytes(),
+                appended,
+                batches,
+                syncs.count(),
+                1000 * syncs.micros(50),
+                1000 * syncs.micros(99),
+                queue.size(),
+                queue.bytes(),
+                space.isShort(),
+                failed);
+    }
+
+    /** Writes and syncs the waiting records, closes the files, then runs {@code done}. */
+    public void close(Runnable done) {
+        closed = done;
+        if (syncTimer != null) {
+            syncTimer.cancel();
+        }
+        writeSoon();
+    }
+
+    private void finishClose() {
+        Runnable done = closed;
+        if (done != null) {
+            busy = true;
+            Runnable close = () -> closeLater(List.copyOf(readers.values()), done);
+            worker.submit(
+                    writer::sync, nanos -> close.run(), failure -> syncFailed(failure, close));
+        }
+    }
+}

@@ -1,0 +1,348 @@
+package dev.minidynamo.store.tombstones;
+
+import dev.minidynamo.store.tombstones.Forgetting.Answer;
+import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.store.ports.Scheduler.Timer;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.Request.KeyVersion;
+import dev.minidynamo.store.storage.EntryPage;
+import dev.minidynamo.store.storage.StoredMeta;
+import dev.minidynamo.store.storage.WalStore;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import dev.minidynamo.store.merkle.MerkleTree;
+import dev.minidynamo.store.merkle.OwnNode;
+
+/**
+ * Removes tombstones and expired cells once nothing that they hide can come back (P7).
+ *
+ * <p>The first owner of a partition decides. It removes a tombstone under these conditions: the
+ * tombstone is older than the grace, every node of the ring is up and has caught up, every owner
+ * holds exactly this version, and no node holds an older one, either as a copy or as a hint.
+ *
+ * <p>Hints and messages are not kept for as long as the grace, so nothing older can arrive
+ * afterwards. The first owner removes its own copy last. If another owner did not get the request
+ * to remove the tombstone, anti-entropy copies the tombstone back to the others, and the next pass
+ * tries again.
+ */
+public final class TombstoneReaper {
+
+    private static final int BATCH = 128;
+
+    /** Few, because pruning keeps several copies of each key in memory. */
+    private static final int PRUNED_AT_ONCE = 4;
+
+    private static final int MOST_PARTITIONS_SHOWN = 100;
+    private static final int MOST_TOMBSTONES_SHOWN = 10_000;
+
+    private final OwnNode node;
+    private final WalStore store;
+    private final BiPredicate<Key, Version> holdsOlderHint;
+
+    /** The reason why a tombstone was kept in the last pass, by partition. */
+    private final Map<Integer, String> because = new TreeMap<>();
+
+    private Timer timer = () -> {};
+    private boolean running;
+    private boolean passing;
+    private String blocked = "";
+    private long lastPassMillis;
+    private long reaped;
+
+    /**
+     * @param holdsOlderHint whether a hint of this node may still deliver a value of the key that
+     *     is older than a delete with this version
+     */
+    public TombstoneReaper(OwnNode node, BiPredicate<Key, Version> holdsOlderHint) {
+        this.node = node;
+        this.store = node.store();
+        this.holdsOlderHint = holdsOlderHint;
+    }
+
+    public void start() {
+        running = true;
+        timer = node.scheduler().every(node.options().reapPeriodMillis(), this::pass);
+    }
+
+    public void stop() {
+        running = false;
+        timer.cancel();
+    }
+
+    /**
+     * Answers for each tombstone whether this node agrees to remove it. The node's own copy has to
+     * be synced first, or a power loss could bring back what the tombstone hides.
+     */
+    public void confirm(Request.ConfirmTombstones request, Consumer<Reply> onReply) {
+        BitSet damaged = store.damagedLeaves();
+        List<Boolean> confirmed =
+                request.tombstones().stream()
+                        .map(tombstone ->
+                                node.mayAnswer()
+                                        && !damaged.get(MerkleTree.leafOf(tombstone.key().token()))
+                                        && isConfirmed(tombstone.key(), tombstone.version()))
+                        .toList();
+        store.whenSynced(() -> onReply.accept(new Reply.Confirmed(confirmed)));
+    }
+
+    private boolean isConfirmed(Key key, Version version) {
+        if (holdsOlderHint.test(key, version)) {
+            return false;
+        }
+        StoredMeta held = store.meta(key);
+        return node.isOwner(key)
+                ? held != null && held.version().equals(version) && isDead(held)
+                : held == null || !held.mayBeHiddenBy(version);
+    }
+
+    /**
+     * Whether this node's copy may be removed, given that it has the same version as the tombstone.
+     * Copies with siblings can have the same version and yet differ between the owners until
+     * anti-entropy has compared them, so each owner checks its own copy.
+     */
+    private boolean isDead(StoredMeta held) {
+        return !held.siblings() || held.deadSinceMillis() < deadBeforeMillis();
+    }
+
+    /** Removes tombstones that all nodes have confirmed; replies once that is durable. */
+    public void reap(Request.ReapTombstones request, Consumer<Reply> onReply) {
+        List<KeyVersion> tombstones = request.tombstones();
+        Scheduler.forEach(tombstones, this::giveUp, () -> onReply.accept(answer(tombstones)));
+    }
+
+    private void giveUp(KeyVersion tombstone, Runnable done) {
+        StoredMeta held = store.meta(tombstone.key());
+        if (held == null || isDead(held)) {
+            store.giveUp(tombstone.key(), tombstone.version(), _ -> done.run());
+        } else { // A late value has been merged with the tombstone since it was confirmed.
+            done.run();
+        }
+    }
+
+    private Reply answer(List<KeyVersion> tombstones) {
+        return tombstones.stream().anyMatch(t -> t.version().equals(store.version(t.key())))
+                ? new Reply.Refused(Reply.Reason.DISK_FULL, "a tombstone could not be given up")
+                : new Reply.Done();
+    }
+
+    private void pass() {
+        if (passing) {
+            return;
+        }
+        lastPassMillis = node.clock().wallMillis();
+        because.clear();
+        blocked = whatBlocksAll();
+        if (blocked.isEmpty()) {
+            passing = true;
+            node.eachPage(
+                    0,
+                    leaf ->
+                            running
+                                    ? store.tombstones(deadBeforeMillis(), leaf, BATCH)
+                                    : EntryPage.NONE,
+                    this::reapOwn,
+                    this::pruneVectors);
+        }
+    }
+
+    /**
+     * Prunes long vectors as soon as possible, and short ones once the key has rested for the
+     * grace.
+     */
+    private void pruneVectors() {
+        long before = deadBeforeMillis();
+        long now = before + node.options().graceMillis();
+        VectorPruning pruning =
+                new VectorPruning(node, Math.max(before, now - VectorPruning.MIN_AGE_MILLIS));
+        node.eachPage(
+                0,
+                leaf -> running ? store.siblings(before, leaf, PRUNED_AT_ONCE) : EntryPage.NONE,
+                (keys, next) -> Scheduler.forEach(keys, pruning::prune, next),
+                () -> passing = false);
+    }
+
+    /**
+     * Returns the reason why no tombstone can be removed now: a node is down or has not
+     * synchronised. Returns an empty text if there is no such node.
+     */
+    private String whatBlocksAll() {
+        Map<NodeId, Answer> hoped = new TreeMap<>();
+        String why = "";
+        for (NodeId member : node.ring().nodes()) {
+            boolean up = node.failureDetector().liveness(member) == Liveness.UP;
+            boolean answers = up && node.failureDetector().mayAnswer(member);
+            hoped.put(member, answers ? Answer.AGREES : Answer.SILENT);
+            if (why.isEmpty() && !answers) {
+                why = "node " + member + (up ? " has not synchronised" : " is down");
+            }
+        }
+        return Forgetting.isSafe(hoped) ? "" : why;
+    }
+
+    /**
+     * Returns the time since which a cell must have been dead to be removed. This uses the earlier
+     * of this node's clock and the majority's, so that no wrong clock removes a cell too early.
+     */
+    private long deadBeforeMillis() {
+        return Math.min(node.clock().wallMillis(), node.failureDetector().clusterMillis())
+                - node.options().graceMillis();
+    }
+
+    private void reapOwn(List<StoredMeta> dead, Runnable next) {
+        List<KeyVersion> own =
+                dead.stream()
+                        .filter(t -> node.owners(t.key()).getFirst().equals(node.self()))
+                        .map(t -> new KeyVersion(t.key(), t.version()))
+                        .toList();
+        if (own.isEmpty()) {
+            next.run();
+        } else {
+            node.askAll(
+                    node.ring().nodes(),
+                    _ -> new Request.ConfirmTombstones(own),
+                    replies -> reapElsewhereThenHere(agreed(own, replies), next));
+        }
+    }
+
+    private List<KeyVersion> agreed(List<KeyVersion> tombstones, Map<NodeId, Reply> replies) {
+        List<KeyVersion> agreed = new ArrayList<>();
+        for (int i = 0; i < tombstones.size(); i++) {
+            int index = i;
+            Map<NodeId, Answer> answers = answers(replies, reply -> answer(reply, index));
+            if (Forgetting.isSafe(answers)) {
+                agreed.add(tombstones.get(i));
+            } else {
+                because.put(partitionOf(tombstones.get(i).key()), objection(answers, replies));
+            }
+        }
+        return agreed;
+    }
+
+    private static Answer answer(Reply reply, int tombstone) {
+        if (reply instanceof Reply.Confirmed(List<Boolean> all) && tombstone < all.size()) {
+            return all.get(tombstone) ? Answer.AGREES : Answer.OBJECTS;
+        }
+        return Answer.SILENT;
+    }
+
+    private static Answer hasForgotten(Reply reply) {
+        return reply instanceof Reply.Done ? Answer.AGREES : Answer.SILENT;
+    }
+
+    private static String objection(Map<NodeId, Answer> answers, Map<NodeId, Reply> replies) {
+        return replies.entrySet().stream()
+                .filter(reply -> answers.get(reply.getKey()) != Answer.AGREES)
+                .map(reply -> "node " + reply.getKey() + objection(reply.getValue()))
+                .findFirst()
+                .orElse("");
+    }
+
+    private static String objection(Reply reply) {
+        return switch (reply) {
+            case Reply.Confirmed _ ->
+                    " has not confirmed: it lacks the delete, or holds something older or a hint"
+                            + " for it";
+            case Reply.Failed failed -> " did not answer: " + failed.failure();
+            case Reply.Refused refused -> " refused: " + refused.reason();
+            default -> " gave an unusable answer";
+        };
+    }
+
+    private static int partitionOf(Key key) {
+        return Ring.partitionOf(key.token());
+    }
+
+    private void reapElsewhereThenHere(List<KeyVersion> agreed, Runnable next) {
+        Set<NodeId> others = new TreeSet<>();
+        agreed.forEach(tombstone -> others.addAll(node.owners(tombstone.key())));
+        others.remove(node.self());
+        Function<NodeId, Request> theirs =
+                owner ->
+                        new Request.ReapTombstones(
+                                agreed.stream()
+                                        .filter(t -> node.owners(t.key()).contains(owner))
+                                        .toList());
+        Consumer<Reply> here =
+                reply -> {
+                    reaped += reply instanceof Reply.Done ? agreed.size() : 0;
+                    next.run();
+                };
+        node.askAll(
+                others,
+                theirs,
+                replies -> {
+                    if (Forgetting.isSafe(answers(replies, TombstoneReaper::hasForgotten))) {
+                        reap(new Request.ReapTombstones(agreed), here);
+                    } else {
+                        next.run();
+                    }
+                });
+    }
+
+    private static Map<NodeId, Answer> answers(
+            Map<NodeId, Reply> replies, Function<Reply, Answer> meaning) {
+        Map<NodeId, Answer> answers = new TreeMap<>();
+        replies.forEach((member, reply) -> answers.put(member, meaning.apply(reply)));
+        return answers;
+    }
+
+    /** Returns the tombstones that this node holds, and the reasons why they are kept. */
+    public TombstoneStatus status() {
+        Map<Integer, List<StoredMeta>> byPartition = new TreeMap<>();
+        long now = node.clock().wallMillis();
+        int held = 0;
+        for (int leaf = 0; leaf != EntryPage.END && held < MOST_TOMBSTONES_SHOWN; ) {
+            EntryPage page = store.tombstones(now, leaf, MOST_TOMBSTONES_SHOWN);
+            for (StoredMeta dead : page.entries()) {
+                byPartition
+                        .computeIfAbsent(partitionOf(dead.key()), _ -> new ArrayList<>())
+                        .add(dead);
+            }
+            held += page.entries().size();
+            leaf = page.nextLeaf();
+        }
+        return new TombstoneStatus(
+                node.options().graceMillis(),
+                lastPassMillis,
+                reaped,
+                blocked,
+                byPartition.entrySet().stream()
+                        .limit(MOST_PARTITIONS_SHOWN)
+                        .map(of -> status(of.getKey(), of.getValue()))
+                        .toList());
+    }
+
+    private TombstoneStatus.Partition status(int partition, List<StoredMeta> tombstones) {
+        long oldest =
+                tombstones.stream().mapToLong(StoredMeta::deadSinceMillis).min().orElseThrow();
+        NodeId leader = node.owners(partition).getFirst();
+        String why = because.get(partition);
+        if (oldest > deadBeforeMillis()) {
+            why = "too young until " + Instant.ofEpochMilli(oldest + node.options().graceMillis());
+        } else if (!blocked.isEmpty()) {
+            why = blocked;
+        } else if (why == null) {
+            why =
+                    leader.equals(node.self())
+                            ? "goes with the next pass"
+                            : "node " + leader + " decides";
+        }
+        return new TombstoneStatus.Partition(partition, tombstones.size(), why);
+    }
+}

@@ -1,0 +1,130 @@
+package dev.minidynamo.store.coordinator;
+
+import static dev.minidynamo.store.coordinator.CoordinatorBench.FAILED;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** How a coordinator assigns the versions of writes to carts. */
+class CartWriteTest {
+
+    private static final Reply ACK = new Reply.Written();
+    private static final Reply CONFLICT = new Reply.Refused(Reply.Reason.CONFLICT, "merge first");
+
+    private final CoordinatorBench bench = new CoordinatorBench(4, 3, 2, 2, "k");
+
+    private Version write(Reply reply) {
+        bench.put(2, Mode.SLOPPY);
+        Version write = bench.stores(0, reply).cell().version();
+        bench.stores(1, reply);
+        bench.stores(2, reply);
+        return write;
+    }
+
+    /** Begins as many chains as fit; returns the first write. */
+    private Version manyChains() {
+        Version first = write(ACK);
+        for (int i = 1; i < 17; i++) {
+            write(ACK);
+        }
+        return first;
+    }
+
+    @Test
+    void manyChainsLetTheCoordinatorReadTheCartToContinueOneThatWasReplaced() {
+        Version first = manyChains();
+        bench.put(2, Mode.SLOPPY);
+        Reply replaced = new Reply.Found(Siblings.NONE.including(first));
+        bench.tells(0, replaced);
+        bench.nobodyWasSentAWrite();
+        bench.tells(1, replaced);
+        assertThat(bench.stores(0, ACK).cell().version().isOfSameWriter(first)).isTrue();
+    }
+
+    @Test
+    @DisplayName("P3: a silent owner delays that read only as long as a healthy one may take")
+    void aWriteDoesNotWaitForTheReadBeforeIt() {
+        manyChains();
+        bench.put(2, Mode.SLOPPY);
+        bench.nobodyWasSentAWrite();
+        bench.silence();
+        assertThat(bench.stores(0, ACK)).isNotNull();
+    }
+
+    @Test
+    void aWriteThatAFullCartHasRefusedLeavesNoChainBehind() {
+        Set<Integer> chains = new HashSet<>();
+        for (int i = 0; i < 40; i++) {
+            chains.add(write(CONFLICT).incarnation());
+        }
+        assertThat(chains).hasSize(1);
+    }
+
+    @Test
+    @DisplayName("P14: one PUT is stored as one value, even if its read fails while the disk hangs")
+    void aLateReplyOfAFailedReadDoesNotStoreTheWriteTwice() {
+        manyChains();
+        bench.put(2, Mode.SLOPPY);
+        bench.diskHangs = true;
+        bench.tells(0, FAILED);
+        bench.tells(1, FAILED);
+        bench.tells(2, FAILED);
+        bench.diskHangs = false;
+        bench.silence();
+        assertThat(bench.versionsSent()).hasSize(1);
+    }
+
+    @Test
+    @DisplayName(
+            "P14: an ordinary write that meets a ring on which its key keeps siblings adds to them")
+    void aWriteThatBeganAsAnOrdinaryOneReplacesNoValue() {
+        CoordinatorBench ordinary = new CoordinatorBench(4, 3, 2, 2);
+        ordinary.put(2, Mode.SLOPPY);
+        ordinary.stores(0, ACK);
+        ordinary.keysBeginToKeepSiblings();
+        ordinary.stores(1, ACK);
+        Cell sent = ordinary.stores(0, ACK).cell();
+        Version earlier = new Version(1, new NodeId("n9"), 9);
+        assertThat(Siblings.of(sent).hasSeen(earlier)).isFalse();
+        assertThat(sent.hasValue()).isTrue();
+    }
+
+    /** The index of an owner has a table of all numbers, which is small in older releases. */
+    @Test
+    @DisplayName("P3: writes of coordinators of older releases share the numbers of their chains")
+    void updatesTakeNoNewNumberForEachWrite() {
+        Set<Integer> numbers = new HashSet<>();
+        Siblings first = update(0, Siblings.NONE);
+        for (int i = 1; i < 1_000; i++) {
+            numbers.add(update(i, Siblings.NONE).version().incarnation());
+        }
+        assertThat(numbers).hasSize(1);
+        assertThat(update(0, Siblings.NONE).hasSeen(first.version())).isFalse();
+        assertThat(update(0, first.context()).hasSeen(first.version())).isTrue();
+    }
+
+    private Siblings update(int cart, Siblings context) {
+        Version asked = new Version(1, new NodeId("n1"), 0);
+        Cell.Live value = new Cell.Live(asked, new byte[] {7}, "a/b", Cell.NEVER);
+        Request.Update update = new Request.Update(Key.utf8("k" + cart), context.adding(value));
+        Siblings named = (Siblings) ((Reply.Found) bench.coordinator.answer(update)).cell();
+        assertThat(named.values())
+                .extracting(Cell.Live::version)
+                .isEqualTo(List.of(named.version()));
+        return named;
+    }
+}

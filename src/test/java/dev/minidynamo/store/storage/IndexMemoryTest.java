@@ -1,0 +1,66 @@
+package dev.minidynamo.store.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Reply.Reason;
+
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("More keys than the memory holds (P9)")
+class IndexMemoryTest {
+
+    private static final int KEYS = 100;
+
+    private final StoreRig rig = new StoreRig(1);
+
+    /** Opens the store anew, with memory for the keys that it has by then and no more. */
+    private void openFull() {
+        rig.options = rig.options.withIndexBytes(rig.store().memory().bytes());
+        rig.killProcess();
+        rig.open();
+    }
+
+    @Test
+    void newKeysAreRefusedAndEverythingElseGoesOn() {
+        rig.open().fill(KEYS, 1);
+        openFull();
+
+        assertThat(rig.apply("new", StoreRig.live(1_000, "v")))
+                .isInstanceOfSatisfying(
+                        Reply.Refused.class,
+                        full -> {
+                            assertThat(full.reason()).isEqualTo(Reason.DISK_FULL);
+                            assertThat(full.detail()).contains("the setting heap");
+                        });
+        assertThat(rig.read("k0")).isEqualTo("value of k0");
+        assertThat(rig.apply("k0", StoreRig.live(1_000, "next"))).isInstanceOf(Reply.Written.class);
+        assertThat(rig.apply("k1", StoreRig.tombstone(1_000))).isInstanceOf(Reply.Written.class);
+        assertThat(rig.snapshot()).startsWith("Wrote");
+        assertThat(rig.compact()).startsWith("Compacted");
+        rig.killProcess();
+        assertThat(rig.open().read("k0")).isEqualTo("next");
+    }
+
+    @Test
+    void aDeleteOfAnUnknownKeyFindsRoomForAWhile() {
+        rig.open().fill(KEYS, 1);
+        openFull();
+        int deletes = 0;
+        while (rig.apply("unknown" + deletes, StoreRig.tombstone(1_000)).isStored()) {
+            deletes++;
+        }
+        assertThat(deletes).isBetween(KEYS / 16, KEYS / 4);
+    }
+
+    @Test
+    void whatIsGivenUpMakesRoom() {
+        rig.open().fill(KEYS, 1);
+        openFull();
+        for (int i = 0; i < 5; i++) {
+            rig.giveUp("k" + i, StoreRig.version(1 + i));
+        }
+        assertThat(rig.apply("new", StoreRig.live(1_000, "v"))).isInstanceOf(Reply.Written.class);
+    }
+}

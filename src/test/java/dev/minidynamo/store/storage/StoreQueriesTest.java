@@ -1,0 +1,132 @@
+package dev.minidynamo.store.storage;
+
+import static dev.minidynamo.store.storage.StoreRig.key;
+import static dev.minidynamo.store.storage.StoreRig.live;
+import static dev.minidynamo.store.storage.StoreRig.tombstone;
+import static dev.minidynamo.store.storage.StoreRig.version;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Reply.KeyCell;
+import dev.minidynamo.store.protocol.Reply.PageEntry;
+import dev.minidynamo.store.protocol.Request;
+
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** What a store tells of its entries: pages of keys, cells by token, hashes, and what is dead. */
+class StoreQueriesTest {
+
+    private static final byte[] K = {'k'};
+
+    private final StoreRig rig = new StoreRig(1).open();
+
+    private Reply.Page scan(Key after, int limit) {
+        List<Reply.Page> pages = new ArrayList<>();
+        rig.store().scan(new Request.Scan(K, after, limit), pages::add);
+        rig.loop.runUntil(() -> !pages.isEmpty(), StoreRig.MINUTE);
+        return pages.getFirst();
+    }
+
+    @Test
+    void aScanGivesKeysInOrderPageByPage() {
+        rig.fill(300, 1);
+        rig.apply("other", live(1, "x"));
+        List<String> seen = new ArrayList<>();
+        Reply.Page page = scan(null, 7);
+        while (true) {
+            page.entries().forEach(entry -> seen.add(entry.key().toString()));
+            if (!page.more()) {
+                break;
+            }
+            page = scan(page.entries().getLast().key(), 7);
+        }
+        assertThat(seen).hasSize(300).isSorted();
+        page = scan(null, 400);
+        assertThat(page.entries()).hasSize(300);
+        assertThat(page.more()).isFalse();
+    }
+
+    @Test
+    void aScanBeginsWithWhatIsAliveHoweverMuchIsDeadBefore() {
+        rig.fill(300, 1);
+        for (int i = 0; i < 300; i++) {
+            if (i != 99) {
+                rig.apply("k" + i, i % 2 == 0 ? tombstone(5000) : expired(5000));
+            }
+        }
+        Reply.Page page = scan(null, 7);
+        assertThat(page.entries()).extracting(PageEntry::key).containsExactly(key("k99"));
+        assertThat(page.more()).isFalse();
+    }
+
+    private static Cell expired(long version) {
+        return new Cell.Live(version(version), new byte[1], Cell.DEFAULT_CONTENT_TYPE, 1);
+    }
+
+    @Test
+    void cellsAreFoundByToken() {
+        rig.apply("a", live(3, "x"));
+        assertThat(rig.store().byToken(key("a").token()))
+                .containsExactly(new KeyCell(key("a"), live(3, "x")));
+        assertThat(rig.store().byToken(key("b").token())).isEmpty();
+    }
+
+    @Test
+    void aListenerHearsOfEveryEntryAndEveryChange() {
+        rig.fill(50, 1);
+        Map<Integer, Long> sums = new HashMap<>();
+        rig.store().onChange((leaf, before, after) -> sums.merge(leaf, after - before, Long::sum));
+        rig.fill(80, 1000);
+        rig.apply("k3", tombstone(5000));
+        rig.giveUp("k3", version(5000));
+        for (int leaf = 0; leaf < KeyIndex.LEAVES; leaf++) {
+            long sum = rig.store().leaf(leaf).stream().mapToLong(EntryRef::hash).sum();
+            assertThat(sums.getOrDefault(leaf, 0L)).isEqualTo(sum);
+        }
+    }
+
+    @Test
+    @DisplayName("an expired value counts as dead from its expiry, with the same hash")
+    void anExpiredValueKeepsItsHashAndCountsAsDead() {
+        long expiry = StoreRig.START_MILLIS + 5000;
+        Cell cell = new Cell.Live(version(1), new byte[1], Cell.DEFAULT_CONTENT_TYPE, expiry);
+        rig.apply("a", cell);
+        long before = rig.store().leaf(leafOf("a")).getFirst().hash();
+        assertThat(rig.store().tombstones(expiry, 0, 10).entries()).isEmpty();
+        rig.loop.runFor(10_000);
+        EntryPage page = rig.store().tombstones(expiry + 1, 0, 10);
+        for (int leaf = page.nextLeaf(); page.entries().isEmpty(); leaf = page.nextLeaf()) {
+            page = rig.store().tombstones(expiry + 1, leaf, 10);
+        }
+        assertThat(page.entries().getFirst())
+                .isEqualTo(new StoredMeta(key("a"), version(1), 1, expiry, false, false));
+        assertThat(rig.store().leaf(leafOf("a")).getFirst().hash()).isEqualTo(before);
+        assertThat(before).isEqualTo(CellRecord.of(key("a"), cell).hash());
+    }
+
+    private static int leafOf(String key) {
+        return KeyIndex.leafOf(key(key).token());
+    }
+
+    @Test
+    void anExpiredValueIsNoLongerCountedAsAlive() {
+        rig.fill(3, 1);
+        long inAMinute = StoreRig.START_MILLIS + rig.loop.nowMillis() + StoreRig.MINUTE;
+        rig.apply(
+                "k1", new Cell.Live(version(9), new byte[1], Cell.DEFAULT_CONTENT_TYPE, inAMinute));
+        assertThat(rig.store().liveKeys()).isEqualTo(3);
+        rig.loop.runFor(2 * StoreRig.MINUTE);
+        assertThat(rig.store().liveKeys()).isEqualTo(2);
+        rig.apply("k1", live(10, "x"));
+        assertThat(rig.store().liveKeys()).isEqualTo(3);
+    }
+}

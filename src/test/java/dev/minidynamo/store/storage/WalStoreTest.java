@@ -1,0 +1,238 @@
+package dev.minidynamo.store.storage;
+
+import static dev.minidynamo.store.storage.StoreRig.key;
+import static dev.minidynamo.store.storage.StoreRig.live;
+import static dev.minidynamo.store.storage.StoreRig.tombstone;
+import static dev.minidynamo.store.storage.StoreRig.version;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Reply.Reason;
+import dev.minidynamo.simulator.sim.SimDisk;
+import dev.minidynamo.store.storage.wal.SyncMode;
+
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Which cells a store keeps, through power losses, snapshots and compaction. */
+class WalStoreTest {
+
+    private final StoreRig rig = new StoreRig(1).open();
+
+    @Test
+    @DisplayName("P1: an applied cell is there after a power loss, with all its parts")
+    void anAppliedCellSurvivesAPowerLoss() {
+        Cell cell = new Cell.Live(version(5), new byte[] {0, -1, 7}, "text/plain", 1L << 41);
+        assertThat(rig.apply("a", cell)).isEqualTo(new Reply.Written());
+        rig.losePower();
+        rig.open();
+        assertThat(rig.store().read(key("a"))).isEqualTo(new Reply.Found(cell));
+        assertThat(rig.store().version(key("a"))).isEqualTo(version(5));
+    }
+
+    @Test
+    @DisplayName("P6: the higher version wins whatever the order of arrival")
+    void theHigherVersionWins() {
+        rig.apply("a", live(5, "five"));
+        assertThat(rig.apply("a", live(4, "four"))).isEqualTo(new Reply.Superseded(version(5)));
+        assertThat(rig.apply("a", live(6, "six"))).isEqualTo(new Reply.Written());
+        rig.losePower();
+        assertThat(rig.open().read("a")).isEqualTo("six");
+    }
+
+    @Test
+    @DisplayName("P6: at a full tie the tombstone, then the larger bytes win")
+    void aFullTieIsSettledByTheContents() {
+        rig.apply("a", live(5, "abc"));
+        assertThat(rig.apply("a", live(5, "abb"))).isEqualTo(new Reply.Superseded(version(5)));
+        assertThat(rig.apply("a", live(5, "abc"))).isEqualTo(new Reply.Written());
+        assertThat(rig.apply("a", live(5, "abd"))).isEqualTo(new Reply.Written());
+        assertThat(rig.read("a")).isEqualTo("abd");
+        assertThat(rig.apply("a", tombstone(5))).isEqualTo(new Reply.Written());
+        rig.losePower();
+        assertThat(rig.open().read("a")).isEqualTo("deleted");
+    }
+
+    @Test
+    void whatLosesAgainstACellOnItsWayIsToldSoOnceThatOneIsDurable() {
+        List<Reply> results = new ArrayList<>();
+        rig.store().apply(key("a"), live(5, "five"), results::add);
+        rig.store().apply(key("a"), live(4, "four"), results::add);
+        rig.store().apply(key("a"), live(5, "five"), results::add);
+        rig.store().apply(key("a"), live(6, "six"), results::add);
+        assertThat(results).isEmpty();
+        assertThat(rig.read("a")).isEqualTo("missing");
+        rig.loop.runUntil(() -> results.size() == 4, StoreRig.MINUTE);
+        assertThat(results)
+                .containsExactly(
+                        new Reply.Written(),
+                        new Reply.Written(),
+                        new Reply.Superseded(version(5)),
+                        new Reply.Written());
+        assertThat(rig.read("a")).isEqualTo("six");
+    }
+
+    @Test
+    void anEntryIsGivenUpOnlyAtExactlyItsVersion() {
+        rig.apply("a", tombstone(5));
+        assertThat(rig.giveUp("a", version(4))).isFalse();
+        assertThat(rig.giveUp("a", version(5))).isTrue();
+        assertThat(rig.giveUp("a", version(5))).isFalse();
+        assertThat(rig.read("a")).isEqualTo("missing");
+    }
+
+    @Test
+    @DisplayName("P7: what a reaped tombstone covered stays gone through compaction and restart")
+    void aReapedTombstoneTakesWhatItCoveredWithIt() {
+        rig.apply("a", live(1, "covered"));
+        rig.fill(200, 100);
+        rig.apply("a", tombstone(2));
+        rig.fill(200, 1000);
+        rig.giveUp("a", version(2));
+        for (int round = 0; round < 4; round++) {
+            rig.compact();
+            rig.losePower();
+            rig.open();
+            assertThat(rig.read("a")).isIn("missing", "deleted");
+        }
+        assertThat(rig.read("k7")).isEqualTo("value of k7");
+    }
+
+    @Test
+    @DisplayName("P7: what was reaped is not there again after a restart, snapshot or not")
+    void whatWasReapedStaysReaped() {
+        for (boolean snapshot : new boolean[] {false, true}) {
+            rig.apply("a", live(1, "covered"));
+            rig.apply("a", tombstone(2));
+            if (snapshot) {
+                rig.snapshot();
+            }
+            rig.giveUp("a", version(2));
+            rig.loop.runFor(1_000);
+            rig.losePower();
+            rig.open();
+            assertThat(rig.read("a")).isEqualTo("missing");
+        }
+    }
+
+    @Test
+    @DisplayName("P10: after a failed sync nothing is acknowledged, and fatal is called once")
+    void afterAFailedSyncNothingIsAcknowledged() {
+        rig.apply("a", live(1, "kept"));
+        rig.disk.setFaults((operation, path, ordinal) ->
+                operation == SimDisk.Operation.SYNC && path.endsWith(".seg")
+                        ? new IOException("EIO")
+                        : null);
+        assertThat(rig.apply("b", live(1, "x"))).isNull();
+        rig.disk.setFaults(SimDisk.NONE);
+        assertThat(rig.apply("c", live(1, "x"))).isNull();
+        assertThat(rig.fatal).hasSize(1);
+        rig.losePower();
+        assertThat(rig.open().read("a")).isEqualTo("kept");
+    }
+
+    @Test
+    void versionsOfManyWritersAreKeptApart() {
+        for (int i = 0; i < 40; i++) {
+            Version version = new Version(9, new NodeId("node-" + i), i);
+            rig.apply("key" + i, new Cell.Tombstone(version));
+        }
+        rig.snapshot();
+        rig.losePower();
+        rig.open();
+        for (int i = 0; i < 40; i++) {
+            assertThat(rig.store().version(key("key" + i)))
+                    .isEqualTo(new Version(9, new NodeId("node-" + i), i));
+        }
+    }
+
+    @Test
+    void theIndexIsWrittenDownAfterItsIntervalIfAnythingWasWritten() {
+        rig.losePower();
+        rig.options = rig.options.withSnapshotEvery(60_000);
+        rig.open();
+        rig.apply("a", live(1, "x"));
+        rig.loop.runFor(61_000);
+        long first = rig.store().status().snapshot().atMillis();
+        assertThat(first).isPositive();
+        rig.loop.runFor(58_000);
+        assertThat(rig.store().status().snapshot().atMillis()).isEqualTo(first);
+        rig.apply("b", live(1, "x"));
+        rig.loop.runFor(3_000);
+        assertThat(rig.store().status().snapshot().atMillis()).isGreaterThan(first);
+    }
+
+    @Test
+    void compactionTakesASegmentInManyParts() {
+        int keys = 30_000;
+        rig.losePower();
+        rig.options = rig.options.withLog(rig.options.log().withSegments(8 << 20, 64 << 10));
+        rig.open();
+        rig.fill(keys, 0);
+        rig.fill(keys / 4, keys);
+        List<String> told = new ArrayList<>();
+        rig.store().compact(told::add);
+        while (told.isEmpty()) {
+            rig.loop.runFor(1);
+            rig.apply("k" + keys / 2, live(2L * keys + rig.loop.nowMillis(), "new"));
+        }
+
+        StoreStatus.Compaction done = rig.store().status().compaction();
+        assertThat(done.segments()).isEqualTo(1);
+        assertThat(done.movedBytes()).isGreaterThan(1 << 20);
+        rig.losePower();
+        rig.open();
+        assertThat(rig.store().liveKeys()).isEqualTo(keys);
+        for (int i = 0; i < keys; i++) {
+            assertThat(rig.read("k" + i)).isEqualTo(i == keys / 2 ? "new" : "value of k" + i);
+        }
+    }
+
+    @Test
+    @DisplayName("P1: with interval(T) too, compaction deletes nothing before its copy is synced")
+    void compactionSyncsItsCopiesWhateverTheSyncMode() {
+        for (long seed = 1; seed <= 20; seed++) {
+            StoreRig own = new StoreRig(seed);
+            own.options =
+                    own.options.withLog(own.options.log().withSync(new SyncMode.Interval(1000)));
+            own.open();
+            own.fill(100, 1);
+            own.loop.runFor(60_000);
+            assertThat(own.compact()).startsWith("Compacted");
+            own.losePower();
+            own.open();
+            for (int i = 0; i < 100; i++) {
+                assertThat(own.read("k" + i)).isEqualTo("value of k" + i);
+            }
+        }
+    }
+
+    /** What is refused leaves what it came after on its way, however many are refused at once. */
+    @Test
+    void anOlderCellDoesNotPassOneThatWaitsAfterNewerOnesWereRefused() {
+        StoreRig rig = new StoreRig(6);
+        rig.options = rig.options.withLog(rig.options.log().withMaxQueueBytes(200));
+        WalStore store = rig.open().store();
+        rig.disk.setSyncMillis(1_000);
+        List<Reply> results = new ArrayList<>();
+        store.apply(key("other"), live(1, "is being written"), results::add);
+        rig.loop.runFor(100);
+        String value = "a value that fills the queue".repeat(5);
+        for (int counter = 10; counter <= 30; counter += 10) {
+            store.apply(key("a"), live(counter, value), results::add);
+        }
+        rig.loop.runFor(1);
+        assertThat(results).hasSize(2).allMatch(r -> r.isRefusal(Reason.OVERLOADED));
+        assertThat(rig.apply("a", tombstone(5))).isInstanceOf(Reply.Superseded.class);
+        rig.loop.runFor(10_000);
+        assertThat(rig.read("a")).isEqualTo(value);
+    }
+}
