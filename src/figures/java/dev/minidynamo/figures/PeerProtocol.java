@@ -2,7 +2,7 @@ package dev.minidynamo.figures;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.minidynamo.network.HttpConnection;
+import dev.minidynamo.server.replication.HttpConnection;
 
 import java.io.BufferedReader;
 import java.io.Closeable;

@@ -4,7 +4,7 @@ import dev.minidynamo.cli.bench.BenchOptions;
 import dev.minidynamo.cli.bench.BenchResult;
 import dev.minidynamo.cli.bench.LoadRun;
 import dev.minidynamo.cli.bench.Ratios;
-import dev.minidynamo.settings.StartRefused;
+import dev.minidynamo.server.config.StartRefused;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,8 +1,8 @@
 package dev.minidynamo.cli;
 
 import dev.minidynamo.client.NodeHttp;
-import dev.minidynamo.settings.Durations;
-import dev.minidynamo.settings.StartRefused;
+import dev.minidynamo.server.config.Durations;
+import dev.minidynamo.server.config.StartRefused;
 
 import org.jspecify.annotations.Nullable;
 

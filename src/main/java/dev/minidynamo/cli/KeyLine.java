@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 
 import dev.minidynamo.client.SiblingValue;
 import dev.minidynamo.dashboard.TypedKey;
-import dev.minidynamo.settings.StartRefused;
+import dev.minidynamo.server.config.StartRefused;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.UriUtils;

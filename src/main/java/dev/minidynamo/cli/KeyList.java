@@ -2,7 +2,7 @@ package dev.minidynamo.cli;
 
 import dev.minidynamo.client.KeyPage;
 import dev.minidynamo.dashboard.TypedKey;
-import dev.minidynamo.settings.StartRefused;
+import dev.minidynamo.server.config.StartRefused;
 
 /** Lists the keys of a cluster that begin with a prefix. */
 final class KeyList {

@@ -1,6 +1,6 @@
 package dev.minidynamo.cli;
 
-import dev.minidynamo.settings.StartRefused;
+import dev.minidynamo.server.config.StartRefused;
 
 import org.jspecify.annotations.Nullable;
 

@@ -9,11 +9,11 @@ import static org.springframework.web.bind.annotation.RequestMethod.POST;
 import static org.springframework.web.bind.annotation.RequestMethod.PUT;
 
 import dev.minidynamo.client.NodeHttp;
-import dev.minidynamo.node.guard.KnownHosts;
-import dev.minidynamo.node.keys.MemoryBudget;
-import dev.minidynamo.node.keys.Problem;
-import dev.minidynamo.node.keys.RawKey;
-import dev.minidynamo.node.keys.RawRequest;
+import dev.minidynamo.server.http.KnownHosts;
+import dev.minidynamo.server.http.MemoryBudget;
+import dev.minidynamo.server.http.Problem;
+import dev.minidynamo.server.kv.RawKey;
+import dev.minidynamo.server.http.RawRequest;
 import dev.minidynamo.processes.ControlGuard;
 
 import jakarta.servlet.http.HttpServletRequest;

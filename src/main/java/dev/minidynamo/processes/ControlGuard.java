@@ -1,9 +1,9 @@
 package dev.minidynamo.processes;
 
-import dev.minidynamo.node.guard.Credentials;
-import dev.minidynamo.node.guard.KnownHosts;
-import dev.minidynamo.node.keys.RawKey;
-import dev.minidynamo.node.keys.RawRequest;
+import dev.minidynamo.server.http.Credentials;
+import dev.minidynamo.server.http.KnownHosts;
+import dev.minidynamo.server.kv.RawKey;
+import dev.minidynamo.server.http.RawRequest;
 
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;

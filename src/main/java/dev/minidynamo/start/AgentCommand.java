@@ -1,15 +1,15 @@
 package dev.minidynamo.start;
 
 import dev.minidynamo.store.model.ClusterConfig;
-import dev.minidynamo.node.api.PageServer;
+import dev.minidynamo.server.gate.PageServer;
 import dev.minidynamo.processes.AgentController;
 import dev.minidynamo.processes.ControlGuard;
 import dev.minidynamo.processes.Fleet;
-import dev.minidynamo.settings.Flags;
-import dev.minidynamo.settings.HostPort;
-import dev.minidynamo.settings.Settings;
-import dev.minidynamo.settings.StartRefused;
-import dev.minidynamo.settings.Tls;
+import dev.minidynamo.server.config.Flags;
+import dev.minidynamo.server.config.HostPort;
+import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.server.config.StartRefused;
+import dev.minidynamo.server.config.Tls;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.jetty.servlet.JettyServletWebServerFactory;

@@ -4,12 +4,12 @@ import dev.minidynamo.client.NodeHttp;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.processes.ControlGuard;
 import dev.minidynamo.processes.Fleet;
-import dev.minidynamo.settings.DefaultCluster;
-import dev.minidynamo.settings.Flags;
-import dev.minidynamo.settings.HostPort;
-import dev.minidynamo.settings.NodesFile;
-import dev.minidynamo.settings.Settings;
-import dev.minidynamo.settings.Tls;
+import dev.minidynamo.server.config.DefaultCluster;
+import dev.minidynamo.server.config.Flags;
+import dev.minidynamo.server.config.HostPort;
+import dev.minidynamo.server.config.NodesFile;
+import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.server.config.Tls;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;

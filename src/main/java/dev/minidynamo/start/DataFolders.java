@@ -4,10 +4,10 @@ import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.network.DataDirectoryInUseException;
-import dev.minidynamo.network.FileDisk;
-import dev.minidynamo.settings.HostPort;
-import dev.minidynamo.settings.StartRefused;
+import dev.minidynamo.server.runtime.DataDirectoryInUseException;
+import dev.minidynamo.server.runtime.FileDisk;
+import dev.minidynamo.server.config.HostPort;
+import dev.minidynamo.server.config.StartRefused;
 import dev.minidynamo.store.storage.RingFile;
 
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.minidynamo.start;
 
-import dev.minidynamo.settings.Spelling;
-import dev.minidynamo.settings.StartRefused;
+import dev.minidynamo.server.config.Spelling;
+import dev.minidynamo.server.config.StartRefused;
 import dev.minidynamo.store.storage.ForeignDirectoryException;
 
 import org.jspecify.annotations.Nullable;

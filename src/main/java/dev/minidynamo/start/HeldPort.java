@@ -1,6 +1,6 @@
 package dev.minidynamo.start;
 
-import dev.minidynamo.settings.HostPort;
+import dev.minidynamo.server.config.HostPort;
 
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.SmartLifecycle;

@@ -1,8 +1,8 @@
 package dev.minidynamo.start;
 
-import dev.minidynamo.settings.DefaultCluster;
-import dev.minidynamo.settings.NodesFile;
-import dev.minidynamo.settings.StartRefused;
+import dev.minidynamo.server.config.DefaultCluster;
+import dev.minidynamo.server.config.NodesFile;
+import dev.minidynamo.server.config.StartRefused;
 
 import org.jspecify.annotations.Nullable;
 

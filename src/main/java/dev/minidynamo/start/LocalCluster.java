@@ -7,12 +7,12 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.processes.ControlException;
 import dev.minidynamo.processes.LaunchPlan;
 import dev.minidynamo.processes.NodePlanner;
-import dev.minidynamo.settings.DefaultCluster;
-import dev.minidynamo.settings.Flags;
-import dev.minidynamo.settings.HostPort;
-import dev.minidynamo.settings.NodesFile;
-import dev.minidynamo.settings.Settings;
-import dev.minidynamo.settings.StartRefused;
+import dev.minidynamo.server.config.DefaultCluster;
+import dev.minidynamo.server.config.Flags;
+import dev.minidynamo.server.config.HostPort;
+import dev.minidynamo.server.config.NodesFile;
+import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.server.config.StartRefused;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;

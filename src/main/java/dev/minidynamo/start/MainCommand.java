@@ -11,10 +11,10 @@ import dev.minidynamo.cli.PutCommand;
 import dev.minidynamo.cli.ScenarioCommand;
 import dev.minidynamo.cli.StatusCommand;
 import dev.minidynamo.processes.TerminalOutput;
-import dev.minidynamo.settings.Durations;
-import dev.minidynamo.settings.FlagTable;
-import dev.minidynamo.settings.Flags;
-import dev.minidynamo.settings.StartRefused;
+import dev.minidynamo.server.config.Durations;
+import dev.minidynamo.server.config.FlagTable;
+import dev.minidynamo.server.config.Flags;
+import dev.minidynamo.server.config.StartRefused;
 
 import picocli.AutoComplete;
 import picocli.CommandLine;

@@ -1,6 +1,6 @@
 package dev.minidynamo.start;
 
-import dev.minidynamo.node.api.PageServer;
+import dev.minidynamo.server.gate.PageServer;
 
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Import;

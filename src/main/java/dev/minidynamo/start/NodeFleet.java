@@ -9,10 +9,10 @@ import dev.minidynamo.processes.LaunchPlan;
 import dev.minidynamo.processes.NodePlanner;
 import dev.minidynamo.processes.NodeProcessView;
 import dev.minidynamo.processes.NodeState;
-import dev.minidynamo.settings.Flags;
-import dev.minidynamo.settings.HostPort;
-import dev.minidynamo.settings.Settings;
-import dev.minidynamo.settings.StartRefused;
+import dev.minidynamo.server.config.Flags;
+import dev.minidynamo.server.config.HostPort;
+import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.server.config.StartRefused;
 
 import org.jspecify.annotations.Nullable;
 

@@ -6,12 +6,12 @@ import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.settings.DefaultCluster;
-import dev.minidynamo.settings.HostPort;
-import dev.minidynamo.settings.NodesFile;
-import dev.minidynamo.settings.Settings;
-import dev.minidynamo.settings.StartRefused;
-import dev.minidynamo.settings.Tls;
+import dev.minidynamo.server.config.DefaultCluster;
+import dev.minidynamo.server.config.HostPort;
+import dev.minidynamo.server.config.NodesFile;
+import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.server.config.StartRefused;
+import dev.minidynamo.server.config.Tls;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.ConfigurableEnvironment;

@@ -1,6 +1,6 @@
 package dev.minidynamo.start;
 
-import dev.minidynamo.settings.StartRefused;
+import dev.minidynamo.server.config.StartRefused;
 
 import java.io.IOException;
 import java.io.OutputStreamWriter;

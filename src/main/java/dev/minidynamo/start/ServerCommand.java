@@ -1,6 +1,6 @@
 package dev.minidynamo.start;
 
-import dev.minidynamo.settings.Flags;
+import dev.minidynamo.server.config.Flags;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package dev.minidynamo.start;
 
-import dev.minidynamo.settings.Flags;
-import dev.minidynamo.settings.Settings;
-import dev.minidynamo.settings.SettingsBinder;
-import dev.minidynamo.settings.UnknownSettings;
+import dev.minidynamo.server.config.Flags;
+import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.server.config.SettingsBinder;
+import dev.minidynamo.server.config.UnknownSettings;
 
 import io.micrometer.core.instrument.config.MeterFilter;
 

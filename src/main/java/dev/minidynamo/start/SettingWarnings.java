@@ -1,6 +1,6 @@
 package dev.minidynamo.start;
 
-import dev.minidynamo.settings.SettingsBinder;
+import dev.minidynamo.server.config.SettingsBinder;
 
 import org.springframework.core.env.CommandLinePropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;

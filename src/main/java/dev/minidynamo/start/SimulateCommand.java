@@ -1,8 +1,8 @@
 package dev.minidynamo.start;
 
 import dev.minidynamo.dashboard.PageHeaders;
-import dev.minidynamo.node.api.PageServer;
-import dev.minidynamo.settings.Flags;
+import dev.minidynamo.server.gate.PageServer;
+import dev.minidynamo.server.config.Flags;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ApplicationContext;

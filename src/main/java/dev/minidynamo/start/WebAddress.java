@@ -1,10 +1,10 @@
 package dev.minidynamo.start;
 
 import dev.minidynamo.store.model.ClusterConfig;
-import dev.minidynamo.settings.HostPort;
-import dev.minidynamo.settings.Settings;
-import dev.minidynamo.settings.StartRefused;
-import dev.minidynamo.settings.Tls;
+import dev.minidynamo.server.config.HostPort;
+import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.server.config.StartRefused;
+import dev.minidynamo.server.config.Tls;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType;

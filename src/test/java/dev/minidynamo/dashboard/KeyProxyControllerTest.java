@@ -17,7 +17,7 @@ import com.github.tomakehurst.wiremock.http.Fault;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 
 import dev.minidynamo.client.NodeHttp;
-import dev.minidynamo.node.keys.RawRequest;
+import dev.minidynamo.server.http.RawRequest;
 import dev.minidynamo.processes.ControlGuard;
 import dev.minidynamo.processes.ControlGuard.Guarded;
 

@@ -2,7 +2,7 @@ package dev.minidynamo.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.node.api.RawHttp;
+import dev.minidynamo.server.http.RawHttp;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

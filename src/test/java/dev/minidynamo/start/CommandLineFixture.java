@@ -2,7 +2,7 @@ package dev.minidynamo.start;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.settings.Flags;
+import dev.minidynamo.server.config.Flags;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -2,7 +2,7 @@ package dev.minidynamo.start;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.network.FileDisk;
+import dev.minidynamo.server.runtime.FileDisk;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

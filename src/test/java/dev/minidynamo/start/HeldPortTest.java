@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.settings.HostPort;
+import dev.minidynamo.server.config.HostPort;
 
 import org.junit.jupiter.api.Test;
 

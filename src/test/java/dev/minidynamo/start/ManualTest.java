@@ -3,8 +3,8 @@ package dev.minidynamo.start;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.minidynamo.settings.Flags;
-import dev.minidynamo.settings.NodesFile;
+import dev.minidynamo.server.config.Flags;
+import dev.minidynamo.server.config.NodesFile;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

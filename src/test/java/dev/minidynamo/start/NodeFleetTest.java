@@ -11,9 +11,9 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.processes.Fleet;
 import dev.minidynamo.processes.LaunchPlan;
 import dev.minidynamo.processes.NodeState;
-import dev.minidynamo.settings.Flags;
-import dev.minidynamo.settings.Settings;
-import dev.minidynamo.settings.SettingsBinder;
+import dev.minidynamo.server.config.Flags;
+import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.server.config.SettingsBinder;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.minidynamo.ExternalProgram;
 import dev.minidynamo.cli.bench.KeyValueStub;
-import dev.minidynamo.settings.StartRefused;
+import dev.minidynamo.server.config.StartRefused;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

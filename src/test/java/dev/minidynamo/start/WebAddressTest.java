@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.settings.HostPort;
-import dev.minidynamo.settings.Settings;
-import dev.minidynamo.settings.SettingsBinder;
-import dev.minidynamo.settings.Tls;
+import dev.minidynamo.server.config.HostPort;
+import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.server.config.SettingsBinder;
+import dev.minidynamo.server.config.Tls;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

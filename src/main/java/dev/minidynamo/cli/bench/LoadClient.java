@@ -2,7 +2,7 @@ package dev.minidynamo.cli.bench;
 
 import dev.minidynamo.cli.bench.LoadRun.Phase;
 import dev.minidynamo.cli.bench.Workload.Operation;
-import dev.minidynamo.network.HttpConnection;
+import dev.minidynamo.server.replication.HttpConnection;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package dev.minidynamo.node.notes;
 
 import dev.minidynamo.client.NotesJson;
-import dev.minidynamo.node.api.OnLoop;
-import dev.minidynamo.node.keys.Problem;
+import dev.minidynamo.server.http.OnLoop;
+import dev.minidynamo.server.http.Problem;
 import dev.minidynamo.replay.notes.Notebook;
 
 import org.springframework.http.MediaType;

@@ -7,10 +7,10 @@ import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
-import dev.minidynamo.network.EventLoop;
-import dev.minidynamo.network.FileDisk;
-import dev.minidynamo.network.SystemClock;
-import dev.minidynamo.network.WorkerThread;
+import dev.minidynamo.server.runtime.EventLoop;
+import dev.minidynamo.server.runtime.FileDisk;
+import dev.minidynamo.server.runtime.SystemClock;
+import dev.minidynamo.server.runtime.WorkerThread;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,0 +1,138 @@
+package dev.minidynamo.server;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+
+import dev.minidynamo.client.Json;
+import dev.minidynamo.store.antientropy.AntiEntropyStatus;
+import dev.minidynamo.store.coordinator.CoordinatorStatus;
+import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.server.http.AnswerSender;
+import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.kv.KeyArguments;
+import dev.minidynamo.server.http.NodeContext;
+
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.web.servlet.ServletRegistrationBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.http.converter.HttpMessageConverters;
+import org.springframework.http.converter.StringHttpMessageConverter;
+import org.springframework.http.converter.json.JacksonJsonHttpMessageConverter;
+import org.springframework.web.method.support.HandlerMethodArgumentResolver;
+import org.springframework.web.method.support.HandlerMethodReturnValueHandler;
+import org.springframework.web.servlet.DispatcherServlet;
+import org.springframework.web.servlet.HandlerExceptionResolver;
+import org.springframework.web.servlet.config.annotation.DelegatingWebMvcConfiguration;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
+
+import tools.jackson.databind.annotation.JsonAppend;
+import tools.jackson.databind.cfg.ContextAttributes;
+import tools.jackson.databind.json.JsonMapper;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import dev.minidynamo.server.http.OnLoop;
+import dev.minidynamo.server.kv.KeyFirstMapping;
+
+/**
+ * Configures Spring MVC for the controllers of a node, and applies each {@link WebMvcConfigurer}.
+ */
+@Configuration(proxyBeanMethods = false)
+@Import(ApiConfiguration.Mvc.class)
+class ApiConfiguration implements WebMvcConfigurer {
+
+    /**
+     * The JSON mapper for answers. It adds the fields {@code lastPushed} and {@code restamped},
+     * which are always 0 now, for clients that expect them.
+     */
+    private static final JsonMapper ANSWERS =
+            Json.MAPPER
+                    .rebuild()
+                    .addMixIn(AntiEntropyStatus.class, Pushed.class)
+                    .addMixIn(CoordinatorStatus.class, Restamped.class)
+                    .defaultAttributes(
+                            ContextAttributes.getEmpty()
+                                    .withSharedAttributes(Map.of("lastPushed", 0, "restamped", 0)))
+                    .build();
+
+    private static final JsonMapper ACTUATOR =
+            JsonMapper.builder()
+                    .changeDefaultPropertyInclusion(
+                            all -> all.withValueInclusion(JsonInclude.Include.NON_NULL))
+                    .build();
+
+    @JsonAppend(attrs = @JsonAppend.Attr("lastPushed"))
+    private interface Pushed {}
+
+    @JsonAppend(attrs = @JsonAppend.Attr("restamped"))
+    private interface Restamped {}
+
+    private final Scheduler loop;
+    private final NodeContext node;
+    private final ApiOptions options;
+
+    ApiConfiguration(Scheduler loop, NodeContext node, ApiOptions options) {
+        this.loop = loop;
+        this.node = node;
+        this.options = options;
+    }
+
+    @Override
+    public void addArgumentResolvers(List<HandlerMethodArgumentResolver> resolvers) {
+        resolvers.add(new KeyArguments(node, options));
+    }
+
+    @Override
+    public void addReturnValueHandlers(List<HandlerMethodReturnValueHandler> handlers) {
+        handlers.add(new AnswerSender(loop));
+    }
+
+    @Override
+    public void extendHandlerExceptionResolvers(List<HandlerExceptionResolver> resolvers) {
+        ProblemHandler.addTo(resolvers);
+    }
+
+    @Override
+    public void configureMessageConverters(HttpMessageConverters.ServerBuilder converters) {
+        JacksonJsonHttpMessageConverter json = new JacksonJsonHttpMessageConverter(ANSWERS);
+        json.registerMappersForType(
+                OperationResponseBody.class,
+                mappers ->
+                        json.getSupportedMediaTypes().forEach(type -> mappers.put(type, ACTUATOR)));
+        converters
+                .withStringConverter(new StringHttpMessageConverter(StandardCharsets.UTF_8))
+                .withJsonConverter(json);
+    }
+
+    @Bean
+    OnLoop onLoop() {
+        return new OnLoop(loop, options.times().bodyMillis());
+    }
+
+    @Bean
+    DispatcherServlet dispatcherServlet() {
+        DispatcherServlet servlet = new DispatcherServlet();
+        servlet.setPublishEvents(false); // each event costs time
+        return servlet;
+    }
+
+    @Bean
+    ServletRegistrationBean<DispatcherServlet> servletRegistration(DispatcherServlet servlet) {
+        ServletRegistrationBean<DispatcherServlet> registration =
+                new ServletRegistrationBean<>(servlet, "/");
+        registration.setLoadOnStartup(1);
+        return registration;
+    }
+
+    /** What {@code @EnableWebMvc} imports, with a faster search for the methods of keys. */
+    static class Mvc extends DelegatingWebMvcConfiguration {
+
+        @Override
+        protected RequestMappingHandlerMapping createRequestMappingHandlerMapping() {
+            return new KeyFirstMapping();
+        }
+    }
+}

@@ -1,0 +1,233 @@
+package dev.minidynamo.server;
+
+import dev.minidynamo.store.merkle.AntiEntropyOptions;
+import dev.minidynamo.store.coordinator.CoordinatorOptions;
+import dev.minidynamo.store.hints.HintOptions;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.NodeAssembly;
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Clock;
+import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.protocol.BatchAdmission;
+import dev.minidynamo.store.protocol.LinkFaults;
+import dev.minidynamo.store.protocol.RequestHandler;
+import dev.minidynamo.server.runtime.EventLoop;
+import dev.minidynamo.server.runtime.FileDisk;
+import dev.minidynamo.server.replication.HttpTransport;
+import dev.minidynamo.server.runtime.SystemClock;
+import dev.minidynamo.server.runtime.WorkerThread;
+import dev.minidynamo.server.http.OnLoop;
+import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.NodeContext;
+import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.store.storage.StoreOptions;
+import dev.minidynamo.store.storage.wal.LogOptions;
+
+import org.eclipse.jetty.ee11.webapp.WebAppContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.jetty.servlet.JettyServletWebServerFactory;
+import org.springframework.boot.web.server.WebServerFactoryCustomizer;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Primary;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.security.SecureRandom;
+import java.time.Duration;
+
+import javax.net.ssl.SSLContext;
+
+/**
+ * Creates the node, with its threads, clock and network. {@link StoreConfiguration} lists its
+ * parts. The simulator creates its nodes with the same {@link NodeAssembly}.
+ */
+@Configuration(proxyBeanMethods = false)
+public class NodeConfiguration {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeConfiguration.class);
+
+    /** The exit status after a fatal error; EX_SOFTWARE in sysexits.h. */
+    private static final int FATAL = 70;
+
+    /**
+     * The maximum total size of the values that wait to be written to the disk. The same limit
+     * applies to the values in unfinished requests.
+     */
+    private static final long MOST_QUEUED_BYTES = 64 << 20;
+
+    /**
+     * The heap that a node needs without any data. The index of the keys can use half of the rest.
+     */
+    private static final long BESIDE_KEYS = 32 << 20;
+
+    private final Settings settings;
+    private final ClusterConfig cluster;
+    private final NodeId self;
+
+    NodeConfiguration(Settings settings, ClusterConfig cluster) {
+        this.settings = settings;
+        this.cluster = cluster;
+        this.self = new NodeId(settings.id());
+    }
+
+    /** Ends the process at once, because its memory may be corrupt. The log on disk is correct. */
+    private static void halt(String reason) {
+        try {
+            LOG.error("{} The process ends; its next start recovers from the log.", reason);
+        } finally { // logging can fail if a class cannot be loaded
+            Runtime.getRuntime().halt(FATAL);
+        }
+    }
+
+    private static void halt(Throwable bug) {
+        halt("A bug: " + bug + ".");
+    }
+
+    @Bean
+    EventLoop eventLoop() {
+        return new EventLoop("node-" + self, NodeConfiguration::halt).start();
+    }
+
+    @Bean
+    Clock clock() {
+        return new SystemClock();
+    }
+
+    @Bean
+    WorkerThread logWorker(EventLoop loop) {
+        return new WorkerThread("log-" + self, loop, NodeConfiguration::halt);
+    }
+
+    @Bean
+    WorkerThread hintWorker(EventLoop loop) {
+        return new WorkerThread("hints-" + self, loop, NodeConfiguration::halt);
+    }
+
+    @Bean
+    WorkerThread backgroundWorker(EventLoop loop) {
+        return new WorkerThread("background-" + self, loop, NodeConfiguration::halt);
+    }
+
+    @Bean
+    WorkerThread readWorker(EventLoop loop) {
+        return new WorkerThread("reads-" + self, loop, NodeConfiguration::halt);
+    }
+
+    @Bean
+    LinkFaults linkFaults(Clock clock) {
+        return new LinkFaults(
+                Boolean.TRUE.equals(settings.faultInjection()), clock::monotonicNanos);
+    }
+
+    @Bean
+    HttpTransport transport(EventLoop loop, ObjectProvider<SSLContext> tls) {
+        return new HttpTransport(self, loop, settings.secret(), tls.getIfAvailable());
+    }
+
+    /** Creates the node on its event loop. */
+    @Bean
+    Node node(
+            EventLoop loop,
+            Clock clock,
+            FileDisk disk,
+            WorkerThread logWorker,
+            WorkerThread hintWorker,
+            WorkerThread backgroundWorker,
+            WorkerThread readWorker,
+            HttpTransport transport,
+            NamedTimers timers,
+            ObjectProvider<NodeAssemblyFactory> assemblies) {
+        NodePorts ports =
+                new NodePorts(
+                        clock,
+                        timers.scheduler(),
+                        disk,
+                        logWorker,
+                        hintWorker,
+                        backgroundWorker,
+                        readWorker,
+                        new SecureRandom(),
+                        transport,
+                        NodeConfiguration::halt,
+                        LOG::info);
+        NodeAssembly assembly =
+                assemblies.getIfAvailable(() -> NodeAssembly::new).create(options(), ports);
+        return new OnLoop(loop, Long.MAX_VALUE)
+                .await((ready, failed) -> assembly.assemble(ready, failed::accept));
+    }
+
+    @Bean
+    @Primary
+    RequestHandler requestHandler(Node node) {
+        return node.handler();
+    }
+
+    @Bean
+    BatchAdmission batchAdmission(Node node) {
+        return new BatchAdmission(
+                node, peer -> node.ring().members().contains(peer), BatchAdmission.MAX_AGE_MILLIS);
+    }
+
+    private NodeOptions options() {
+        StoreOptions usual = StoreOptions.defaults(cluster.cluster(), self);
+        Duration snapInterval = settings.snapInterval();
+        long heap = Runtime.getRuntime().maxMemory();
+        long queue = Math.min(MOST_QUEUED_BYTES, heap / 8);
+        LogOptions log = usual.log().withSync(settings.sync()).withMaxQueueBytes(queue);
+        StoreOptions store =
+                usual.withLog(log).withIndexBytes(Math.max(heap / 16, (heap - BESIDE_KEYS) / 2));
+        AntiEntropyOptions antiEntropy =
+                AntiEntropyOptions.of(
+                        settings.ae(), settings.aeInterval().toMillis(), settings.aeMax());
+        return new NodeOptions(
+                self,
+                cluster,
+                snapInterval == null ? store : store.withSnapshotEvery(snapInterval.toMillis()),
+                HintOptions.of(settings.hints(), settings.sync()),
+                antiEntropy,
+                CoordinatorOptions.of(queue).withMaxLargeReadBytes(heap / 32));
+    }
+
+    /**
+     * Puts Jetty's temporary folder, which stays empty, into the node's data folder. In the
+     * system's temporary folder, each killed node would leave an empty folder behind. The folder is
+     * never deleted, because a full disk may have no space to create it again.
+     */
+    @Bean
+    WebServerFactoryCustomizer<JettyServletWebServerFactory> folderOfJetty() throws IOException {
+        File own = settings.dataOf(self).resolve("jetty").toFile();
+        boolean there = own.mkdir() || own.isDirectory();
+        File folder = there ? own : Files.createTempDirectory("mini-dynamo-jetty-").toFile();
+        return factory -> {
+            factory.setDocumentRoot(folder);
+            factory.addServerCustomizers(server -> {
+                WebAppContext context = server.getDescendant(WebAppContext.class);
+                server.setTempDirectory(folder);
+                context.setTempDirectory(folder);
+                context.setTempDirectoryPersistent(true);
+            });
+        };
+    }
+
+    @Bean
+    NodeContext nodeView(Node node, HttpTransport transport) {
+        return new NodeContext(
+                self, node.ring(), transport::otherRings, node.rings()::sloppyConfig);
+    }
+
+    @Bean
+    ApiOptions apiOptions() {
+        return new ApiOptions(
+                ApiOptions.Bounds.ofValues(settings.maxValueBytes()),
+                ApiOptions.Times.DEFAULT.withDrain(settings.drain()),
+                settings.mode(),
+                new ApiOptions.Access(
+                        settings.secrets(), settings.apiToken(), settings.hostNames()));
+    }
+}

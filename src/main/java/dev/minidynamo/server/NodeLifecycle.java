@@ -1,0 +1,87 @@
+package dev.minidynamo.server;
+
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.NodeWatch;
+import dev.minidynamo.store.protocol.LinkFaults;
+import dev.minidynamo.server.runtime.EventLoop;
+import dev.minidynamo.server.replication.HttpTransport;
+import dev.minidynamo.server.http.OnLoop;
+import dev.minidynamo.server.http.ApiOptions;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.stereotype.Component;
+
+/**
+ * Starts the node before the web server and stops it after the web server, so that no request
+ * reaches a stopped node.
+ *
+ * <p>The connections to peers are opened before the node reports that it is ready, because the
+ * first request on a new connection can take a second.
+ */
+@Component
+public class NodeLifecycle implements SmartLifecycle {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeLifecycle.class);
+    private static final long WARM_UP_MILLIS = 300;
+
+    private final Node node;
+    private final OnLoop loop;
+    private final HttpTransport transport;
+    private final LinkFaults faults;
+    private final long drainMillis;
+    private volatile boolean running;
+
+    NodeLifecycle(
+            Node node,
+            EventLoop loop,
+            HttpTransport transport,
+            LinkFaults faults,
+            ApiOptions options) {
+        this.node = node;
+        this.loop = new OnLoop(loop, Long.MAX_VALUE);
+        this.transport = transport;
+        this.faults = faults;
+        this.drainMillis = options.times().drainMillis();
+    }
+
+    @Override
+    public void start() {
+        boolean _ =
+                loop.await(ready -> {
+                    transport.connect(node.ring().members().config(), node, faults);
+                    node.rings().onChange(members -> transport.reach(members.config()));
+                    node.rings().onLeft(this::endProcess);
+                    node.rings().changes().agreement().farewell(drainMillis);
+                    node.failureDetector()
+                            .onSecondProcess(peer -> LOG.warn(NodeWatch.runsTwice(peer)));
+                    node.start();
+                    transport.warmUp(WARM_UP_MILLIS, () -> ready.accept(true));
+                });
+        running = true;
+    }
+
+    private void endProcess() {
+        LOG.info(
+                "{} has left the ring and handed over its data. The process ends.",
+                node.options().self());
+        Thread.ofPlatform().name("left-the-ring").start(() -> System.exit(0));
+    }
+
+    @Override
+    public void stop() {
+        running = false;
+        boolean _ = loop.await(stopped -> node.stop(() -> stopped.accept(true)));
+    }
+
+    @Override
+    public boolean isRunning() {
+        return running;
+    }
+
+    @Override
+    public int getPhase() {
+        return 0;
+    }
+}

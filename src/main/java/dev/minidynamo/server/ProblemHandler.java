@@ -1,0 +1,96 @@
+package dev.minidynamo.server;
+
+import dev.minidynamo.server.gate.BadFormFilter;
+import dev.minidynamo.server.http.Problem;
+
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.http.converter.HttpMessageNotReadableException;
+import org.springframework.web.ErrorResponse;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.method.annotation.MethodArgumentTypeMismatchException;
+import org.springframework.web.servlet.HandlerExceptionResolver;
+import org.springframework.web.servlet.ModelAndView;
+
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * Converts the exceptions of controllers to problem details. It is no {@code @ControllerAdvice},
+ * because it would then hide those that a developer adds.
+ *
+ * @param kind the exceptions that this instance handles
+ */
+record ProblemHandler(Class<? extends Exception> kind) implements HandlerExceptionResolver {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ProblemHandler.class);
+
+    /**
+     * Adds two instances to Spring's resolvers. One follows the first resolver, which calls methods
+     * with {@code @ExceptionHandler}. The other takes the checked exceptions that Spring leaves.
+     */
+    static void addTo(List<HandlerExceptionResolver> resolvers) {
+        resolvers.add(1, new ProblemHandler(RuntimeException.class));
+        resolvers.add(new ProblemHandler(Exception.class));
+    }
+
+    @Override
+    public @Nullable ModelAndView resolveException(
+            HttpServletRequest request,
+            HttpServletResponse response,
+            @Nullable Object handler,
+            Exception exception) {
+        if (!kind.isInstance(exception) || response.isCommitted()) {
+            return null;
+        }
+        try {
+            problemOf(exception).send(response);
+            return new ModelAndView();
+        } catch (IOException clientHasGone) {
+            return null;
+        }
+    }
+
+    private static Problem problemOf(Exception exception) {
+        return switch (exception) {
+            case Problem problem -> problem;
+            case HttpMessageNotReadableException _ ->
+                    Problem.badRequest("the body is not a JSON object with the expected fields");
+            case MethodArgumentTypeMismatchException wrong ->
+                    Problem.badRequest(
+                            "%s is \"%s\", which is not valid"
+                                    .formatted(
+                                            wrong.getName(),
+                                            Problem.excerpt(String.valueOf(wrong.getValue()))));
+            case ErrorResponse spring -> ofSpring(spring);
+            default ->
+                    BadFormFilter.isBadForm(exception) ? Problem.badForm() : unexpected(exception);
+        };
+    }
+
+    private static Problem ofSpring(ErrorResponse error) {
+        String detail = error.getBody().getDetail();
+        Problem problem =
+                new Problem(
+                        error.getStatusCode().value(),
+                        Problem.excerpt(detail == null ? error.getBody().getTitle() : detail));
+        error.getHeaders().forEach((name, all) -> problem.header(name, String.join(", ", all)));
+        return problem;
+    }
+
+    private static Problem unexpected(Exception exception) {
+        ResponseStatus status =
+                AnnotatedElementUtils.findMergedAnnotation(
+                        exception.getClass(), ResponseStatus.class);
+        if (status != null) {
+            return new Problem(status.code().value(), status.reason());
+        }
+        LOG.error("A request failed because of a bug.", exception);
+        return Problem.bug();
+    }
+}

@@ -1,0 +1,125 @@
+package dev.minidynamo.server;
+
+import dev.minidynamo.store.ports.Clock;
+import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.server.runtime.EventLoop;
+import dev.minidynamo.server.gate.NodeGate;
+import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.kv.KeyService;
+import dev.minidynamo.server.http.NodeContext;
+import dev.minidynamo.server.http.Problem;
+
+import org.eclipse.jetty.ee11.webapp.AbstractConfiguration;
+import org.eclipse.jetty.ee11.webapp.WebAppContext;
+import org.eclipse.jetty.io.Connection;
+import org.eclipse.jetty.server.Connector;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.server.handler.ErrorHandler;
+import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
+import org.springframework.boot.autoconfigure.context.LifecycleAutoConfiguration;
+import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoConfiguration;
+import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
+import org.springframework.boot.jetty.autoconfigure.servlet.JettyServletWebServerAutoConfiguration;
+import org.springframework.boot.jetty.servlet.JettyServletWebServerFactory;
+import org.springframework.boot.web.server.WebServerFactoryCustomizer;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import dev.minidynamo.server.http.Connections;
+import dev.minidynamo.server.http.Farewell;
+import dev.minidynamo.server.http.LoopConnector;
+
+/** Configures the web server of a node, Jetty, to run on the node's event loop. */
+@Configuration(proxyBeanMethods = false)
+@Import({
+    ApplicationAvailabilityAutoConfiguration.class,
+    LifecycleAutoConfiguration.class,
+    PropertyPlaceholderAutoConfiguration.class,
+    SslAutoConfiguration.class,
+    JettyServletWebServerAutoConfiguration.class
+})
+class WebServerConfiguration {
+
+    @Bean
+    Connections connections(Scheduler loop, Clock clock, ApiOptions options) {
+        int most = Math.min(options.bounds().connections(), Connections.most());
+        Connections connections = new Connections(clock, most, options.times());
+        loop.every(1_000, connections::sweep);
+        return connections;
+    }
+
+    @Bean
+    NodeGate gate(ApiOptions options, NodeContext node, KeyService keys) {
+        return new NodeGate(options, node, keys);
+    }
+
+    @Bean
+    WebServerFactoryCustomizer<JettyServletWebServerFactory> server(
+            EventLoop loop, Connections connections, Farewell farewell, NodeGate gate) {
+        return factory -> {
+            factory.setContextPath(""); // clients expect a node at the root path
+            factory.setThreadPool(threads(loop));
+            factory.addConfigurations(
+                    new AbstractConfiguration(new AbstractConfiguration.Builder()) {
+                        @Override
+                        public void configure(WebAppContext context) {
+                            context.setErrorHandler(WebServerConfiguration::refuse);
+                        }
+                    });
+            factory.addServerCustomizers(server -> {
+                gate.guard(server);
+                farewell.of(prepare(server, loop, connections));
+            });
+        };
+    }
+
+    private static HttpConfiguration prepare(
+            Server server, EventLoop loop, Connections connections) {
+        server.setErrorHandler(WebServerConfiguration::refuse);
+        server.setDefaultHandler(null);
+        server.setDynamic(false); // required for non-blocking handlers
+        ServerConnector usual = (ServerConnector) server.getConnectors()[0];
+        LoopConnector connector = new LoopConnector(server, usual, loop);
+        connector.addBean(connections);
+        server.setConnectors(new Connector[] {connector});
+        return connector.getConnectionFactory(HttpConnectionFactory.class).getHttpConfiguration();
+    }
+
+    /** Returns a thread pool that leaves reading the next request to the event loop. */
+    private static QueuedThreadPool threads(Scheduler loop) {
+        return new QueuedThreadPool() {
+            @Override
+            public void execute(Runnable job) {
+                if (job instanceof Connection) { // reading never blocks
+                    loop.execute(() -> loop.attempt(job));
+                } else {
+                    super.execute(job);
+                }
+            }
+        };
+    }
+
+    /** Answers errors of Jetty and Spring, such as an unknown path, with problem details. */
+    private static boolean refuse(Request request, Response response, Callback callback) {
+        int status = response.getStatus();
+        String path = Problem.excerpt(request.getHttpURI().getPath());
+        Object message = request.getAttribute(ErrorHandler.ERROR_MESSAGE);
+        String detail =
+                switch (status) {
+                    case 404 -> "there is no resource at " + path;
+                    case 405 -> "this method is not supported at " + path;
+                    default ->
+                            "the server refused the request: "
+                                    + Problem.excerpt(String.valueOf(message));
+                };
+        new Problem(status, detail).answer().send(response, callback);
+        return true;
+    }
+}

@@ -1,0 +1,159 @@
+package dev.minidynamo.server.admin;
+
+import dev.minidynamo.client.KeyLookup;
+import dev.minidynamo.client.NodeReport;
+import dev.minidynamo.client.RingReport;
+import dev.minidynamo.store.tombstones.TombstoneStatus;
+import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.NodeStatus;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.ring.Vnode;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.ClusterConfig.Member;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.LinkFaults;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.server.kv.ExplainView;
+import dev.minidynamo.server.http.Problem;
+import dev.minidynamo.server.kv.Query;
+import dev.minidynamo.server.kv.RawKey;
+import dev.minidynamo.server.http.RawRequest;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+import java.util.List;
+import java.util.Map;
+import dev.minidynamo.server.http.OnLoop;
+
+/** {@code /debug}: the internal state of one node. */
+@RestController
+@RequestMapping("/debug")
+record DebugController(OnLoop loop, Node node, LinkFaults faults) {
+
+    private static final String EXPLAIN = "/debug/explain/";
+    private static final long INSPECT_MILLIS = 2_000;
+
+    /** Returns an answer as JSON, even if the client does not accept JSON. */
+    static <T> ResponseEntity<T> json(T answer) {
+        return ResponseEntity.ok().contentType(MediaType.APPLICATION_JSON).body(answer);
+    }
+
+    @GetMapping("/status")
+    ResponseEntity<NodeReport> status() {
+        String version = DebugController.class.getPackage().getImplementationVersion();
+        NodeStatus is = loop.call(node::status);
+        return json(
+                new NodeReport(
+                        is.node(),
+                        is.cluster(),
+                        version == null ? "development" : version,
+                        is.startedMillis(),
+                        is.synchronised(),
+                        is.ringFingerprint(),
+                        is.ringEpoch(),
+                        is.clock(),
+                        is.store(),
+                        is.hints(),
+                        is.antiEntropy(),
+                        is.coordinator(),
+                        is.failureDetector(),
+                        is.events(),
+                        LinkFaultController.inForce(faults),
+                        NodeReport.runs(
+                                loop.call(() -> node.antiEntropy().partitionsToCompare()))));
+    }
+
+    @GetMapping("/hints")
+    ResponseEntity<Map<String, @Nullable Object>> hints() {
+        return json(SeedViews.hints(loop.call(() -> node.hints().status())));
+    }
+
+    @GetMapping("/ae")
+    ResponseEntity<Map<String, @Nullable Object>> antiEntropy() {
+        return json(SeedViews.antiEntropy(loop.call(() -> node.antiEntropy().status())));
+    }
+
+    @GetMapping("/persist")
+    ResponseEntity<Map<String, @Nullable Object>> persistence() {
+        return json(SeedViews.persistence(loop.call(() -> node.store().status()), node.options()));
+    }
+
+    @GetMapping("/tombstones")
+    ResponseEntity<TombstoneStatus> tombstones() {
+        return json(loop.call(() -> node.reaper().status()));
+    }
+
+    @GetMapping("/ring")
+    ResponseEntity<RingReport> ring() {
+        Ring ring = node.ring();
+        Membership members = ring.members();
+        ClusterConfig config = members.config();
+        FailureDetectorStatus heard = loop.call(node::status).failureDetector();
+        return json(
+                new RingReport(
+                        config.cluster(),
+                        members.changes(),
+                        members.leaving(),
+                        Long.toHexString(ring.fingerprint()),
+                        config.n(),
+                        config.r(),
+                        config.w(),
+                        Ring.PARTITIONS,
+                        config.vnodes(),
+                        config.siblings(),
+                        node.options().self(),
+                        config.nodes().stream().map(member -> view(ring, member, heard)).toList(),
+                        ring.vnodes().stream().map(DebugController::view).toList()));
+    }
+
+    private static RingReport.Node view(Ring ring, Member member, FailureDetectorStatus heard) {
+        NodeId id = member.id();
+        return new RingReport.Node(
+                member, ring.ownership(id), NodeReport.liveness(heard, id.value()));
+    }
+
+    private static RingReport.Token view(Vnode vnode) {
+        return new RingReport.Token(String.format("%016x", vnode.token()), vnode.node());
+    }
+
+    @GetMapping("/explain/**")
+    ResponseEntity<KeyLookup> explain(RawRequest request) {
+        return explain(RawKey.fromPath(request.path(), EXPLAIN));
+    }
+
+    @GetMapping("/explain")
+    ResponseEntity<KeyLookup> explainParameter(RawRequest request) {
+        byte[] key = new Query(request.query(), List.of("key")).bytes("key");
+        if (key == null) {
+            throw Problem.badRequest(
+                    "the key is missing; use /debug/explain/{key} or /debug/explain?key=");
+        }
+        return explain(RawKey.of(key));
+    }
+
+    private ResponseEntity<KeyLookup> explain(Key key) {
+        Map<NodeId, Reply> answers = askAll(new Request.Inspect(key));
+        Map<NodeId, Reply> copies =
+                node.ring().keepsSiblings(key)
+                        ? askAll(new Request.Read(key, null, false))
+                        : Map.of();
+        return json(
+                new KeyLookup(
+                        new ExplainView(node.ring()).place(key),
+                        new InspectView(answers, copies).replicas()));
+    }
+
+    private Map<NodeId, Reply> askAll(Request request) {
+        return loop.await(done ->
+                node.coordinator().askAll(node.ring().nodes(), request, INSPECT_MILLIS, done));
+    }
+}

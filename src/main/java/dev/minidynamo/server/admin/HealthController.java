@@ -1,0 +1,49 @@
+package dev.minidynamo.server.admin;
+
+import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.server.http.Problem;
+import dev.minidynamo.store.storage.WalStore;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+import dev.minidynamo.server.http.OnLoop;
+
+/** {@code /health}: whether the node answers. */
+@RestController public
+class HealthController {
+
+    private static final long PATIENCE_MILLIS = 1000;
+
+    private final OnLoop loop;
+    private final @Nullable WalStore store;
+
+    HealthController(Scheduler loop, ObjectProvider<WalStore> store) {
+        this.loop = new OnLoop(loop, PATIENCE_MILLIS);
+        this.store = store.getIfAvailable();
+    }
+
+    /** Answers {@code ok} if the event loop, which does all the work, runs a task in time. */
+    @GetMapping("/health")
+    ResponseEntity<String> health() {
+        try {
+            return text(200, loop.call(this::condition));
+        } catch (Problem late) {
+            return text(503, "the event loop did not answer within a second");
+        }
+    }
+
+    /** Returns plain text, even if the client does not accept it. */
+    private static ResponseEntity<String> text(int status, String words) {
+        return ResponseEntity.status(status).contentType(MediaType.TEXT_PLAIN).body(words);
+    }
+
+    private String condition() {
+        return store != null && store.status().isMemoryShort()
+                ? "ok, but the memory for keys is nearly full; increase the setting heap"
+                : "ok";
+    }
+}

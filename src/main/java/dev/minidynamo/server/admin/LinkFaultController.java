@@ -1,0 +1,107 @@
+package dev.minidynamo.server.admin;
+
+import dev.minidynamo.client.NodeReport;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.LinkFaults;
+import dev.minidynamo.server.http.NodeContext;
+import dev.minidynamo.server.http.Problem;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** {@code /admin/links}: cuts or slows this node's links for some time, and heals them. */
+@RestController
+@RequestMapping("/admin/links") public
+record LinkFaultController(LinkFaults faults, NodeContext node) {
+
+    /**
+     * A requested fault. A missing field means no fault of that kind. If {@code seconds} is
+     * missing, the fault lasts for 30 seconds.
+     */
+    record Rule(
+            @Nullable String peer,
+            boolean drop,
+            int delayMillis,
+            int lossPercent,
+            @Nullable Integer seconds) {}
+
+    @GetMapping
+    Map<String, Object> inForce() {
+        requireEnabled();
+        return Map.of("links", inForce(faults));
+    }
+
+    /** Returns the active faults, by peer. */
+    static Map<String, NodeReport.Link> inForce(LinkFaults faults) {
+        Map<String, NodeReport.Link> links = new LinkedHashMap<>();
+        faults.inForce()
+                .forEach((peer, rule) ->
+                        links.put(
+                                peer.value(),
+                                new NodeReport.Link(
+                                        rule.drop(),
+                                        rule.delayMillis(),
+                                        rule.lossPercent(),
+                                        faults.millisLeft(rule))));
+        return links;
+    }
+
+    @PostMapping
+    Map<String, Object> put(@RequestBody Rule rule) {
+        requireEnabled();
+        NodeId peer = peer(rule.peer());
+        try {
+            faults.put(
+                    peer,
+                    rule.drop(),
+                    rule.delayMillis(),
+                    rule.lossPercent(),
+                    rule.seconds() == null ? 30 : rule.seconds());
+        } catch (IllegalArgumentException e) {
+            throw Problem.badRequest(String.valueOf(e.getMessage()));
+        }
+        return inForce();
+    }
+
+    @DeleteMapping
+    Map<String, Object> heal(@RequestParam(required = false) @Nullable String peer) {
+        requireEnabled();
+        if (peer == null) {
+            faults.heal();
+        } else {
+            faults.heal(peer(peer));
+        }
+        return inForce();
+    }
+
+    private NodeId peer(@Nullable String name) {
+        List<NodeId> peers =
+                node.config().ids().stream().filter(id -> !id.equals(node.self())).toList();
+        return peers.stream()
+                .filter(id -> id.value().equals(name))
+                .findFirst()
+                .orElseThrow(() ->
+                        Problem.badRequest(
+                                "peer is \""
+                                        + Problem.excerpt(name)
+                                        + "\"; it must be one of "
+                                        + peers));
+    }
+
+    private void requireEnabled() {
+        if (!faults.enabled()) {
+            throw new Problem(
+                    404, "fault injection is disabled on this node; see --fault-injection");
+        }
+    }
+}

@@ -1,0 +1,192 @@
+package dev.minidynamo.server.admin;
+
+import dev.minidynamo.client.MembersReport;
+import dev.minidynamo.client.MembersReport.Move;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.server.http.Problem;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import dev.minidynamo.server.http.OnLoop;
+
+/** {@code /admin/ring}: shows the members of the ring, adds members and removes them. */
+@RestController
+@RequestMapping("/admin/ring")
+record RingController(OnLoop loop, Node node) {
+
+    private static final long ANSWER_MILLIS = 1_000;
+
+    private static final Pattern ADDRESS =
+            Pattern.compile("([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:.]+]):[1-9]\\d{0,4}");
+
+    record Newcomer(
+            @Nullable String id,
+            @Nullable String addr,
+            @Nullable String zone,
+            @Nullable String agent) {}
+
+    @GetMapping
+    MembersReport ring() {
+        Ring ring = node.ring();
+        Membership members = ring.members();
+        Map<NodeId, Reply.SharedRing> known = new TreeMap<>();
+        Request share = new Request.ShareRing(members);
+        Map<NodeId, Reply> replies =
+                loop.await(done ->
+                        node.coordinator().askAll(ring.nodes(), share, ANSWER_MILLIS, done));
+        replies.forEach((member, reply) -> {
+            if (reply instanceof Reply.SharedRing shared) {
+                known.put(member, shared);
+            }
+        });
+        ClusterConfig config = members.config();
+        return new MembersReport(
+                config.cluster(),
+                config.n(),
+                config.r(),
+                config.w(),
+                config.vnodes(),
+                config.siblings(),
+                members.changes(),
+                Long.toHexString(ring.fingerprint()),
+                isSettled(members, known),
+                config.nodes().stream().map(m -> view(ring, m, known.get(m.id()))).toList());
+    }
+
+    private static boolean isSettled(Membership members, Map<NodeId, Reply.SharedRing> known) {
+        return members.leaving() == null
+                && members.config().ids().stream()
+                        .map(known::get)
+                        .allMatch(is ->
+                                is != null
+                                        && is.members().changes() == members.changes()
+                                        && is.pending() == 0
+                                        && is.toHandOver() == 0);
+    }
+
+    private static MembersReport.Node view(
+            Ring ring, ClusterConfig.Member member, Reply.@Nullable SharedRing is) {
+        return new MembersReport.Node(
+                member.id(),
+                member.address(),
+                member.zone(),
+                member.agent(),
+                ring.ownership(member.id()),
+                member.id().equals(ring.members().leaving()),
+                is != null,
+                is == null ? null : is.members().changes(),
+                is == null ? null : is.pending(),
+                is == null ? null : is.toHandOver());
+    }
+
+    /** Adds a node, which must have been started with an empty data folder. */
+    @PostMapping("/nodes")
+    MembersReport.Change add(
+            @RequestBody Newcomer newcomer,
+            @RequestParam(name = "dry-run", defaultValue = "false") boolean dryRun) {
+        if (newcomer.id() == null || newcomer.addr() == null) {
+            throw Problem.badRequest(
+                    "id or addr is missing; send {\"id\":\"n4\",\"addr\":\"host:port\"}");
+        }
+        ClusterConfig.Member member =
+                new ClusterConfig.Member(
+                        id(newcomer.id()),
+                        address("addr", newcomer.addr()),
+                        newcomer.zone() == null ? "" : newcomer.zone(),
+                        newcomer.agent() == null ? null : address("agent", newcomer.agent()));
+        return change(now -> now.with(member), dryRun);
+    }
+
+    /**
+     * Removes members from the ring.
+     *
+     * @param ids the names of the members, separated by commas; several only if {@code dead} is
+     *     true
+     * @param dead whether the members are down for good and cannot hand over their data
+     */
+    @DeleteMapping("/nodes/{ids}")
+    MembersReport.Change remove(
+            @PathVariable String ids,
+            @RequestParam(defaultValue = "false") boolean dead,
+            @RequestParam(name = "dry-run", defaultValue = "false") boolean dryRun) {
+        List<NodeId> members =
+                Stream.of(ids.split(",")).map(RingController::id).distinct().toList();
+        if (members.isEmpty()) {
+            throw Problem.badRequest("the name of a member is missing");
+        }
+        for (NodeId member : members) {
+            if (!node.ring().members().contains(member)) {
+                throw new Problem(
+                        404, member + " is not a member; the members are " + node.ring().nodes());
+            }
+        }
+        if (members.size() > 1 && !dead) {
+            throw Problem.badRequest("only one node can leave at a time, unless dead=true");
+        }
+        return change(
+                now ->
+                        dead
+                                ? now.without(members.toArray(NodeId[]::new))
+                                : now.leaving(members.getFirst()),
+                dryRun);
+    }
+
+    private static String address(String field, String text) {
+        if (!ADDRESS.matcher(text).matches()) {
+            throw Problem.badRequest(
+                    field
+                            + " is \""
+                            + Problem.excerpt(text)
+                            + "\"; it must be host:port, such as 127.0.0.1:9004");
+        }
+        return text;
+    }
+
+    private static NodeId id(String text) {
+        try {
+            return new NodeId(text);
+        } catch (IllegalArgumentException e) {
+            throw Problem.badRequest(Problem.excerpt(e.getMessage()));
+        }
+    }
+
+    private MembersReport.Change change(UnaryOperator<Membership> change, boolean dryRun) {
+        Membership next;
+        try {
+            next = change.apply(node.ring().members());
+        } catch (IllegalArgumentException impossible) {
+            throw new Problem(409, String.valueOf(impossible.getMessage()));
+        }
+        int owned = node.ring().ownedBy(node.options().self()).cardinality();
+        double keys = (double) node.store().liveKeys() / Math.max(1, owned);
+        List<Move> moves = Move.between(node.ring(), new Ring(next), _ -> keys);
+        if (!dryRun) {
+            String objection = loop.await(answer -> node.rings().changes().change(next, answer));
+            if (!objection.isEmpty()) {
+                throw new Problem(409, objection);
+            }
+        }
+        long epoch = dryRun ? next.changes() : node.ring().members().changes();
+        return new MembersReport.Change(epoch, dryRun, moves);
+    }
+}

@@ -1,0 +1,51 @@
+package dev.minidynamo.server.admin;
+
+import dev.minidynamo.store.ports.Scheduler;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * A switch that is set permanently or for a limited time. The time limit ends an experiment even if
+ * the program that started it is gone. Used on the event loop.
+ */
+final class TimedSwitch {
+
+    static final int MAX_SECONDS = 3600;
+
+    private final Scheduler loop;
+    private final BooleanSupplier state;
+    private final Consumer<Boolean> set;
+    private Scheduler.@Nullable Timer end;
+    private boolean before;
+
+    TimedSwitch(Scheduler loop, BooleanSupplier state, Consumer<Boolean> set) {
+        this.loop = loop;
+        this.state = state;
+        this.set = set;
+    }
+
+    void set(boolean value) {
+        if (end != null) {
+            end.cancel();
+            end = null;
+        }
+        set.accept(value);
+    }
+
+    void setFor(int seconds, boolean value) {
+        boolean lasting = end == null ? state.getAsBoolean() : before;
+        set(value);
+        before = lasting;
+        end = loop.after(seconds * 1000L, this::restore);
+    }
+
+    /** Ends a temporary setting, if there is one. */
+    void restore() {
+        if (end != null) {
+            set(before);
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package dev.minidynamo.server.config;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The cluster that runs on this machine if there is no {@code nodes.json}. The dashboard has the
+ * first port, and the nodes have the ports after it. If {@code firstPort} is null, the dashboard
+ * has port 8080, and the nodes begin at 9001.
+ */
+public record DefaultCluster(int size, @Nullable Integer firstPort) {
+
+    public static final String NAME = "demo";
+    public static final int SIZE = 3;
+
+    /**
+     * The maximum number of nodes. With nine nodes, each name has one digit, and ten ports are
+     * enough for the dashboard and the nodes.
+     */
+    static final int LARGEST = 9;
+
+    private static final int DASHBOARD = 8080;
+    private static final int BEFORE_NODES = 9000;
+    private static final int REPLICAS = 3;
+
+    public DefaultCluster {
+        requireWithin("nodes", size, 1, LARGEST);
+        if (firstPort != null) {
+            requireWithin("port", firstPort, 1, HostPort.LAST - LARGEST);
+        }
+    }
+
+    private static void requireWithin(String flag, int value, int least, int most) {
+        if (value < least || value > most) {
+            throw StartRefused.value(
+                    flag, String.valueOf(value), "a whole number from " + least + " to " + most);
+        }
+    }
+
+    static HostPort dashboard(@Nullable Integer firstPort) {
+        return new HostPort("127.0.0.1", firstPort == null ? DASHBOARD : firstPort);
+    }
+
+    /**
+     * Returns the first of ten free ports in a row, which are enough for the dashboard and the
+     * largest cluster. Returns null if there are none below port 9000.
+     */
+    static @Nullable Integer freeFirstPort() {
+        return IntStream.iterate(DASHBOARD + 10, port -> port < BEFORE_NODES, port -> port + 10)
+                .filter(first ->
+                        IntStream.rangeClosed(first, first + LARGEST)
+                                .allMatch(port -> new HostPort("127.0.0.1", port).isFree()))
+                .boxed()
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns this cluster as the text of a {@code nodes.json}. */
+    public String json() {
+        int before = firstPort == null ? BEFORE_NODES : firstPort;
+        int n = Math.min(size, REPLICAS);
+        int quorum = n / 2 + 1;
+        return """
+        {
+          "cluster": "%s",
+          "nodes": [
+        %s
+          ],
+          "vnodes": 64,
+          "n": %d,
+          "r": %d,
+          "w": %d,
+          "siblings": ["cart/"]
+        }
+        """
+                .formatted(
+                        NAME,
+                        IntStream.rangeClosed(1, size)
+                                .mapToObj(i ->
+                                        "    {\"id\": \"n%d\", \"addr\": \"127.0.0.1:%d\"}"
+                                                .formatted(i, before + i))
+                                .collect(Collectors.joining(",\n")),
+                        n,
+                        quorum,
+                        quorum);
+    }
+}

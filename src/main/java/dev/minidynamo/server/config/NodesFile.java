@@ -1,0 +1,267 @@
+package dev.minidynamo.server.config;
+
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
+
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.json.JsonMapper;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/**
+ * Reads {@code nodes.json}. Its fields have the lowest precedence of all settings, so the
+ * environment can override them. Their names are not case-sensitive.
+ */
+public final class NodesFile {
+
+    private static final Pattern FIELD =
+            Pattern.compile(
+                    "cluster|vnodes|n|r|w|siblings(\\[\\d+])?"
+                            + "|nodes(\\[\\d+](\\.(id|addr|zone|agent))?)?");
+    private static final String FIELDS =
+            "cluster, nodes (each with id, addr, zone, agent), vnodes, n, r, w, siblings";
+    private static final JsonMapper JSON = new JsonMapper();
+
+    public static final String NAME = "nodes.json";
+
+    private NodesFile() {}
+
+    record Node(
+            @Nullable String id,
+            @Nullable HostPort addr,
+            @Nullable String zone,
+            @Nullable HostPort agent) {}
+
+    /**
+     * The fields of the file.
+     *
+     * @param cluster the name of the cluster
+     * @param nodes the nodes, each with id, addr, zone and agent
+     * @param vnodes the number of points that each node has on the ring
+     * @param n the number of replicas of a key
+     * @param r the number of answers that a read needs
+     * @param w the number of acknowledgements that a write needs
+     * @param siblings the prefixes of the keys that keep both of two concurrent writes
+     */
+    @ConfigurationProperties(SettingsBinder.PREFIX)
+    record Facts(
+            @DefaultValue("default") String cluster,
+            @DefaultValue List<Node> nodes,
+            @Nullable Integer vnodes,
+            @Nullable Integer n,
+            @Nullable Integer r,
+            @Nullable Integer w,
+            @DefaultValue List<String> siblings) {
+
+        ClusterConfig checked() {
+            List<ClusterConfig.Member> members = new ArrayList<>();
+            for (Node node : nodes) {
+                String at = "nodes[" + members.size() + "].";
+                members.add(
+                        new ClusterConfig.Member(
+                                new NodeId(given(at + "id", node.id())),
+                                reachable(at + "addr", given(at + "addr", node.addr())),
+                                Objects.requireNonNullElse(node.zone(), ""),
+                                node.agent() == null
+                                        ? null
+                                        : reachable(at + "agent", node.agent())));
+            }
+            return new ClusterConfig(
+                    cluster,
+                    members,
+                    given("vnodes", vnodes),
+                    given("n", n),
+                    given("r", r),
+                    given("w", w),
+                    siblings);
+        }
+
+        private static <T> T given(String field, @Nullable T value) {
+            if (value == null) {
+                throw new IllegalArgumentException(field + " is missing");
+            }
+            return value;
+        }
+
+        private static String reachable(String field, HostPort address) {
+            if (address.host().equals("0.0.0.0")) {
+                throw new IllegalArgumentException(
+                        ("%s is \"%s\"; it must be an address that other nodes can reach, such as"
+                                        + " 127.0.0.1:9001")
+                                .formatted(field, address));
+            }
+            return address.toString();
+        }
+    }
+
+    /**
+     * Returns the cluster in the file. If there is no {@code nodes.json}, or it is as {@code init}
+     * writes it (see {@link #isDefault}), returns a default cluster. The default cluster has {@code
+     * size} nodes, unless a flag sets the number. Adds the fields of the cluster to the Spring
+     * environment.
+     */
+    public static ClusterConfig read(
+            Settings settings, int size, ConfigurableEnvironment environment) {
+        Integer asked = settings.clusterSize();
+        if (isDefault(settings.config())) {
+            DefaultCluster cluster =
+                    new DefaultCluster(asked == null ? size : asked, settings.firstPort());
+            return parse(NAME, cluster.json().getBytes(StandardCharsets.UTF_8), environment);
+        }
+        ClusterConfig cluster = read(settings.config(), environment);
+        int nodes = cluster.nodes().size();
+        if (asked != null && asked != nodes) {
+            throw new StartRefused(
+                    "--nodes=%d conflicts with %s, where the number of nodes is %d; edit that file, or start in a folder without one."
+                            .formatted(asked, settings.config(), nodes));
+        }
+        if (settings.firstPort() != null) {
+            throw new StartRefused(
+                    "--port conflicts with %s, which sets the ports of the nodes; edit that file, and set the port of the dashboard with --listen."
+                            .formatted(settings.config()));
+        }
+        return cluster;
+    }
+
+    /** Returns the cluster in the file and adds its fields to the Spring environment. */
+    public static ClusterConfig read(String file, ConfigurableEnvironment environment) {
+        try {
+            return parse(file, Files.readAllBytes(Path.of(file)), environment);
+        } catch (NoSuchFileException e) {
+            throw new StartRefused(
+                    "config is \"%s\", which does not exist; use --config=FILE.".formatted(file));
+        } catch (IOException e) {
+            throw new StartRefused(
+                    "config is \"%s\", which cannot be read: %s."
+                            .formatted(file, StartRefused.cause(e)));
+        }
+    }
+
+    /**
+     * Returns the cluster in the file. Returns null if the file is missing, if it is as {@code
+     * init} writes it (see {@link #isDefault}), or if it does not contain the node.
+     */
+    public static @Nullable ClusterConfig naming(
+            NodeId node, String file, ConfigurableEnvironment environment) {
+        if (isDefault(file) || !Files.exists(Path.of(file))) {
+            return null;
+        }
+        ClusterConfig cluster = read(file, environment);
+        return cluster.ids().contains(node) ? cluster : null;
+    }
+
+    private static ClusterConfig parse(
+            String file, byte[] json, ConfigurableEnvironment environment) {
+        try {
+            Map<String, Object> fields = fields(json);
+            if (fields.isEmpty()) {
+                throw new IllegalArgumentException("the file is empty");
+            }
+            environment.getPropertySources().addLast(new MapPropertySource(file, fields));
+            return SettingsBinder.bind(environment, Facts.class).checked();
+        } catch (StartRefused e) {
+            throw new StartRefused(file + ": " + e.sentence());
+        } catch (IllegalArgumentException e) {
+            throw new StartRefused(file + ": " + e.getMessage() + ".");
+        }
+    }
+
+    /**
+     * Whether the cluster is the default one: there is no {@code nodes.json}, or it is exactly as
+     * {@code init} writes it without flags.
+     */
+    public static boolean isDefault(String file) {
+        if (!file.equals(NAME)) {
+            return false;
+        }
+        try {
+            String text = Files.readString(Path.of(file));
+            return text.equals(new DefaultCluster(DefaultCluster.SIZE, null).json());
+        } catch (NoSuchFileException e) {
+            return true;
+        } catch (IOException e) {
+            return false; // the next read reports the error
+        }
+    }
+
+    /** Returns the flag that makes a child process use this cluster. */
+    public static String flag(String file, ClusterConfig cluster) {
+        return isDefault(file) ? "--nodes=" + cluster.nodes().size() : "--config=" + file;
+    }
+
+    /** Returns the values of the file by names such as {@code dynamo.nodes[0].id}. */
+    private static Map<String, Object> fields(byte[] json) {
+        Map<String, Object> fields = new HashMap<>();
+        try (JsonParser parser = JSON.createParser(json)) {
+            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+                if (token.isScalarValue() && token != JsonToken.VALUE_NULL) {
+                    String name = name(parser.streamReadContext().pathAsPointer().toString());
+                    Object before =
+                            fields.put(SettingsBinder.PREFIX + "." + name, parser.getString());
+                    if (before != null) {
+                        throw new IllegalArgumentException(
+                                "the field \"" + name + "\" occurs twice");
+                    }
+                }
+            }
+            return fields;
+        } catch (JacksonException e) {
+            throw new IllegalArgumentException(
+                    "invalid JSON at line %d, column %d; %s"
+                            .formatted(
+                                    e.getLocation().getLineNr(),
+                                    e.getLocation().getColumnNr(),
+                                    e.getOriginalMessage().contains("UTF-8")
+                                            ? "the text is not UTF-8"
+                                            : "check for a missing or extra comma, quote or"
+                                                    + " bracket"),
+                    e);
+        }
+    }
+
+    /** Converts {@code /nodes/0/ID} to {@code nodes[0].id}. */
+    private static String name(String pointer) {
+        String name =
+                pointer.toLowerCase(Locale.ROOT)
+                        .replaceAll("/(\\d+)", "[$1]")
+                        .replace('/', '.')
+                        .replaceFirst("^\\.", "");
+        if (!FIELD.matcher(name).matches()) {
+            throw new IllegalArgumentException(
+                    "the field \"" + name + "\" is unknown; the fields are " + FIELDS);
+        }
+        return name;
+    }
+
+    /**
+     * Returns the node with this id. Fails if there is none; the message then names {@code flag},
+     * which set the id.
+     */
+    public static ClusterConfig.Member member(String flag, String id, ClusterConfig cluster) {
+        return cluster.nodes().stream()
+                .filter(node -> node.id().value().equals(id))
+                .findFirst()
+                .orElseThrow(() ->
+                        StartRefused.value(
+                                flag, id, "one of the nodes in nodes.json, " + cluster.ids()));
+    }
+}

@@ -1,0 +1,243 @@
+package dev.minidynamo.server.config;
+
+import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.storage.wal.SyncMode;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The settings from flags, the environment and application.yaml, which {@link FlagTable} and
+ * docs/using.md explain. {@link SettingsBinder} creates them.
+ *
+ * @param id the node to run, by its id in nodes.json; without it, the whole cluster runs
+ * @param node the node of an agent, by its id in nodes.json
+ * @param config the file that describes the cluster
+ * @param clusterSize the number of nodes if there is no nodes.json
+ * @param firstPort the port of the dashboard if there is no nodes.json; the nodes get the ports
+ *     after it
+ * @param supervised whether a parent process (an agent, or the process of a whole cluster) started
+ *     this node; the node ends when its parent process ends
+ * @param listen the address at which the server listens; takes precedence over server.port
+ * @param join members of a running cluster, separated by commas, which the node joins
+ * @param addr the address at which the other nodes reach a node that joins
+ * @param zone the zone of a node that joins
+ * @param agent the address of the agent of a node that joins
+ * @param dataDir the data folder; for a whole cluster, the folder above those of the nodes
+ * @param kvwal the log file of the first Mini Dynamo; without {@code dataDir}, the data folder of a
+ *     node is created beside this file
+ * @param heap the Java heap of each node, such as 512m
+ * @param sync when writes are synced to disk: always, interval(100ms) or os
+ * @param mode the mode of requests that name none: sloppy or strict
+ * @param snapInterval the time between two snapshots of the index; without it, the size of the log
+ *     decides
+ * @param ae whether replicas are compared in the background (anti-entropy)
+ * @param aeInterval the time between two comparisons
+ * @param aeMax the maximum number of keys that one comparison transfers; 0 means 20000
+ * @param hints whether missed writes are kept for their replicas
+ * @param maxValueBytes the maximum size of a value; must be the same on every node
+ * @param faultInjection whether links between nodes can be cut and slowed
+ * @param readOnly whether the dashboard only shows the cluster
+ * @param drain how long a node goes on serving after it has become unready
+ * @param published the addresses at which users reach the nodes, if these differ from the addresses
+ *     in nodes.json: {@code n1=localhost:9001,n2=localhost:9002}
+ * @param secret the secret between nodes
+ * @param otherSecret a second secret that is accepted while the secret is changed
+ * @param apiToken the bearer token of /kv
+ * @param tls the name of the SSL bundle for TLS
+ * @param tlsClientAuth whether clients must present a certificate: none or need
+ * @param hosts additional host names, separated by commas, under which clients reach the server
+ * @param insecure whether other machines may connect although there is no secret
+ */
+@ConfigurationProperties(SettingsBinder.PREFIX)
+public record Settings(
+        String id,
+        String node,
+        @DefaultValue("nodes.json") String config,
+        @Nullable Integer clusterSize,
+        @Nullable Integer firstPort,
+        boolean supervised,
+        @Nullable HostPort listen,
+        String join,
+        @Nullable HostPort addr,
+        String zone,
+        @Nullable HostPort agent,
+        @Nullable String dataDir,
+        @Nullable String kvwal,
+        @Nullable String heap,
+        @DefaultValue("always") SyncMode sync,
+        @DefaultValue("sloppy") Mode mode,
+        @Nullable Duration snapInterval,
+        @DefaultValue("true") boolean ae,
+        @DefaultValue("5s") Duration aeInterval,
+        @DefaultValue("0") int aeMax,
+        @DefaultValue("true") boolean hints,
+        @DefaultValue("1048576") int maxValueBytes,
+        @Nullable Boolean faultInjection,
+        boolean readOnly,
+        @DefaultValue("0s") Duration drain,
+        @Nullable String published,
+        @Nullable String secret,
+        @Nullable String otherSecret,
+        @Nullable String apiToken,
+        @Nullable String tls,
+        @DefaultValue("none") String tlsClientAuth,
+        String hosts,
+        boolean insecure) {
+
+    private static final int AE_MAX = 20_000;
+    private static final int MAX_VALUE_BYTES = 7 << 20;
+    private static final Duration SHORTEST = Duration.ofMillis(10);
+
+    public Settings {
+        // The binder treats an empty text as not set, so it cannot serve as a default value.
+        id = Objects.requireNonNullElse(id, "");
+        node = Objects.requireNonNullElse(node, "");
+        join = Objects.requireNonNullElse(join, "");
+        zone = Objects.requireNonNullElse(zone, "");
+        hosts = Objects.requireNonNullElse(hosts, "");
+        if (heap != null) {
+            require(
+                    heap.matches("[1-9]\\d{0,8}[kKmMgG]"),
+                    "heap",
+                    heap,
+                    "a size such as 256m or 1g");
+        }
+        snapInterval = snapInterval == null || snapInterval.isZero() ? null : snapInterval;
+        requireLong("snap-interval", snapInterval == null ? SHORTEST : snapInterval);
+        requireLong("ae-interval", aeInterval);
+        aeMax = aeMax > 0 ? aeMax : AE_MAX;
+        require(
+                maxValueBytes > 0 && maxValueBytes <= MAX_VALUE_BYTES,
+                "max-value-bytes",
+                maxValueBytes,
+                "a whole number from 1 to " + MAX_VALUE_BYTES);
+        require(
+                hosts.matches("[\\w.,\\s-]*"),
+                "hosts",
+                hosts,
+                "host names without ports, separated by commas");
+        requirePrintable("secret", secret);
+        requirePrintable("other-secret", otherSecret);
+        requirePrintable("api-token", apiToken);
+    }
+
+    /**
+     * Returns the secrets that this server accepts: its own and, while an operator changes the
+     * secret, another one. Returns an empty list if no secret is set.
+     */
+    public List<String> secrets() {
+        return secret == null || secret.isEmpty()
+                ? List.of()
+                : Stream.of(secret, otherSecret).filter(Objects::nonNull).toList();
+    }
+
+    /** Returns the names in {@link #hosts}, and the hosts of {@link #listen} and {@link #addr}. */
+    public Set<String> hostNames() {
+        Set<String> names = new TreeSet<>();
+        if (!hosts.isBlank()) {
+            names.addAll(List.of(hosts.strip().split("\\s*,\\s*")));
+        }
+        Stream.of(listen, addr).filter(Objects::nonNull).map(HostPort::host).forEach(names::add);
+        return names;
+    }
+
+    /** Returns the addresses in {@link #join}. */
+    public List<HostPort> seeds() {
+        try {
+            return join.isBlank()
+                    ? List.of()
+                    : Stream.of(join.strip().split("\\s*,\\s*")).map(HostPort::parse).toList();
+        } catch (IllegalArgumentException e) {
+            throw StartRefused.value(
+                    "join", join, e.getMessage() + "; separate several with commas");
+        }
+    }
+
+    private static void require(boolean holds, String name, Object value, String accepted) {
+        if (!holds) {
+            throw StartRefused.value(name, value.toString(), accepted);
+        }
+    }
+
+    private static void requireLong(String name, Duration value) {
+        require(
+                value.compareTo(SHORTEST) >= 0,
+                name,
+                value.isZero() ? "0s" : value.toMillis() + "ms",
+                "a duration of at least " + SHORTEST.toMillis() + "ms");
+    }
+
+    /**
+     * Refuses a token with characters that are not allowed in an HTTP header. The error message
+     * does not contain the token.
+     */
+    private static void requirePrintable(String name, @Nullable String token) {
+        if (token != null && !token.matches("\\p{Print}+")) {
+            throw new StartRefused(
+                    name
+                            + " contains a character that is not allowed in a header; use printable"
+                            + " ASCII characters.");
+        }
+    }
+
+    public HostPort listenOr(String address) {
+        return listen == null ? HostPort.parse(address) : listen;
+    }
+
+    /** Returns the address of the dashboard if the user has chosen none. */
+    public HostPort dashboard() {
+        return DefaultCluster.dashboard(firstPort);
+    }
+
+    public Path dataOf(NodeId node) {
+        if (dataDir != null) {
+            return Path.of(dataDir);
+        }
+        return kvwal == null
+                ? Path.of("data", node.value())
+                : Path.of(kvwal).resolveSibling(node.value());
+    }
+
+    /**
+     * Fails if a server must not or cannot listen on {@code where}; see {@link
+     * HostPort#requireFree}.
+     */
+    public void requireFree(HostPort where, String what) {
+        where.requireFree(what, secret != null || insecure, () -> instead(where));
+    }
+
+    /**
+     * Returns the end of the error message for a port that is in use. The text suggests a free port
+     * if there is one.
+     */
+    private String instead(HostPort taken) {
+        boolean movable = listen == null && NodesFile.isDefault(config);
+        Integer first = movable ? DefaultCluster.freeFirstPort() : null;
+        HostPort next = taken.nextFree();
+        return first != null
+                ? "; --port=" + first + " uses free ports."
+                : next == null ? "." : "; " + next + " is free.";
+    }
+
+    /** Returns the URL of a server of this program. */
+    public String url(String address) {
+        return (tls == null ? "http://" : "https://") + address;
+    }
+
+    /** Returns only the node's id, so that no secret is ever printed. */
+    @Override
+    public String toString() {
+        return "Settings[id=" + id + "]";
+    }
+}

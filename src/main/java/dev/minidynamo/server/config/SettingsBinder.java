@@ -1,0 +1,194 @@
+package dev.minidynamo.server.config;
+
+import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.storage.wal.SyncMode;
+
+import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.PlaceholdersResolver;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.core.convert.ConversionFailedException;
+import org.springframework.core.convert.ConverterNotFoundException;
+import org.springframework.core.convert.support.GenericConversionService;
+import org.springframework.core.env.CommandLinePropertySource;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.MutablePropertySources;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Binds the properties that begin with {@code dynamo.} to a record. Reports an error in one
+ * sentence: the setting, its value, and which values are valid.
+ */
+public final class SettingsBinder {
+
+    static final String PREFIX = "dynamo";
+
+    /**
+     * The short flag names of settings whose flag has two names. Error messages use the short name.
+     */
+    private static final Map<String, String> FLAGS =
+            Map.of("cluster-size", "nodes", "first-port", "port");
+
+    /**
+     * Spring's names for the two sources that users type: flags and environment variables. In their
+     * values, {@code ${NAME}} is plain text. In a file, the value of {@code NAME} replaces it.
+     */
+    private static final Set<String> TYPED =
+            Set.of(
+                    CommandLinePropertySource.COMMAND_LINE_PROPERTY_SOURCE_NAME,
+                    StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME);
+
+    private static final Pattern OWN = Pattern.compile("(?i)dynamo[._]");
+    private static final Pattern INTERVAL = Pattern.compile("interval\\((.+)\\)");
+    private static final GenericConversionService TYPES = new GenericConversionService();
+
+    static {
+        type(Boolean.class, SettingsBinder::truth);
+        type(Integer.class, SettingsBinder::whole);
+        type(Duration.class, Durations::parse);
+        type(HostPort.class, HostPort::parse);
+        type(SyncMode.class, SettingsBinder::sync);
+        type(Mode.class, SettingsBinder::mode);
+    }
+
+    /** A value in which {@code ${NAME}} is not replaced. */
+    private record PlainText(String text) {}
+
+    private SettingsBinder() {}
+
+    /**
+     * Binds the properties to a record. Empty values, such as empty variables, count as not set.
+     */
+    public static <T> T bind(ConfigurableEnvironment environment, Class<T> type) {
+        PlaceholdersResolver values =
+                value -> {
+                    String text =
+                            value instanceof PlainText plain
+                                    ? plain.text()
+                                    : environment.resolveRequiredPlaceholders(
+                                            String.valueOf(value));
+                    return text.isBlank() ? null : text;
+                };
+        try {
+            return new Binder(
+                            ConfigurationPropertySources.from(withPlainTexts(environment)),
+                            values,
+                            TYPES)
+                    .bindOrCreate(PREFIX, type);
+        } catch (BindException e) {
+            throw explained(e);
+        }
+    }
+
+    /** Returns the sources of properties, in which flags and variables are {@link PlainText}. */
+    private static MutablePropertySources withPlainTexts(ConfigurableEnvironment environment) {
+        MutablePropertySources sources =
+                new MutablePropertySources(environment.getPropertySources());
+        for (String name : TYPED) {
+            if (sources.get(name) instanceof EnumerablePropertySource<?> typed) {
+                Map<String, Object> texts = new LinkedHashMap<>();
+                for (String property : typed.getPropertyNames()) {
+                    texts.put(property, new PlainText(String.valueOf(typed.getProperty(property))));
+                }
+                sources.replace(
+                        name,
+                        typed instanceof SystemEnvironmentPropertySource
+                                ? new SystemEnvironmentPropertySource(name, texts)
+                                : new MapPropertySource(name, texts));
+            }
+        }
+        return sources;
+    }
+
+    /**
+     * Returns the flags and environment variables whose value contains a {@code ${NAME}}, which is
+     * plain text there.
+     */
+    public static Map<String, String> plainTexts(ConfigurableEnvironment environment) {
+        Map<String, String> texts = new TreeMap<>();
+        for (PropertySource<?> source : environment.getPropertySources()) {
+            if (TYPED.contains(source.getName())
+                    && source instanceof EnumerablePropertySource<?> typed) {
+                for (String name : typed.getPropertyNames()) {
+                    String text = String.valueOf(typed.getProperty(name));
+                    if (OWN.matcher(name).lookingAt() && text.contains("${")) {
+                        texts.put(name.replaceFirst("^dynamo\\.", "--"), text);
+                    }
+                }
+            }
+        }
+        return texts;
+    }
+
+    private static RuntimeException explained(BindException failure) {
+        String property = failure.getName().toString().replaceFirst(PREFIX + "\\.?", "");
+        String name = FLAGS.getOrDefault(property, property);
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof ConversionFailedException e && e.getCause() != null) {
+                String accepted = String.valueOf(e.getCause().getMessage());
+                return StartRefused.value(name, String.valueOf(e.getValue()), accepted);
+            }
+        }
+        return failure.getCause() instanceof ConverterNotFoundException
+                ? new StartRefused(name + " must not be a single value; see docs/using.md.")
+                : failure;
+    }
+
+    /**
+     * Registers {@code parse} for all settings of this type. If a text is not valid, {@code parse}
+     * throws an {@link IllegalArgumentException} whose message describes the valid values.
+     */
+    private static <T> void type(Class<T> type, Function<String, T> parse) {
+        TYPES.addConverter(String.class, type, text -> parse.apply(text.strip()));
+    }
+
+    /** Parses a boolean, in every spelling that the first Mini Dynamo accepted. */
+    private static Boolean truth(String text) {
+        return switch (text.toLowerCase(Locale.ROOT)) {
+            case "true", "t", "1" -> true;
+            case "false", "f", "0" -> false;
+            default -> throw new IllegalArgumentException("true or false");
+        };
+    }
+
+    private static Integer whole(String text) {
+        try {
+            return Integer.valueOf(text);
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException("a whole number", e);
+        }
+    }
+
+    private static SyncMode sync(String text) {
+        Matcher interval = INTERVAL.matcher(text);
+        long millis = interval.matches() ? Durations.parse(interval.group(1)).toMillis() : 0;
+        return switch (text) {
+            case "always" -> SyncMode.ALWAYS;
+            case "os" -> new SyncMode.Os();
+            case String _ when millis > 0 -> new SyncMode.Interval(millis);
+            default -> throw new IllegalArgumentException("always, interval(100ms) or os");
+        };
+    }
+
+    private static Mode mode(String text) {
+        return switch (text) {
+            case "sloppy" -> Mode.SLOPPY;
+            case "strict" -> Mode.STRICT;
+            default -> throw new IllegalArgumentException("sloppy or strict");
+        };
+    }
+}

@@ -1,0 +1,73 @@
+package dev.minidynamo.server.gate;
+
+import dev.minidynamo.server.http.Problem;
+import dev.minidynamo.server.kv.RawKey;
+
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+
+import org.eclipse.jetty.http.HttpException;
+import org.eclipse.jetty.http.HttpStatus;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.util.StringUtils;
+
+import java.io.IOException;
+import java.nio.charset.IllegalCharsetNameException;
+import java.nio.charset.UnsupportedCharsetException;
+
+/**
+ * Answers 400 if the query or form of a request cannot be parsed. This is noticed only when a
+ * filter or controller asks for a parameter. Jetty would log the exception, with the client's text.
+ */
+@Order(Ordered.HIGHEST_PRECEDENCE)
+public final class BadFormFilter implements Filter {
+
+    @Override
+    public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        HttpServletResponse refusal = (HttpServletResponse) response;
+        if (hasBrokenParts((HttpServletRequest) request)) {
+            Problem.badForm().send(refusal);
+            return;
+        }
+        try {
+            chain.doFilter(request, response);
+        } catch (ServletException | RuntimeException failure) {
+            if (!isBadForm(failure)) {
+                throw failure;
+            }
+            Problem.badForm().send(refusal);
+        }
+    }
+
+    /** Parses a multipart form now, because later its failure looks like that of a connection. */
+    private static boolean hasBrokenParts(HttpServletRequest request) {
+        if (!StringUtils.startsWithIgnoreCase(request.getHeader("Content-Type"), "multipart/")
+                || RawKey.isKeyRoute(request.getServletPath())) {
+            return false;
+        }
+        try {
+            request.getParts();
+            return false;
+        } catch (IOException | ServletException | IllegalStateException broken) {
+            return true;
+        }
+    }
+
+    /** Whether Jetty has thrown an exception because it cannot parse a query or form. */
+    public static boolean isBadForm(@Nullable Throwable failure) {
+        return switch (failure) {
+            case null -> false;
+            case UnsupportedCharsetException _, IllegalCharsetNameException _ -> true;
+            case HttpException jetty -> HttpStatus.isClientError(jetty.getCode());
+            default -> isBadForm(failure.getCause());
+        };
+    }
+}

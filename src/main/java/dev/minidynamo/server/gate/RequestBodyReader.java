@@ -1,0 +1,141 @@
+package dev.minidynamo.server.gate;
+
+import dev.minidynamo.server.http.MemoryBudget;
+import dev.minidynamo.server.http.Problem;
+
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.util.thread.Invocable;
+import org.eclipse.jetty.util.thread.Scheduler;
+import org.jspecify.annotations.Nullable;
+
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
+/** Reads the body of a request as it arrives, without blocking a thread. */
+final class RequestBodyReader implements Invocable.Task {
+
+    private static final byte[] EMPTY = {};
+
+    private final Request request;
+    private final BodyLimits limits;
+    private final Consumer<BufferedRequest> complete;
+    private final Consumer<Problem> refused;
+    private final MemoryBudget.Reservation memory;
+    private byte[] bytes = EMPTY;
+    private int length;
+    private Scheduler.@Nullable Task deadline;
+
+    /**
+     * Creates a reader, which {@link #run} starts.
+     *
+     * @param complete receives the request with its body, and must release it
+     * @param refused receives 413 if the body is too large, 503 if other bodies use the memory, 400
+     *     if it is incomplete, and 408 if it does not arrive in time
+     */
+    RequestBodyReader(
+            Request request,
+            BodyLimits limits,
+            Consumer<BufferedRequest> complete,
+            Consumer<Problem> refused) {
+        this.request = request;
+        this.limits = limits;
+        this.complete = complete;
+        this.refused = refused;
+        this.memory = limits.budget().newReservation();
+    }
+
+    @Override
+    public void run() {
+        boolean ended;
+        try {
+            makeRoom(request.getLength()); // refuses an announced body before it is sent
+            ended = readAvailable();
+        } catch (Problem problem) {
+            cancelDeadline();
+            memory.release();
+            refused.accept(problem);
+            return;
+        }
+        if (ended) {
+            cancelDeadline();
+            byte[] body = length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
+            complete.accept(new BufferedRequest(request, body, memory));
+        } else {
+            awaitMore();
+        }
+    }
+
+    /** Reads what has arrived, and returns whether the body has ended. */
+    private boolean readAvailable() {
+        for (Content.Chunk chunk = request.read(); chunk != null; chunk = request.read()) {
+            if (Content.Chunk.isFailure(chunk)) {
+                throw incomplete(chunk.getFailure());
+            }
+            try {
+                makeRoom((long) length + chunk.remaining());
+                length += chunk.get(bytes, length, chunk.remaining());
+            } finally {
+                chunk.release();
+            }
+            if (chunk.isLast()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void makeRoom(long size) {
+        if (size <= bytes.length) {
+            return;
+        }
+        if (size > limits.maxBytes()) {
+            throw Problem.tooLarge(limits.maxBytes());
+        }
+        int capacity = Math.clamp(2L * bytes.length, (int) size, limits.maxBytes());
+        if (!memory.growTo(capacity)) {
+            throw Problem.retryLater(
+                    "the bodies of other requests use all memory; the request was not executed");
+        }
+        bytes = Arrays.copyOf(bytes, capacity);
+    }
+
+    private void awaitMore() {
+        if (deadline == null) {
+            deadline =
+                    request.getComponents()
+                            .getScheduler()
+                            .schedule(
+                                    () -> request.fail(new TimeoutException()),
+                                    limits.timeoutMillis(),
+                                    TimeUnit.MILLISECONDS);
+        }
+        request.demand(this);
+    }
+
+    private void cancelDeadline() {
+        if (deadline != null) {
+            deadline.cancel();
+        }
+    }
+
+    private Problem incomplete(Throwable failure) {
+        if (failure instanceof TimeoutException) {
+            return new Problem(
+                    408,
+                    "the body did not arrive within %d ms; nothing was stored"
+                            .formatted(limits.timeoutMillis()));
+        }
+        String announced = request.getLength() < 0 ? "" : " of " + request.getLength();
+        return Problem.badRequest(
+                "the body ended after " + length + announced + " bytes; nothing was stored");
+    }
+
+    /** Never blocks, so the thread that waits for sockets can run it. */
+    @Override
+    public InvocationType getInvocationType() {
+        return InvocationType.NON_BLOCKING;
+    }
+}

@@ -1,0 +1,47 @@
+package dev.minidynamo.server.gate;
+
+import static dev.minidynamo.server.http.MemoryBudget.SMALL_BODY_BYTES;
+
+import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.MemoryBudget;
+
+/**
+ * The limits of one {@link Route}. Each route has memory of its own, so that clients cannot hold up
+ * the batches of other nodes, and a client without a token cannot hold up one with a token.
+ *
+ * @param responses the memory for responses that clients are still reading
+ */
+record RouteLimits(BodyLimits body, MemoryBudget responses) {
+
+    private static final int MAX_BATCH_BYTES = 64 << 20;
+
+    /** The size of a list of keys from the dashboard. */
+    private static final int MAX_KEY_LIST_BYTES = 128 << 10;
+
+    static RouteLimits of(Route route, ApiOptions options) {
+        long heap = Runtime.getRuntime().maxMemory();
+        int valueBytes = options.bounds().valueBytes();
+        int millis = options.times().bodyMillis();
+        long forValues = options.bounds().bodyBytes();
+        // Small values are written even while large ones use the memory, if 1,024 of them fit.
+        int smallValue = (int) Math.min(SMALL_BODY_BYTES, forValues / 1024);
+        return switch (route) {
+            case KEYS ->
+                    new RouteLimits(
+                            new BodyLimits(
+                                    valueBytes, millis, new MemoryBudget(forValues, smallValue)),
+                            new MemoryBudget(forValues, SMALL_BODY_BYTES));
+            case BATCHES -> sharing(heap / 4, (int) Math.min(MAX_BATCH_BYTES, heap / 4), millis);
+            case CONTENTS -> sharing(heap / 32, MAX_KEY_LIST_BYTES, millis);
+            case PUBLIC -> sharing(heap / 32, SMALL_BODY_BYTES, millis);
+            // A value can be Base64 in JSON.
+            case OTHER -> sharing(heap / 32, 2 * valueBytes + SMALL_BODY_BYTES, millis);
+        };
+    }
+
+    /** Returns limits with one budget for the bodies of requests and of responses. */
+    private static RouteLimits sharing(long memoryBytes, int maxBodyBytes, int millis) {
+        MemoryBudget budget = new MemoryBudget(memoryBytes, SMALL_BODY_BYTES);
+        return new RouteLimits(new BodyLimits(maxBodyBytes, millis, budget), budget);
+    }
+}

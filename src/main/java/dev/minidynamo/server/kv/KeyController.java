@@ -1,0 +1,64 @@
+package dev.minidynamo.server.kv;
+
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestMethod;
+import org.springframework.web.bind.annotation.RestController;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import dev.minidynamo.server.http.HttpAnswer;
+
+/**
+ * {@code /kv}: reads, writes, deletes and lists keys. The key is everything after {@code /kv/}, or
+ * the parameter {@code key}; {@link KeyArguments} creates the arguments.
+ *
+ * <p>The methods run on the event loop, so they must not wait.
+ */
+@RestController
+public class KeyController {
+
+    public static final String ANY_KEY = "/kv/{*key}";
+    public static final List<String> METHODS = List.of("GET", "HEAD", "PUT", "DELETE", "OPTIONS");
+
+    private final KeyService keys;
+
+    KeyController(KeyService keys) {
+        this.keys = keys;
+    }
+
+    @GetMapping(ANY_KEY)
+    CompletableFuture<HttpAnswer> get(KeyRequest request) {
+        return keys.get(request);
+    }
+
+    @PutMapping(ANY_KEY)
+    CompletableFuture<HttpAnswer> put(KeyRequest request) {
+        return keys.put(request);
+    }
+
+    @DeleteMapping(ANY_KEY)
+    CompletableFuture<HttpAnswer> delete(KeyRequest request) {
+        return keys.delete(request);
+    }
+
+    /** Lists keys page by page, or reads the key that the query names. */
+    @GetMapping("/kv")
+    CompletableFuture<HttpAnswer> list(ReadRequest request) {
+        return switch (request) {
+            case KeyRequest key -> keys.get(key);
+            case Listing listing -> keys.list(listing);
+        };
+    }
+
+    @RequestMapping(path = ANY_KEY, method = RequestMethod.OPTIONS)
+    ResponseEntity<Void> options() {
+        return ResponseEntity.ok().header("Allow", String.join(", ", METHODS)).build();
+    }
+
+    /** What {@code GET /kv} asks for: a page of keys, or one key. */
+    sealed interface ReadRequest permits KeyRequest, Listing {}
+}

@@ -1,0 +1,141 @@
+package dev.minidynamo.server.kv;
+
+import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.Value;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Key;
+
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.NodeContext;
+import dev.minidynamo.server.http.Problem;
+import dev.minidynamo.server.http.RawRequest;
+
+/**
+ * A client's request for one key.
+ *
+ * @param what the method; {@code HEAD} counts as GET
+ * @param ttlMillis the time until the value expires, or 0 if it does not expire
+ */
+public record KeyRequest(
+        What what,
+        Key key,
+        OperationOptions how,
+        boolean explained,
+        String contentType,
+        long ttlMillis,
+        HttpFields headers,
+        byte[] body)
+        implements KeyController.ReadRequest {
+
+    enum What {
+        GET,
+        PUT,
+        DELETE
+    }
+
+    public static final String PATH = "/kv/";
+    public static final String PARAMETER_PATH = "/kv";
+    private static final int MAX_CONTENT_TYPE_CHARS = 255;
+    private static final long MAX_TTL_SECONDS = 10L * 365 * 86_400;
+    private static final List<String> PUT_PARAMETERS =
+            List.of("key", "r", "w", "mode", "timeout", "explain", "ttl");
+    private static final List<String> PARAMETERS =
+            List.of("key", "r", "w", "mode", "timeout", "explain");
+
+    static KeyRequest of(RawRequest request, NodeContext node, ApiOptions options) {
+        HttpFields headers = request.headers();
+        What what = what(request.method());
+        Query query = new Query(request.query(), what == What.PUT ? PUT_PARAMETERS : PARAMETERS);
+        Key key = key(request.path(), query);
+        Mode mode = query.mode(options.defaultMode());
+        ClusterConfig config = node.config(mode);
+        // Both quorums are parsed, so that a wrong value is refused in every request.
+        int r = (int) query.number("r", 1, config.n(), config.r());
+        int w = (int) query.number("w", 1, config.n(), config.w());
+        OperationOptions how =
+                new OperationOptions(
+                        what == What.GET ? r : w,
+                        mode,
+                        query.timeoutMillis(options),
+                        what == What.GET ? null : SiblingAnswers.contextOf(headers, key));
+        long ttlSeconds = query.number("ttl", 1, MAX_TTL_SECONDS, 0);
+        if (what != What.GET) {
+            Conditions.refuseOnWrite(headers);
+        }
+        return new KeyRequest(
+                what,
+                key,
+                how,
+                query.flag("explain"),
+                what == What.PUT ? contentType(headers.get(HttpHeader.CONTENT_TYPE)) : "",
+                ttlSeconds * 1000,
+                headers,
+                request.body());
+    }
+
+    /**
+     * Refuses a context for a key that does not keep siblings, and a delete without a context for a
+     * key that does.
+     */
+    void requireContext(boolean siblings) {
+        if (how.context() != null && !siblings) {
+            throw Problem.badRequest(
+                    "this key does not use Dynamo-Context: the last write wins; only keys with a"
+                            + " prefix in siblings of nodes.json keep concurrent values");
+        }
+        if (what == What.DELETE && how.context() == null && siblings) {
+            throw Problem.badRequest(
+                    "this key can have several values, and a delete removes only those that you"
+                            + " have read; read the key first, and send the Dynamo-Context of the"
+                            + " answer");
+        }
+    }
+
+    Value value() {
+        return new Value(body, contentType, ttlMillis);
+    }
+
+    private static What what(String method) {
+        return switch (method) {
+            case "GET", "HEAD" -> What.GET;
+            case "PUT" -> What.PUT;
+            default -> What.DELETE;
+        };
+    }
+
+    private static Key key(String path, Query query) {
+        byte[] key = query.bytes("key");
+        if (!path.equals(PARAMETER_PATH)) {
+            if (key != null) {
+                throw Problem.badRequest("the key is given twice: in the path and as a parameter");
+            }
+            return RawKey.fromPath(path, PATH);
+        }
+        if (key == null) {
+            throw Problem.badRequest(
+                    "the key is missing; use /kv/{key} or /kv?key={key}, or GET /kv?prefix= to list"
+                            + " keys");
+        }
+        return RawKey.of(key);
+    }
+
+    private static String contentType(@Nullable String type) {
+        if (type == null || type.isEmpty()) {
+            return Cell.DEFAULT_CONTENT_TYPE;
+        }
+        if (type.length() > MAX_CONTENT_TYPE_CHARS
+                || type.chars().anyMatch(c -> c < ' ' || c > '~')) {
+            throw Problem.badRequest(
+                    "Content-Type is not valid; it must be at most 255 characters of printable"
+                            + " ASCII");
+        }
+        return type;
+    }
+}

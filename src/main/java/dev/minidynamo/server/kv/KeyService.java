@@ -1,0 +1,139 @@
+package dev.minidynamo.server.kv;
+
+import dev.minidynamo.store.coordinator.ListOutcome;
+import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.ports.Clock;
+import dev.minidynamo.store.ports.Scheduler;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.HttpAnswer;
+import dev.minidynamo.server.http.NodeContext;
+import dev.minidynamo.server.http.Problem;
+
+/**
+ * Carries out the requests of clients with the {@link QuorumCoordinator}. Any thread may call it.
+ * The methods return at once, and their futures complete on the event loop.
+ *
+ * <p>The number of concurrent operations is limited. Requests beyond the limit are refused at once,
+ * because a queue would only delay every request.
+ */
+@Service
+public class KeyService {
+
+    private static final Pattern R = Pattern.compile("(?:^|&)r=(\\d{1,4})(?:&|$)");
+    private static final Pattern W = Pattern.compile("(?:^|&)w=(\\d{1,4})(?:&|$)");
+
+    private final QuorumCoordinator coordinator;
+    private final Scheduler loop;
+    private final Clock clock;
+    private final NodeContext node;
+    private final Mode defaultMode;
+    private final Answers answers;
+    private final Semaphore permits;
+
+    KeyService(
+            QuorumCoordinator coordinator,
+            Scheduler loop,
+            Clock clock,
+            NodeContext node,
+            ApiOptions options) {
+        this.coordinator = coordinator;
+        this.loop = loop;
+        this.clock = clock;
+        this.node = node;
+        this.defaultMode = options.defaultMode();
+        this.answers = new Answers(node.ring(), clock);
+        this.permits = new Semaphore(options.bounds().operations());
+    }
+
+    public CompletableFuture<HttpAnswer> get(KeyRequest request) {
+        return this.<ReadOutcome>run(
+                request.how(),
+                done -> coordinator.get(request.key(), request.how(), done),
+                (outcome, micros) -> answers.read(request, outcome, micros));
+    }
+
+    public CompletableFuture<HttpAnswer> put(KeyRequest request) {
+        return this.<WriteOutcome>run(
+                request.how(),
+                done -> coordinator.put(request.key(), request.value(), request.how(), done),
+                (outcome, micros) -> answers.written(request, outcome, micros));
+    }
+
+    public CompletableFuture<HttpAnswer> delete(KeyRequest request) {
+        return this.<WriteOutcome>run(
+                request.how(),
+                done -> coordinator.delete(request.key(), request.how(), done),
+                (outcome, micros) -> answers.written(request, outcome, micros));
+    }
+
+    CompletableFuture<HttpAnswer> list(Listing request) {
+        return this.<ListOutcome>run(
+                request.how(),
+                done -> coordinator.list(request.page(), request.how(), done),
+                (outcome, _) -> answers.page(outcome));
+    }
+
+    /**
+     * Runs an operation on the event loop. If it fails because of a bug, the answer is 500.
+     *
+     * @param operation starts the operation, and passes its outcome to the given consumer
+     * @param answer creates the answer from the outcome and the duration in microseconds
+     */
+    private <T> CompletableFuture<HttpAnswer> run(
+            OperationOptions options,
+            Consumer<Consumer<T>> operation,
+            BiFunction<T, Long, HttpAnswer> answer) {
+        if (!permits.tryAcquire()) {
+            return CompletableFuture.completedFuture(overloaded(options.quorum()).answer());
+        }
+        long began = clock.monotonicNanos();
+        CompletableFuture<HttpAnswer> result = new CompletableFuture<>();
+        var _ = result.whenComplete((_, _) -> permits.release());
+        Consumer<T> done =
+                outcome -> {
+                    long micros = (clock.monotonicNanos() - began) / 1000;
+                    attempt(() -> result.complete(answer.apply(outcome, micros)), result);
+                };
+        loop.execute(() -> attempt(() -> operation.accept(done), result));
+        return result;
+    }
+
+    private void attempt(Runnable task, CompletableFuture<HttpAnswer> result) {
+        if (!loop.attempt(task)) {
+            result.complete(Problem.bug().answer());
+        }
+    }
+
+    /** Whether a request would be refused now. The gate then refuses it before it is parsed. */
+    public boolean isOverloaded() {
+        return permits.availablePermits() == 0;
+    }
+
+    /** Returns the refusal of a request that has not been parsed, with its required quorum. */
+    public Problem overloaded(String method, @Nullable String query) {
+        ClusterConfig config = node.config(defaultMode);
+        boolean reads = method.equals("GET") || method.equals("HEAD");
+        Matcher given = (reads ? R : W).matcher(query == null ? "" : query);
+        int usual = reads ? config.r() : config.w();
+        return overloaded(given.find() ? Integer.parseInt(given.group(1)) : usual);
+    }
+
+    private static Problem overloaded(int required) {
+        return Problem.rejected("this node is overloaded; the request was not executed", required);
+    }
+}

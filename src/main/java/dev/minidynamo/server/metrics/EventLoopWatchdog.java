@@ -1,0 +1,54 @@
+package dev.minidynamo.server.metrics;
+
+import dev.minidynamo.store.ports.Scheduler;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Logs where the event loop waits, if it does so for seconds. The product's code never waits there,
+ * but a filter or interceptor that somebody has added also runs on the loop for {@code /kv}.
+ */
+@Component
+final class EventLoopWatchdog {
+
+    private static final int MAX_WAITING_CHECKS = 3;
+    private static final Logger LOG = LoggerFactory.getLogger(EventLoopWatchdog.class);
+
+    private final Scheduler loop;
+
+    /** The checks that found the loop waiting, since it last ran a task of this class. */
+    private final AtomicInteger waitingChecks = new AtomicInteger();
+
+    private volatile @Nullable Thread thread;
+
+    EventLoopWatchdog(Scheduler loop) {
+        this.loop = loop;
+        loop.execute(() -> thread = Thread.currentThread());
+    }
+
+    @Scheduled(initialDelay = 1_000, fixedDelay = 1_000)
+    void check() {
+        Thread watched = thread;
+        // A loop that is idle, busy or reading from disk counts as runnable.
+        if (watched == null || watched.getState() == Thread.State.RUNNABLE) {
+            return;
+        }
+        int checks = waitingChecks.incrementAndGet();
+        if (checks == 1) {
+            loop.execute(() -> waitingChecks.set(0));
+        } else if (checks == MAX_WAITING_CHECKS) {
+            Exception where = new Exception("the event loop waits here");
+            where.setStackTrace(watched.getStackTrace());
+            LOG.error(
+                    "The event loop is waiting, so the node serves nothing. Filters, interceptors"
+                            + " and controllers must not block for /kv and /internal/batch.",
+                    where);
+        }
+    }
+}

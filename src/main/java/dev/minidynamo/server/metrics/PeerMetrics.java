@@ -1,0 +1,176 @@
+package dev.minidynamo.server.metrics;
+
+import dev.minidynamo.store.antientropy.AntiEntropyStatus;
+import dev.minidynamo.store.hints.HintStatus;
+import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.server.replication.Traffic;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/** The metrics of a node about each of its peers: hints, liveness, queues and differences. */
+final class PeerMetrics {
+
+    private static final String PEER = "peer";
+    private static final double MILLIS = 1e3;
+    private static final Metric HINTS =
+            new Metric("dynamo.processed.hints", "hints", "Hints for a peer, by outcome");
+    private static final Metric TRANSFERRED =
+            new Metric(
+                    "dynamo.antientropy.keys",
+                    "keys",
+                    "Keys that anti-entropy copied from a peer (pulled) or to it (pushed)");
+
+    private static final Metric BODIES =
+            new Metric(
+                    "dynamo.peer",
+                    "bytes",
+                    "Bytes of the batches sent to a peer and of its answers");
+
+    private final MeterRegistry registry;
+    private final Samples samples;
+    private final Set<NodeId> known = new TreeSet<>();
+
+    PeerMetrics(MeterRegistry registry, Samples samples) {
+        this.registry = registry;
+        this.samples = samples;
+    }
+
+    /** Registers the metrics of these peers, and removes the metrics of all other peers. */
+    synchronized void follow(Collection<NodeId> peers) {
+        known.stream().filter(peer -> !peers.contains(peer)).forEach(this::forget);
+        known.retainAll(peers);
+        peers.stream().filter(known::add).forEach(this::add);
+    }
+
+    private void forget(NodeId peer) {
+        registry.getMeters().stream()
+                .filter(meter -> peer.value().equals(meter.getId().getTag(PEER)))
+                .forEach(registry::remove);
+    }
+
+    private void add(NodeId peer) {
+        Meters<Traffic> sent =
+                new Meters<>(
+                        registry,
+                        samples,
+                        Tags.of(PEER, peer.value()),
+                        sample -> sample.traffic().get(peer));
+        traffic(sent);
+        liveness(
+                sent.of(sample -> {
+                    List<FailureDetectorStatus.Peer> all =
+                            sample.status().failureDetector().peers();
+                    return find(all, one -> one.id().equals(peer));
+                }));
+        hints(
+                sent.of(sample ->
+                        find(sample.status().hints().targets(), one -> one.target().equals(peer))));
+        antiEntropy(
+                sent.of(sample ->
+                        find(sample.status().antiEntropy().peers(), one -> one.id().equals(peer))));
+    }
+
+    private static <T> @Nullable T find(List<T> all, Predicate<T> wanted) {
+        return all.stream().filter(wanted).findFirst().orElse(null);
+    }
+
+    private static void traffic(Meters<Traffic> sent) {
+        sent.gauge(
+                new Metric("dynamo.queue", "bytes", "Bytes waiting to be sent to a peer"),
+                Traffic::queuedBytes);
+        sent.counter(
+                new Metric("dynamo.peer.batches", "batches", "Batches that a peer answered"),
+                Traffic::batches);
+        sent.counter(
+                new Metric(
+                        "dynamo.peer.requests",
+                        "requests",
+                        "Requests that a peer answered; a batch carries one or more"),
+                Traffic::requests);
+        sent.counter(BODIES, Traffic::sentBytes, "direction", "sent");
+        sent.counter(BODIES, Traffic::receivedBytes, "direction", "received");
+    }
+
+    private static void liveness(Meters<FailureDetectorStatus.Peer> member) {
+        member.gauge(
+                new Metric(
+                        "dynamo.peer.phi",
+                        "phi",
+                        "Suspicion that a peer is down: a suspicion of 1 is wrong"
+                                + " once in 10 times, 2 once in 100"),
+                FailureDetectorStatus.Peer::phi);
+        member.gauge(
+                new Metric("dynamo.peer.up", "boolean", "1 if this node considers the peer up"),
+                peer -> peer.liveness() == FailureDetector.Liveness.UP ? 1 : 0);
+        member.gauge(
+                new Metric(
+                        "dynamo.peer.silence",
+                        "seconds",
+                        "Time since the last message from a peer"),
+                peer -> peer.silentMillis() / MILLIS);
+        member.gauge(
+                new Metric(
+                        "dynamo.peer.round.trip", "seconds", "Round trip of a peer's heartbeats"),
+                peer -> peer.roundTripMillis() / MILLIS);
+        member.gauge(
+                new Metric(
+                        "dynamo.peer.clock.offset",
+                        "seconds",
+                        "Lead of a peer's clock over this node's clock"),
+                peer -> peer.clockOffsetMillis() / MILLIS);
+    }
+
+    private static void hints(Meters<HintStatus.Target> held) {
+        held.gauge(
+                new Metric("dynamo.hints", "hints", "Hints held for a peer"),
+                HintStatus.Target::count);
+        held.gauge(
+                new Metric("dynamo.hint", "bytes", "Bytes of the hints held for a peer"),
+                HintStatus.Target::bytes);
+        held.gauge(
+                new Metric(
+                        "dynamo.hint.oldest", "seconds", "Age of the oldest hint held for a peer"),
+                target -> target.oldestAgeMillis() / MILLIS);
+        held.counter(HINTS, HintStatus.Target::stored, "outcome", "stored");
+        held.counter(HINTS, HintStatus.Target::delivered, "outcome", "delivered");
+        held.counter(HINTS, HintStatus.Target::expired, "outcome", "expired");
+        held.counter(HINTS, HintStatus.Target::overflowed, "outcome", "overflowed");
+        held.counter(HINTS, HintStatus.Target::damaged, "outcome", "damaged");
+        held.counter(HINTS, HintStatus.Target::refused, "outcome", "refused");
+        held.counter(HINTS, HintStatus.Target::failed, "outcome", "failed");
+    }
+
+    private static void antiEntropy(Meters<AntiEntropyStatus.Peer> compared) {
+        compared.gauge(
+                new Metric(
+                        "dynamo.divergence",
+                        "entries",
+                        "Entries that differed from a peer's in the last comparison"),
+                AntiEntropyStatus.Peer::differing);
+        compared.counter(TRANSFERRED, AntiEntropyStatus.Peer::pulled, "direction", "pulled");
+        compared.counter(TRANSFERRED, AntiEntropyStatus.Peer::pushed, "direction", "pushed");
+        compared.counter(
+                new Metric(
+                        "dynamo.antientropy",
+                        "bytes",
+                        "Bytes exchanged with a peer for comparisons"),
+                AntiEntropyStatus.Peer::bytes);
+        compared.counter(
+                new Metric(
+                        "dynamo.antientropy.errors",
+                        "errors",
+                        "Comparisons with a peer that failed"),
+                AntiEntropyStatus.Peer::errors);
+    }
+}

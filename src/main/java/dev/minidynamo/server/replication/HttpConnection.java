@@ -1,0 +1,262 @@
+package dev.minidynamo.server.replication;
+
+import org.eclipse.jetty.http.HttpException;
+import org.eclipse.jetty.http.HttpField;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpParser;
+import org.eclipse.jetty.http.HttpVersion;
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+
+/**
+ * A persistent HTTP/1.1 connection that sends one request at a time and reads the answer.
+ *
+ * <p>It supports only what nodes need: no redirects, proxies, cookies or retries, and all lengths
+ * are limited. Calling {@link #close} from another thread ends a blocked exchange.
+ */
+public final class HttpConnection implements AutoCloseable {
+
+    public record Response(int status, byte[] body) {}
+
+    private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
+
+    private static final int MAX_RESPONSE_BYTES = 96 << 20;
+
+    private static final int MAX_HEAD_BYTES = 16 * 1024;
+
+    private final Socket socket;
+    private final Socket closable;
+    private final InputStream in;
+    private final OutputStream out;
+    private final byte[] buffer = new byte[32 * 1024];
+    private final Answer answer = new Answer();
+    private final HttpParser parser = new HttpParser(answer, MAX_HEAD_BYTES); // caches headers
+    private boolean reusable = true;
+    private int waitMillis;
+
+    /**
+     * @param closable the socket that {@link #close} closes; with TLS the plain socket below,
+     *     because closing a TLS socket can block
+     */
+    private HttpConnection(Socket socket, Socket closable) throws IOException {
+        this.socket = socket;
+        this.closable = closable;
+        this.in = socket.getInputStream();
+        this.out = socket.getOutputStream();
+    }
+
+    /** Opens a connection. If this throws, no request has been sent. */
+    public static HttpConnection connect(String host, int port, @Nullable SSLContext tls)
+            throws IOException {
+        Socket socket =
+                SocketChannel.open().socket(); // ignores proxies, and reads with one system call
+        try {
+            socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
+            InetSocketAddress address = new InetSocketAddress(host, port);
+            if (address.isUnresolved()) {
+                throw new IOException("the host name " + host + " is unknown");
+            }
+            socket.connect(address, CONNECT_TIMEOUT_MILLIS);
+            Socket used = tls == null ? socket : secured(socket, host, port, tls);
+            return new HttpConnection(used, socket);
+        } catch (IOException | RuntimeException e) {
+            socket.close();
+            throw e;
+        }
+    }
+
+    /** Starts TLS, and checks that the peer's certificate is valid for its host name. */
+    private static Socket secured(Socket plain, String host, int port, SSLContext tls)
+            throws IOException {
+        SSLSocket secured =
+                (SSLSocket) tls.getSocketFactory().createSocket(plain, host, port, true);
+        SSLParameters parameters = secured.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        secured.setSSLParameters(parameters);
+        plain.setSoTimeout(CONNECT_TIMEOUT_MILLIS);
+        secured.startHandshake();
+        plain.setSoTimeout(0);
+        return secured;
+    }
+
+    /** Whether the connection can be used for another request. */
+    public boolean reusable() {
+        return reusable;
+    }
+
+    /** Sets the timeout for the next bytes of an answer. */
+    public void waitAtMost(Duration time) throws IOException {
+        waitMillis = (int) Math.min(Integer.MAX_VALUE, time.toMillis());
+        socket.setSoTimeout(waitMillis);
+    }
+
+    boolean closed() {
+        return closable.isClosed();
+    }
+
+    /** Whether the peer has closed an idle connection, or sent unexpected data. */
+    public boolean stale() {
+        try {
+            socket.setSoTimeout(1);
+            try {
+                in.read();
+                return true;
+            } catch (SocketTimeoutException quiet) {
+                return false;
+            } finally {
+                socket.setSoTimeout(waitMillis);
+            }
+        } catch (IOException e) {
+            return true;
+        }
+    }
+
+    /**
+     * Sends a POST and reads the answer. {@code head} must end with {@code Content-Length:},
+     * because the length of the body follows it.
+     */
+    Response post(byte[] head, byte[] body) throws IOException {
+        byte[] length = (body.length + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII);
+        byte[] message = Arrays.copyOf(head, head.length + length.length + body.length);
+        System.arraycopy(length, 0, message, head.length, length.length);
+        System.arraycopy(body, 0, message, head.length + length.length, body.length);
+        return exchange(message);
+    }
+
+    /** Sends a complete request, which must not be a HEAD request, and reads the answer. */
+    public Response exchange(byte[] message) throws IOException {
+        reusable = false;
+        out.write(message);
+        ByteBuffer read = ByteBuffer.wrap(buffer, 0, 0);
+        do {
+            if (answer.complete) { // the answer to the last request, or an interim answer (1xx)
+                parser.reset();
+                answer.begin();
+            }
+            if (!read.hasRemaining()) {
+                int bytes = in.read(buffer);
+                read.clear().limit(Math.max(0, bytes));
+                if (bytes < 0) {
+                    parser.atEOF();
+                }
+            }
+            parser.parseNext(read);
+            if (answer.problem != null) {
+                throw new IOException(answer.problem);
+            }
+        } while (answer.status < 200 || !answer.complete);
+        reusable = answer.keepsOpen && !read.hasRemaining();
+        return new Response(answer.status, answer.whole());
+    }
+
+    /** The part of an answer that has been read. */
+    private static final class Answer implements HttpParser.ResponseHandler {
+
+        private int status;
+        private boolean keepsOpen;
+        private byte[] body = {};
+        private int promised;
+        private int length;
+        private boolean complete = true;
+        private @Nullable String problem;
+
+        void begin() {
+            body = new byte[0];
+            promised = MAX_RESPONSE_BYTES;
+            length = 0;
+            complete = false;
+        }
+
+        @Override
+        public void startResponse(HttpVersion version, int code, String reason) {
+            status = code;
+            keepsOpen = version == HttpVersion.HTTP_1_1;
+        }
+
+        @Override
+        public void parsedHeader(HttpField field) {
+            if (field.getHeader() == HttpHeader.CONNECTION) {
+                keepsOpen &= !field.contains("close");
+            } else if (field.getHeader() == HttpHeader.CONTENT_LENGTH) {
+                expect(field.getLongValue());
+                promised = (int) Math.min(promised, field.getLongValue());
+            }
+        }
+
+        private void expect(long bytes) {
+            if (bytes > MAX_RESPONSE_BYTES) {
+                problem = "the answer is too long: " + bytes + " bytes";
+            }
+        }
+
+        @Override
+        public boolean headerComplete() {
+            return false;
+        }
+
+        @Override
+        public boolean content(ByteBuffer part) {
+            int end = length + part.remaining();
+            expect(end);
+            if (problem != null) {
+                return true;
+            }
+            if (end > body.length) {
+                body = Arrays.copyOf(body, Math.max(end, Math.min(promised, 2 * body.length)));
+            }
+            part.get(body, length, part.remaining());
+            length = end;
+            return false;
+        }
+
+        byte[] whole() {
+            return length == body.length ? body : Arrays.copyOf(body, length);
+        }
+
+        @Override
+        public boolean contentComplete() {
+            return false;
+        }
+
+        @Override
+        public boolean messageComplete() {
+            complete = true;
+            return true;
+        }
+
+        @Override
+        public void earlyEOF() {
+            problem = "the connection was closed before the answer was complete";
+        }
+
+        @Override
+        public void badMessage(HttpException failure) {
+            problem = "the answer is not valid HTTP: " + failure.getReason();
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            closable.close();
+        } catch (IOException e) {
+            reusable = false;
+        }
+    }
+}

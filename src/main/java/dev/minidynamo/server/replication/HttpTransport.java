@@ -1,0 +1,202 @@
+package dev.minidynamo.server.replication;
+
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.store.protocol.LinkFaults;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.Transport;
+import dev.minidynamo.store.protocol.WireIdentity;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+import javax.net.ssl.SSLContext;
+import dev.minidynamo.server.runtime.EventLoop;
+
+/**
+ * Sends requests to other nodes over HTTP. Each peer has one queue for cells that clients write,
+ * one for other urgent requests, such as reads and heartbeats, and one for background work. Each
+ * queue has its own thread and connection. So a peer that hangs does not delay requests to others,
+ * and hints and anti-entropy do not delay clients.
+ *
+ * <p>Every request gets exactly one reply: from the peer, or a failure if the request could not be
+ * sent or timed out. A POST whose requests have all timed out is aborted, so that a peer which
+ * continues after a pause does not receive old requests. All methods are called on the event loop.
+ */
+public final class HttpTransport implements Transport, AutoCloseable {
+
+    /** The HTTP header with a random name of the process that sends a batch. */
+    public static final String PROCESS = "Dynamo-Process";
+
+    private static final long SWEEP_MILLIS = 10;
+
+    private final NodeId self;
+    private final EventLoop loop;
+    private final Map<NodeId, Queues> peers = new TreeMap<>();
+    private final List<PendingRequest> outstanding = new ArrayList<>();
+    private final @Nullable String secret;
+    private final @Nullable SSLContext tls;
+    private final OtherRings otherRings = new OtherRings(System::nanoTime);
+    private PeerQueue.@Nullable Context context;
+    private boolean sweepArranged;
+    private boolean closed;
+
+    private record Queues(PeerQueue writes, PeerQueue reads, PeerQueue background) {
+
+        PeerQueue of(Request request, Priority priority) {
+            if (priority != Priority.CLIENT || request instanceof Request.ChangeRing) {
+                return background; // a slow answer to these must not delay clients' requests
+            }
+            return request instanceof Request.Write ? writes : reads;
+        }
+
+        Stream<PeerQueue> all() {
+            return Stream.of(writes, reads, background);
+        }
+    }
+
+    public HttpTransport(
+            NodeId self, EventLoop loop, @Nullable String secret, @Nullable SSLContext tls) {
+        this.self = self;
+        this.loop = loop;
+        this.secret = secret;
+        this.tls = tls;
+    }
+
+    /** Creates the queues to all other nodes; called before the first {@link #send}. */
+    public void connect(ClusterConfig config, WireIdentity identity, LinkFaults faults) {
+        context = new PeerQueue.Context(loop, identity, faults, otherRings, secret, tls);
+        reach(config);
+    }
+
+    /**
+     * Creates the missing queues to the members of the cluster, and closes the queues to former
+     * members.
+     */
+    public void reach(ClusterConfig config) {
+        PeerQueue.Context shared = context;
+        if (shared == null) {
+            return;
+        }
+        Map<NodeId, Queues> gone = new TreeMap<>(peers);
+        config.ids().forEach(gone::remove);
+        gone.forEach((peer, queues) -> {
+            peers.remove(peer);
+            queues.all().forEach(PeerQueue::close);
+            otherRings.forget(peer);
+        });
+        for (ClusterConfig.Member member : config.nodes()) {
+            if (!member.id().equals(self)) {
+                peers.computeIfAbsent(
+                        member.id(),
+                        _ ->
+                                new Queues(
+                                        new PeerQueue("writes", member, shared),
+                                        new PeerQueue("reads", member, shared),
+                                        new PeerQueue("background", member, shared)));
+            }
+        }
+    }
+
+    @Override
+    public void send(
+            NodeId to,
+            Request request,
+            Priority priority,
+            long timeoutMillis,
+            Consumer<Reply> onReply) {
+        long deadline = System.nanoTime() + Math.max(0, timeoutMillis) * 1_000_000L;
+        PendingRequest pending = new PendingRequest(to, request, priority, deadline, onReply);
+        Queues queues = peers.get(to);
+        if (closed || queues == null) {
+            String why = closed ? "this node is stopping" : to + " is not a member of the ring";
+            loop.execute(() -> pending.answer(new Reply.Failed(Reply.Failure.NOT_SENT, why)));
+        } else {
+            enqueue(queues.of(request, priority), pending);
+        }
+    }
+
+    /**
+     * Opens all connections with a heartbeat. {@code done} runs when every heartbeat has been
+     * answered or has failed.
+     */
+    public void warmUp(long timeoutMillis, Runnable done) {
+        List<PeerQueue> queues = queues().toList();
+        Runnable one = Scheduler.countdown(queues.size() + 1, done);
+        loop.execute(one);
+        long deadline = System.nanoTime() + timeoutMillis * 1_000_000L;
+        Request ping = new Request.Ping(System.currentTimeMillis());
+        Consumer<Reply> answered = _ -> one.run();
+        for (PeerQueue queue : queues) {
+            enqueue(queue, new PendingRequest(self, ping, Priority.CLIENT, deadline, answered));
+        }
+    }
+
+    private Stream<PeerQueue> queues() {
+        return peers.values().stream().flatMap(Queues::all);
+    }
+
+    /** Returns the traffic to each peer, and the bytes that wait to be sent to it. */
+    public Map<NodeId, Traffic> traffic() {
+        Map<NodeId, Traffic> all = new TreeMap<>();
+        peers.forEach((id, queues) ->
+                all.put(
+                        id,
+                        queues.all().map(PeerQueue::traffic).reduce(Traffic.NONE, Traffic::plus)));
+        return all;
+    }
+
+    /**
+     * Returns the peers that refuse this node's requests, because their ring has other members or
+     * settings.
+     */
+    public Set<NodeId> otherRings() {
+        return otherRings.peers();
+    }
+
+    /** Stops sending and ends the threads of the queues. */
+    @Override
+    public void close() {
+        closed = true;
+        queues().forEach(PeerQueue::close);
+    }
+
+    private void enqueue(PeerQueue queue, PendingRequest pending) {
+        if (queue.offer(pending)) {
+            outstanding.add(pending);
+            arrangeSweep();
+        } else {
+            Reply full = queue.full();
+            loop.execute(() -> pending.answer(full));
+        }
+    }
+
+    private void arrangeSweep() {
+        if (!sweepArranged && !outstanding.isEmpty()) {
+            sweepArranged = true;
+            loop.after(SWEEP_MILLIS, this::sweep);
+        }
+    }
+
+    private void sweep() {
+        long now = System.nanoTime();
+        outstanding.removeIf(PendingRequest::answered);
+        List<PendingRequest> late =
+                outstanding.stream().filter(one -> now - one.deadlineNanos >= 0).toList();
+        late.forEach(one -> one.answer(one.timedOut()));
+        if (!late.isEmpty()) {
+            queues().forEach(PeerQueue::abortIfPointless);
+        }
+        sweepArranged = false;
+        arrangeSweep();
+    }
+}

@@ -1,0 +1,177 @@
+package dev.minidynamo.server.replication;
+
+import dev.minidynamo.store.model.ClusterConfig.Member;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.BatchAnswer;
+import dev.minidynamo.store.protocol.BatchCodec;
+import dev.minidynamo.store.protocol.BatchHeader;
+import dev.minidynamo.store.protocol.MalformedMessageException;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.RequestBatch;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.UUID;
+
+import javax.net.ssl.SSLContext;
+
+/**
+ * Sends the batches of a {@link PeerQueue}, one at a time, on a thread of its own. This thread also
+ * encodes the batches and decodes the answers, to keep this work off the event loop.
+ */
+final class PeerConnection {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PeerConnection.class);
+    private static final long IDLE_NANOS = 500_000_000L;
+    private static final long BACKOFF_NANOS = 50_000_000L;
+
+    private static final UUID THIS_PROCESS = UUID.randomUUID();
+
+    private final NodeId peer;
+    private final String address;
+    private final String host;
+    private final byte[] head;
+    private final @Nullable SSLContext tls;
+
+    private volatile @Nullable HttpConnection connection;
+    private long lastUseNanos;
+    private long lastFailureNanos;
+    private @Nullable String lastFailure;
+
+    /** The result of a POST. */
+    sealed interface Result {
+
+        /**
+         * The peer answered. {@code sentBytes} is the size of the batch, {@code bytes} that of the
+         * answer.
+         */
+        record Answered(BatchAnswer answer, int sentBytes, int bytes) implements Result {}
+
+        /** There was no valid answer. Each request of the batch gets the reply {@code instead}. */
+        record Unanswered(Reply instead) implements Result {}
+    }
+
+    PeerConnection(Member peer, @Nullable String secret, @Nullable SSLContext tls) {
+        this.peer = peer.id();
+        this.address = peer.address();
+        this.host = peer.host();
+        this.tls = tls;
+        String token = secret == null ? "" : "Authorization: Bearer " + secret + "\r\n";
+        this.head =
+                ("POST /internal/batch HTTP/1.1\r\nHost: %s\r\n%s%s: %s\r\n"
+                                + "Content-Type: application/octet-stream\r\nContent-Length: ")
+                        .formatted(address, token, HttpTransport.PROCESS, THIS_PROCESS)
+                        .getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Aborts the current POST; can be called on any thread. */
+    void abort() {
+        HttpConnection open = connection;
+        if (open != null) {
+            open.close();
+        }
+    }
+
+    Result post(BatchHeader header, List<PendingRequest> requests) {
+        try {
+            HttpConnection open = connection();
+            if (open == null) {
+                String why = "no connection to " + peer + " at " + address + ": " + lastFailure;
+                return new Result.Unanswered(new Reply.Failed(Reply.Failure.UNREACHABLE, why));
+            }
+            long now = System.nanoTime();
+            List<RequestBatch.Item> items = requests.stream().map(one -> one.leftAt(now)).toList();
+            byte[] body = BatchCodec.encode(new RequestBatch(header, items));
+            HttpConnection.Response response = open.post(head, body);
+            lastUseNanos = System.nanoTime();
+            if (!open.reusable()) {
+                disconnect();
+            }
+            return understood(response, requests.size(), body.length);
+        } catch (IOException e) {
+            disconnect();
+            return broken("the connection to " + peer + " failed: " + e.getMessage());
+        } catch (MalformedMessageException e) {
+            disconnect();
+            return broken(peer + " answered with a " + e.getMessage());
+        } catch (Throwable bug) { // the thread must survive errors too
+            LOG.error("Sending a batch to {} failed because of a bug.", peer, bug);
+            disconnect();
+            return broken(String.valueOf(bug));
+        }
+    }
+
+    /** Returns the open connection or a new one, or null if the peer cannot be reached. */
+    private @Nullable HttpConnection connection() {
+        HttpConnection open = connection;
+        if (open != null) {
+            boolean idle = System.nanoTime() - lastUseNanos > IDLE_NANOS;
+            if (!open.closed() && !(idle && open.stale())) {
+                return open;
+            }
+            disconnect();
+        }
+        if (lastFailure != null && System.nanoTime() - lastFailureNanos < BACKOFF_NANOS) {
+            return null;
+        }
+        try {
+            int port = Integer.parseInt(address.substring(host.length() + 1));
+            open = HttpConnection.connect(host, port, tls);
+            lastFailure = null;
+            connection = open;
+            return open;
+        } catch (IOException e) {
+            lastFailure = String.valueOf(e.getMessage());
+            lastFailureNanos = System.nanoTime();
+            return null;
+        }
+    }
+
+    private Result understood(HttpConnection.Response response, int requests, int sentBytes)
+            throws MalformedMessageException {
+        int status = response.status();
+        if (status == 401 || status == 403) {
+            String why = peer + " refused the secret of this node (HTTP " + status + "); ";
+            return new Result.Unanswered(
+                    new Reply.Refused(
+                            Reply.Reason.UNSUPPORTED,
+                            why + "dynamo.secret must be the same on all nodes"));
+        }
+        if (status == 400) {
+            return new Result.Unanswered(
+                    new Reply.Failed(
+                            Reply.Failure.UNKNOWN_REQUEST, peer + " does not know the request"));
+        }
+        if (status != 200) {
+            return broken(peer + " answered HTTP " + status);
+        }
+        BatchAnswer answer = BatchCodec.decodeAnswer(response.body());
+        if (answer instanceof BatchAnswer.Replies(BatchHeader from, List<Reply> replies)) {
+            if (!from.sender().equals(peer)) {
+                return broken(
+                        "%s answered at the address of %s; check the addresses in nodes.json"
+                                .formatted(from.sender(), peer));
+            }
+            if (replies.size() != requests) {
+                return broken(
+                        "%s answered %d requests with %d replies"
+                                .formatted(peer, requests, replies.size()));
+            }
+        }
+        return new Result.Answered(answer, sentBytes, response.body().length);
+    }
+
+    private static Result broken(String detail) {
+        return new Result.Unanswered(new Reply.Failed(Reply.Failure.BROKEN, detail));
+    }
+
+    private void disconnect() {
+        abort();
+        connection = null;
+    }
+}

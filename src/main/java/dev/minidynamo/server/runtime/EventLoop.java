@@ -1,0 +1,240 @@
+package dev.minidynamo.server.runtime;
+
+import dev.minidynamo.store.ports.Scheduler;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.SelectableChannel;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+/**
+ * The single thread on which the whole core of a node runs. It waits for tasks, timers and sockets
+ * together, so that no other thread has to be woken to read a request or send an answer.
+ *
+ * <p>A task that throws is a bug. The loop then stops and calls {@code fatal}, which ends the
+ * process, because the state of the core is undefined. Code that handles a client's request or a
+ * peer's message runs in {@link #attempt} instead; there, only errors that would affect every later
+ * request, such as an exhausted heap, end the process.
+ */
+public final class EventLoop implements Scheduler, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(EventLoop.class);
+
+    /**
+     * The number of rounds with other work after which the tasks of {@link #whenIdle(Runnable)} run
+     * anyway.
+     */
+    private static final int MOST_BUSY_ROUNDS = 8;
+
+    private final Thread thread;
+    private final Consumer<Throwable> fatal;
+    private final Selector sockets;
+    private final LinkedBlockingQueue<Runnable> handedIn = new LinkedBlockingQueue<>();
+    private final List<Runnable> round = new ArrayList<>();
+    private final PriorityQueue<Later> timers = new PriorityQueue<>();
+    private final ArrayDeque<Runnable> whenIdle = new ArrayDeque<>();
+    private int busyRounds;
+
+    private volatile boolean waits;
+    private volatile boolean stopped;
+
+    public EventLoop(String name, Consumer<Throwable> fatal) {
+        this.fatal = fatal;
+        try {
+            this.sockets = Selector.open();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        this.thread = Thread.ofPlatform().name(name).daemon(false).unstarted(this::run);
+    }
+
+    /** Starts the thread. Tasks that were submitted earlier run first. */
+    public EventLoop start() {
+        thread.start();
+        return this;
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        handedIn.add(task);
+        if (waits) {
+            sockets.wakeup();
+        }
+    }
+
+    /**
+     * Registers a channel; called on the loop. The caller attaches a {@link Runnable} to the
+     * returned key. It runs on the loop whenever the channel is ready for an operation in the key's
+     * interest set.
+     */
+    public SelectionKey register(SelectableChannel channel) throws ClosedChannelException {
+        return channel.register(sockets, 0);
+    }
+
+    @Override
+    public boolean attempt(Runnable task) {
+        try {
+            task.run();
+            return true;
+        } catch (Exception
+                | StackOverflowError
+                | AssertionError bug) { // other errors stop the loop
+            LOG.error("A request failed because of a bug. The node continues.", bug);
+            return false;
+        }
+    }
+
+    @Override
+    public Timer after(long delayMillis, Runnable task) {
+        Later timer = new Later(System.nanoTime() + Math.max(0, delayMillis) * 1_000_000L, task);
+        if (onLoop()) {
+            timers.add(timer);
+        } else {
+            execute(() -> timers.add(timer));
+        }
+        return timer;
+    }
+
+    @Override
+    public Timer every(long periodMillis, Runnable task) {
+        AtomicBoolean cancelled = new AtomicBoolean();
+        repeat(periodMillis, task, cancelled);
+        return () -> cancelled.set(true);
+    }
+
+    private void repeat(long periodMillis, Runnable task, AtomicBoolean cancelled) {
+        after(
+                periodMillis,
+                () -> {
+                    if (!cancelled.get()) {
+                        task.run();
+                        repeat(periodMillis, task, cancelled);
+                    }
+                });
+    }
+
+    public boolean onLoop() {
+        return Thread.currentThread() == thread;
+    }
+
+    /**
+     * Runs {@code task} when the loop has nothing else to do, but at the latest after a few rounds
+     * of the loop. Called on the loop. A {@code PeerQueue} uses this to send many requests as one
+     * batch.
+     */
+    public void whenIdle(Runnable task) {
+        whenIdle.add(task);
+    }
+
+    /** Stops the thread after the current task; waiting tasks are dropped. */
+    @Override
+    public void close() {
+        stopped = true;
+        execute(() -> {}); // wakes the loop
+        if (onLoop() || !thread.isAlive()) {
+            return;
+        }
+        try {
+            thread.join(Duration.ofSeconds(5));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void run() {
+        try {
+            while (!stopped) {
+                runRound();
+            }
+            sockets.close();
+        } catch (Throwable bug) {
+            stopped = true;
+            try {
+                LOG.error("A task of the event loop failed because of a bug. The node stops.", bug);
+            } finally { // logging can fail if a class cannot be loaded
+                fatal.accept(bug);
+            }
+        }
+    }
+
+    private void runRound() throws IOException {
+        boolean idle = !awaitWork();
+        handedIn.drainTo(round);
+        for (Runnable task : round) {
+            if (!stopped) {
+                task.run();
+            }
+        }
+        round.clear();
+        long now = System.nanoTime();
+        while (!timers.isEmpty() && timers.element().dueNanos - now <= 0) {
+            timers.remove().task.run();
+        }
+        if (idle || ++busyRounds >= MOST_BUSY_ROUNDS) {
+            busyRounds = 0;
+            for (Runnable task = whenIdle.poll(); task != null; task = whenIdle.poll()) {
+                task.run();
+            }
+        }
+    }
+
+    /**
+     * Waits for a ready socket, a submitted task or a due timer, unless a task of {@link
+     * #whenIdle(Runnable)} is pending. Returns whether a socket was ready or a task was submitted.
+     */
+    private boolean awaitWork() throws IOException {
+        // Set before the queue is checked, so that execute() wakes the loop for every later task.
+        waits = true;
+        Later next = timers.peek();
+        long nanos = next == null ? Long.MAX_VALUE : next.dueNanos - System.nanoTime();
+        long millis = Math.ceilDiv(nanos, 1_000_000L);
+        int served =
+                millis > 0 && handedIn.isEmpty() && whenIdle.isEmpty()
+                        ? sockets.select(this::serve, millis)
+                        : sockets.selectNow(this::serve);
+        waits = false;
+        return served > 0 || !handedIn.isEmpty();
+    }
+
+    private void serve(SelectionKey ready) {
+        waits = false;
+        if (ready.attachment() instanceof Runnable task) {
+            attempt(task);
+        }
+    }
+
+    private final class Later implements Timer, Comparable<Later> {
+
+        private final long dueNanos;
+        private Runnable task;
+
+        Later(long dueNanos, Runnable task) {
+            this.dueNanos = dueNanos;
+            this.task = task;
+        }
+
+        @Override
+        public void cancel() {
+            task = () -> {}; // a timer that another thread created may be added after this
+            timers.remove(this);
+        }
+
+        @Override
+        public int compareTo(Later other) {
+            return Long.signum(dueNanos - other.dueNanos);
+        }
+    }
+}

@@ -1,0 +1,311 @@
+package dev.minidynamo.server.runtime;
+
+import dev.minidynamo.store.ports.Disk;
+import dev.minidynamo.store.ports.DiskFile;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The data directory of a node. It is locked while the process runs. If the user of the process
+ * owns the directory, other users get no access.
+ */
+public final class FileDisk implements Disk, AutoCloseable {
+
+    /**
+     * The position of the locked byte. It is far beyond the end of the file, because on Windows no
+     * other process can read locked bytes, and other processes must be able to read the process ID
+     * in the file.
+     */
+    private static final long LOCKED_BYTE = 1L << 40;
+
+    private static final Logger LOG = LoggerFactory.getLogger(FileDisk.class);
+
+    /** The error number EINVAL, which some file systems return if a directory is synced. */
+    private static final int INVALID_ARGUMENT = 22;
+
+    private final Path root;
+    private final FileChannel lockChannel;
+
+    private FileDisk(Path root, FileChannel lockChannel) {
+        this.root = root;
+        this.lockChannel = lockChannel;
+    }
+
+    /** Locks the directory, and creates it if it does not exist. */
+    public static FileDisk open(Path directory) throws IOException {
+        Path root = directory.toAbsolutePath().normalize();
+        makeDurably(root);
+        closeToOthers(root);
+        warnIfNotSynced(root);
+        FileChannel channel = channel(root.resolve("lock"));
+        if (tryLock(channel, root) == null) {
+            String holder = holder(channel).map(user -> " (process " + user.pid() + ")").orElse("");
+            channel.close();
+            throw new DataDirectoryInUseException(
+                    ("the data directory %s is in use by another process%s; stop that process, or"
+                                    + " give this node its own --data-dir.")
+                            .formatted(directory, holder));
+        }
+        tellWho(channel);
+        return new FileDisk(root, channel);
+    }
+
+    /** Writes the process ID to the lock file, for {@link #holder}. */
+    private static void tellWho(FileChannel channel) {
+        // The text always has the same length, so overwriting it rarely needs free space.
+        String pid = String.format(Locale.ROOT, "%-20d", ProcessHandle.current().pid());
+        try {
+            channel.write(ByteBuffer.wrap(pid.getBytes(StandardCharsets.US_ASCII)), 0);
+        } catch (IOException e) {
+            return; // A node must be able to start on a full disk.
+        }
+    }
+
+    private static FileChannel channel(Path file) throws IOException {
+        return FileChannel.open(
+                file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+    }
+
+    private static void closeToOthers(Path root) throws IOException {
+        try {
+            Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwx------"));
+        } catch (FileSystemException | UnsupportedOperationException notOurs) {
+            // Another user owns the directory, as with a container's volume, or this is Windows.
+        }
+    }
+
+    /** Creates a directory and its missing parents, and syncs the new entries to disk. */
+    private static void makeDurably(Path directory) throws IOException {
+        Path above = directory.getParent();
+        if (above != null && !Files.isDirectory(directory)) {
+            makeDurably(above);
+            Files.createDirectories(directory);
+            sync(above);
+        }
+    }
+
+    /** Returns null if another process has locked the directory, or another node of this one. */
+    private static @Nullable FileLock tryLock(FileChannel channel, Path root) throws IOException {
+        try {
+            return channel.tryLock(LOCKED_BYTE, 1, false);
+        } catch (OverlappingFileLockException heldByThisProcess) {
+            return null;
+        } catch (IOException e) {
+            channel.close();
+            throw withoutLocks(root, e);
+        }
+    }
+
+    /** Returns the error for a file system that cannot lock files, as NFS without a lock server. */
+    static IOException withoutLocks(Path root, IOException why) throws IOException {
+        return new IOException(
+                "its file system (%s) cannot lock files (%s); choose a local --data-dir"
+                        .formatted(Files.getFileStore(root).type(), why.getMessage()),
+                why);
+    }
+
+    /** Warns if the file system cannot sync directories, as with VirtualBox and CIFS. */
+    private static void warnIfNotSynced(Path root) throws IOException {
+        if (!sync(root)) {
+            LOG.warn(
+                    "The file system of {} ({}) cannot sync folders. After a power loss, new files"
+                            + " may be missing. Choose a local --data-dir.",
+                    root,
+                    Files.getFileStore(root).type());
+        }
+    }
+
+    /** Returns the process that uses a data directory, if there is one. */
+    public static Optional<ProcessHandle> user(Path directory) throws IOException {
+        Path file = directory.resolve("lock");
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        try (FileChannel channel = channel(file)) {
+            return tryLock(channel, directory) == null ? holder(channel) : Optional.empty();
+        }
+    }
+
+    /** Returns the process that the lock file names, unless it has ended. */
+    private static Optional<ProcessHandle> holder(FileChannel channel) throws IOException {
+        ByteBuffer text = ByteBuffer.allocate(20);
+        channel.read(text, 0);
+        String pid =
+                new String(text.array(), 0, text.position(), StandardCharsets.US_ASCII).strip();
+        return pid.matches("\\d{1,18}") ? ProcessHandle.of(Long.parseLong(pid)) : Optional.empty();
+    }
+
+    @Override
+    public void close() throws IOException {
+        lockChannel.close();
+    }
+
+    @Override
+    public DiskFile open(String path) throws IOException {
+        Path file = resolve(path);
+        return translating(() -> new OpenFile(file, channel(file)));
+    }
+
+    @Override
+    public boolean exists(String path) {
+        return Files.exists(resolve(path));
+    }
+
+    @Override
+    public List<String> list(String directory) throws IOException {
+        Path path = resolve(directory);
+        if (!Files.isDirectory(path)) {
+            return List.of();
+        }
+        try (Stream<Path> entries = Files.list(path)) {
+            return entries.map(entry -> String.valueOf(entry.getFileName())).sorted().toList();
+        }
+    }
+
+    @Override
+    public void createDirectories(String directory) throws IOException {
+        translating(() -> Files.createDirectories(resolve(directory)));
+    }
+
+    @Override
+    public void rename(String from, String to) throws IOException {
+        translating(() ->
+                Files.move(
+                        resolve(from),
+                        resolve(to),
+                        StandardCopyOption.ATOMIC_MOVE,
+                        StandardCopyOption.REPLACE_EXISTING));
+    }
+
+    @Override
+    public void delete(String path) throws IOException {
+        Files.deleteIfExists(resolve(path));
+    }
+
+    @Override
+    public void syncDirectory(String directory) throws IOException {
+        sync(resolve(directory));
+    }
+
+    /**
+     * Syncs a directory, except on Windows, where the journal of the file system keeps the order of
+     * changes.
+     *
+     * @return false if the file system cannot sync directories
+     */
+    static boolean sync(Path directory) throws IOException {
+        if (!directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            return true;
+        }
+        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+            channel.force(true);
+            return true;
+        } catch (IOException e) {
+            if (String.valueOf(e.getMessage()).contains(FullDisk.words(INVALID_ARGUMENT))) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    public long usableBytes() throws IOException {
+        return Files.getFileStore(root).getUsableSpace();
+    }
+
+    private Path resolve(String path) {
+        Path resolved = root.resolve(path).normalize();
+        if (!resolved.startsWith(root)) {
+            throw new IllegalArgumentException(
+                    "the path " + path + " is outside the data directory");
+        }
+        return resolved;
+    }
+
+    private interface Action<T> {
+        T run() throws IOException;
+    }
+
+    private <T> T translating(Action<T> action) throws IOException {
+        try {
+            return action.run();
+        } catch (IOException e) {
+            throw FullDisk.translated(e, root);
+        }
+    }
+
+    private record OpenFile(Path path, FileChannel channel) implements DiskFile {
+
+        @Override
+        public long size() throws IOException {
+            return channel.size();
+        }
+
+        @Override
+        public int read(long position, ByteBuffer into) throws IOException {
+            int total = 0;
+            while (into.hasRemaining()) {
+                int read = channel.read(into, position + total);
+                if (read < 0) {
+                    break;
+                }
+                total += read;
+            }
+            return total;
+        }
+
+        @Override
+        public void write(long position, ByteBuffer from) throws IOException {
+            long next = position;
+            try {
+                while (from.hasRemaining()) {
+                    next += channel.write(from, next);
+                }
+            } catch (IOException e) {
+                throw FullDisk.translated(e, path);
+            }
+        }
+
+        @Override
+        public void sync() throws IOException {
+            try {
+                channel.force(false);
+            } catch (IOException e) {
+                throw FullDisk.translatedAtSync(e);
+            }
+        }
+
+        @Override
+        public void truncate(long bytes) throws IOException {
+            try {
+                channel.truncate(bytes);
+            } catch (IOException e) {
+                throw FullDisk.translated(e, path);
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            channel.close();
+        }
+    }
+}

@@ -1,0 +1,276 @@
+package dev.minidynamo.server;
+
+import dev.minidynamo.store.coordinator.CoordinatorOptions;
+import dev.minidynamo.store.coordinator.CoordinatorPorts;
+import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Clock;
+import dev.minidynamo.store.protocol.BatchAdmission;
+import dev.minidynamo.store.protocol.BatchHeader;
+import dev.minidynamo.store.protocol.DataMark;
+import dev.minidynamo.store.protocol.LinkFaults;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.RequestHandler;
+import dev.minidynamo.store.protocol.Transport;
+import dev.minidynamo.store.protocol.WireIdentity;
+import dev.minidynamo.store.version.FreeStamps;
+import dev.minidynamo.store.version.HybridLogicalClock;
+import dev.minidynamo.server.runtime.EventLoop;
+import dev.minidynamo.server.replication.HttpTransport;
+import dev.minidynamo.server.runtime.SystemClock;
+import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.kv.KeyController;
+import dev.minidynamo.server.kv.KeyService;
+import dev.minidynamo.server.http.NodeContext;
+
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.support.GenericApplicationContext;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import dev.minidynamo.server.admin.HealthController;
+import dev.minidynamo.server.admin.LinkFaultController;
+import dev.minidynamo.server.admin.OpenApiController;
+import dev.minidynamo.server.admin.SeedController;
+import dev.minidynamo.server.http.Farewell;
+import dev.minidynamo.server.replication.BatchController;
+
+/** A node with a real web server, loop, transport and coordinator, and a replica in memory. */
+public final class TestNode implements AutoCloseable {
+
+    public static final ApiOptions.Access OPEN = new ApiOptions.Access(List.of(), null, Set.of());
+    public static final ApiOptions OPTIONS =
+            new ApiOptions(
+                    ApiOptions.Bounds.ofValues(1 << 20),
+                    ApiOptions.Times.DEFAULT,
+                    Mode.SLOPPY,
+                    OPEN);
+
+    public final MemoryReplica replica = new MemoryReplica();
+    public final LinkFaults faults = new LinkFaults(true, System::nanoTime);
+    public final EventLoop loop;
+    public final HttpTransport transport;
+    final QuorumCoordinator coordinator;
+    public final Ring ring;
+    public final ClusterConfig config;
+    public final NodeId self;
+    public final Set<NodeId> down = ConcurrentHashMap.newKeySet();
+    public final List<Throwable> bugs = new CopyOnWriteArrayList<>();
+    private final AtomicLong ahead = new AtomicLong();
+    private final ConfigurableApplicationContext context;
+
+    /** Has no {@code @Configuration}, so that the scan of a real node does not find it. */
+    @Import({
+        ApiConfiguration.class,
+        WebServerConfiguration.class,
+        Farewell.class,
+        KeyController.class,
+        KeyService.class,
+        BatchController.class,
+        HealthController.class,
+        LinkFaultController.class,
+        OpenApiController.class,
+        SeedController.class
+    })
+    static class Application {}
+
+    /** A cluster of one node. */
+    public static TestNode alone(ApiOptions options) {
+        ClusterConfig config = cluster(1);
+        return new TestNode(config, config.ids().getFirst(), options);
+    }
+
+    /** A cluster on free ports of this machine. */
+    public static ClusterConfig cluster(int nodes) {
+        List<ClusterConfig.Member> members = new ArrayList<>();
+        List<ServerSocket> held = new ArrayList<>();
+        try {
+            for (int i = 1; i <= nodes; i++) {
+                ServerSocket socket = new ServerSocket(0);
+                held.add(socket);
+                String address = "127.0.0.1:" + socket.getLocalPort();
+                members.add(new ClusterConfig.Member(new NodeId("n" + i), address, "", null));
+            }
+            for (ServerSocket socket : held) {
+                socket.close();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        int quorum = nodes / 2 + 1;
+        return new ClusterConfig("test", members, 16, nodes, quorum, quorum);
+    }
+
+    public TestNode(ClusterConfig config, NodeId self, ApiOptions options) {
+        this.config = config;
+        this.self = self;
+        this.ring = new Ring(config);
+        loop = new EventLoop("loop-" + self, bugs::add).start();
+        String secret = options.access().secrets().stream().findFirst().orElse(null);
+        transport = new HttpTransport(self, loop, secret, null);
+        Clock clock = new AdvancedClock();
+        HybridLogicalClock hlc = new HybridLogicalClock(clock, 0);
+        WireIdentity identity = identity(clock, hlc);
+        transport.connect(config, identity, faults);
+        coordinator =
+                new QuorumCoordinator(
+                        self,
+                        ring,
+                        new CoordinatorPorts(
+                                clock,
+                                loop,
+                                this::send,
+                                failureDetector(clock),
+                                new FreeStamps(self, clock, hlc),
+                                new SplittableRandom()),
+                        CoordinatorOptions.of(64 << 20));
+        String address = config.member(self).address();
+        context =
+                new SpringApplicationBuilder(Application.class)
+                        .properties(
+                                "server.port=" + address.substring(address.indexOf(':') + 1),
+                                "server.address=127.0.0.1",
+                                "spring.main.register-shutdown-hook=false")
+                        .initializers((GenericApplicationContext c) -> {
+                            c.registerBean("loop", EventLoop.class, () -> loop);
+                            c.registerBean(Clock.class, () -> clock);
+                            c.registerBean(QuorumCoordinator.class, () -> coordinator);
+                            c.registerBean(
+                                    NodeContext.class,
+                                    () ->
+                                            new NodeContext(
+                                                    self,
+                                                    ring,
+                                                    transport::otherRings,
+                                                    () -> ring.members().config()));
+                            c.registerBean(Ring.class, () -> ring);
+                            c.registerBean(ApiOptions.class, () -> options);
+                            c.registerBean(WireIdentity.class, () -> identity);
+                            c.registerBean(
+                                    BatchAdmission.class,
+                                    () ->
+                                            new BatchAdmission(
+                                                    identity,
+                                                    config.ids()::contains,
+                                                    BatchAdmission.MAX_AGE_MILLIS));
+                            c.registerBean(RequestHandler.class, () -> replica);
+                            c.registerBean(LinkFaults.class, () -> faults);
+                        })
+                        .run();
+    }
+
+    /** Lets the node believe that so much more time has passed. */
+    public void advance(Duration time) {
+        ahead.addAndGet(time.toNanos());
+    }
+
+    /** The system's clock, ahead by what the test says. */
+    private final class AdvancedClock implements Clock {
+
+        private final Clock system = new SystemClock();
+
+        @Override
+        public long wallMillis() {
+            return system.wallMillis();
+        }
+
+        @Override
+        public long monotonicNanos() {
+            return system.monotonicNanos() + ahead.get();
+        }
+    }
+
+    public int port() {
+        String address = config.member(self).address();
+        return Integer.parseInt(address.substring(address.indexOf(':') + 1));
+    }
+
+    private WireIdentity identity(Clock clock, HybridLogicalClock hlc) {
+        return new WireIdentity() {
+            @Override
+            public BatchHeader header() {
+                return new BatchHeader(
+                        self, ring.fingerprint(), hlc.last(), clock.wallMillis(), DataMark.NONE);
+            }
+
+            @Override
+            public void observe(BatchHeader peer, String process) {
+                hlc.observe(peer.timestamp());
+            }
+
+            @Override
+            public String ringDescription() {
+                return ring.describe();
+            }
+        };
+    }
+
+    private void send(
+            NodeId to,
+            Request request,
+            Transport.Priority priority,
+            long timeoutMillis,
+            Consumer<Reply> onReply) {
+        if (to.equals(self)) {
+            Consumer<Reply> once = once(onReply);
+            loop.execute(() -> replica.handle(self, request, once));
+            loop.after(
+                    timeoutMillis,
+                    () ->
+                            once.accept(
+                                    new Reply.Failed(
+                                            Reply.Failure.TIMEOUT, "the replica is silent")));
+        } else {
+            transport.send(to, request, priority, timeoutMillis, onReply);
+        }
+    }
+
+    private static Consumer<Reply> once(Consumer<Reply> onReply) {
+        boolean[] answered = {false};
+        return reply -> {
+            if (!answered[0]) {
+                answered[0] = true;
+                onReply.accept(reply);
+            }
+        };
+    }
+
+    /** Believes of each node what the test says. */
+    private FailureDetector failureDetector(Clock clock) {
+        return new FailureDetector(self, ring.nodes(), clock, loop, this::send) {
+            @Override
+            public Liveness liveness(NodeId node) {
+                return down.contains(node) ? Liveness.DOWN : Liveness.UP;
+            }
+        };
+    }
+
+    /** Ends the web server alone, in good order. */
+    public void endServing() {
+        context.close();
+    }
+
+    @Override
+    public void close() {
+        endServing();
+        transport.close();
+        loop.close();
+    }
+}

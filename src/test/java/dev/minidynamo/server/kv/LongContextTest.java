@@ -1,0 +1,63 @@
+package dev.minidynamo.server.kv;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.SiblingsCodec;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import dev.minidynamo.server.OneNodeTest;
+
+/** Each write without a read may add an entry to a cart's context until the cart is quiet. */
+class LongContextTest extends OneNodeTest {
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 1_100})
+    void aCartOfManyWritersCanBeRead(int writers) throws IOException, InterruptedException {
+        Siblings cart = Siblings.NONE;
+        for (int chain = 0; chain < writers; chain++) {
+            Version write = new Version(Version.timestampOf(1_000) + chain, node.self, chain);
+            cart = cart.including(write).adding(new Cell.Live(write, new byte[1], "a/b", 0));
+        }
+        node.replica.always = new Reply.Found(cart);
+
+        URI cartOfNode = URI.create("http://127.0.0.1:" + node.port() + "/kv/cart");
+        HttpRequest read = HttpRequest.newBuilder(cartOfNode).build();
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            var answer = client.send(read, HttpResponse.BodyHandlers.discarding());
+            assertThat(answer.statusCode()).isEqualTo(200);
+            assertThat(answer.headers().firstValue("Dynamo-Context").orElseThrow())
+                    .hasSizeBetween(100, 3_000);
+        }
+    }
+
+    /** This node keeps no siblings, so it refuses the context, but only after it has read it. */
+    @Test
+    void theLongestContextOfEarlierReleasesIsRead() throws IOException {
+        List<Version> seen = new ArrayList<>();
+        for (int chain = 0; chain < 1_630; chain++) {
+            seen.add(new Version(Version.timestampOf(1_000) + chain, node.self, chain));
+        }
+        byte[] form = SiblingsCodec.encode(new Siblings(Siblings.NOTHING, seen, List.of()));
+        String context = Base64.getUrlEncoder().withoutPadding().encodeToString(form);
+        assertThat(context).hasSizeGreaterThan(32_500);
+
+        String header = "Dynamo-Context: " + context + "\r\n";
+        assertThat(send("PUT", "/kv/" + "%01".repeat(1_024), header, new byte[1]).text())
+                .contains("this key does not use Dynamo-Context");
+    }
+}

@@ -1,0 +1,239 @@
+package dev.minidynamo.server.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.minidynamo.store.ports.DiskFile;
+import dev.minidynamo.store.ports.DiskFullException;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+class FileDiskTest {
+
+    @TempDir private Path directory;
+    private FileDisk disk;
+
+    @BeforeEach
+    void open() throws IOException {
+        disk = FileDisk.open(directory.resolve("n1"));
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        disk.close();
+    }
+
+    private static ByteBuffer text(String text) {
+        return ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    @Test
+    void whatIsWrittenIsReadBack() throws IOException {
+        try (DiskFile file = disk.open("a")) {
+            file.write(0, text("hello"));
+            file.write(10, text("world"));
+            file.sync();
+            ByteBuffer into = ByteBuffer.allocate(20);
+            assertThat(file.read(0, into)).isEqualTo(15);
+            assertThat(file.size()).isEqualTo(15);
+            assertThat(new String(into.array(), 10, 5, StandardCharsets.US_ASCII))
+                    .isEqualTo("world");
+            assertThat(file.read(15, ByteBuffer.allocate(1))).isZero();
+        }
+    }
+
+    @Test
+    void truncatingCutsAndDoesNotLengthen() throws IOException {
+        try (DiskFile file = disk.open("a")) {
+            file.write(0, text("hello"));
+            file.truncate(2);
+            assertThat(file.size()).isEqualTo(2);
+            file.truncate(200_000);
+            assertThat(file.size()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void namesAreListedInOrderAndRenamedOver() throws IOException {
+        disk.createDirectories("kv/deep");
+        for (String name : new String[] {"c", "a", "b"}) {
+            disk.open("kv/" + name).close();
+        }
+        assertThat(disk.list("kv")).containsExactly("a", "b", "c", "deep");
+        disk.rename("kv/a", "kv/b");
+        disk.delete("kv/c");
+        disk.delete("kv/c");
+        disk.syncDirectory("kv");
+        assertThat(disk.list("kv")).containsExactly("b", "deep");
+        assertThat(disk.list("none")).isEmpty();
+        assertThat(disk.exists("kv/b")).isTrue();
+        assertThat(disk.exists("kv/a")).isFalse();
+        assertThat(disk.usableBytes()).isPositive();
+    }
+
+    @Test
+    void nobodyElseMayLookIn() throws IOException {
+        assertThat(Files.getPosixFilePermissions(directory.resolve("n1")))
+                .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+    }
+
+    @Test
+    void aPathCannotLeaveTheDirectory() {
+        assertThatThrownBy(() -> disk.open("../other"))
+                .isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void aSecondNodeInTheSameProcessIsRefused() {
+        assertThatThrownBy(() -> FileDisk.open(directory.resolve("n1")))
+                .isInstanceOf(DataDirectoryInUseException.class)
+                .hasMessageContaining("is in use by another process (process ")
+                .hasMessageContaining("--data-dir");
+    }
+
+    @Test
+    void aSecondProcessIsRefused() throws IOException, InterruptedException {
+        Process other =
+                new ProcessBuilder(
+                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                Intruder.class.getName(),
+                                directory.resolve("n1").toString())
+                        .redirectErrorStream(true)
+                        .start();
+        String said = new String(other.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(other.waitFor(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(said).contains("is in use by another process (process " + ownPid() + ")");
+    }
+
+    @Test
+    void aReleasedDirectoryMayBeOpenedAgain() throws IOException {
+        disk.close();
+        disk = FileDisk.open(directory.resolve("n1"));
+        assertThat(disk.exists("lock")).isTrue();
+    }
+
+    /** As on Windows. A file system in a zip file is like it. */
+    @Test
+    void aFileSystemThatLetsNoDirectoryBeOpenedServesAsWell() throws IOException {
+        URI zip = URI.create("jar:" + directory.resolve("disk.zip").toUri());
+        try (FileSystem system = FileSystems.newFileSystem(zip, Map.of("create", "true"))) {
+            Path root = system.getPath("/data/n1");
+            try (FileDisk other = FileDisk.open(root)) {
+                assertThatThrownBy(() -> FileChannel.open(root)).isInstanceOf(IOException.class);
+                other.createDirectories("kv");
+                try (DiskFile file = other.open("kv/manifest.tmp")) {
+                    file.write(0, text("hello"));
+                    file.sync();
+                }
+                other.rename("kv/manifest.tmp", "kv/manifest");
+                other.syncDirectory("kv");
+                assertThat(other.list("kv")).containsExactly("manifest");
+            }
+        }
+    }
+
+    /** As folders of VirtualBox and CIFS do, the folders in {@code /proc} refuse to be synced. */
+    @Test
+    void aFileSystemThatCannotSyncDirectoriesServesAsWell() throws IOException {
+        Path refusing = Path.of("/proc/self");
+        assumeTrue(Files.exists(refusing));
+        assertThat(FileDisk.sync(refusing)).isFalse();
+        assertThat(FileDisk.sync(directory)).isTrue();
+    }
+
+    @Test
+    void theErrorNamesAFileSystemWithoutLocks() throws IOException {
+        assertThat(FileDisk.withoutLocks(directory, new IOException("No locks available")))
+                .hasMessageContaining("file system")
+                .hasMessageContaining(Files.getFileStore(directory).type())
+                .hasMessageContaining("local --data-dir");
+    }
+
+    /** On Windows nobody else can read the bytes that a process has locked. */
+    @Test
+    void theLockLeavesTheNameOfItsHolderReadable() throws IOException {
+        try (FileChannel channel =
+                FileChannel.open(
+                        directory.resolve("n1/lock"),
+                        StandardOpenOption.READ,
+                        StandardOpenOption.WRITE)) {
+            assertThatThrownBy(channel::tryLock).isInstanceOf(OverlappingFileLockException.class);
+            try (FileLock text = channel.tryLock(0, 20, false)) {
+                assertThat(text).isNotNull();
+            }
+        }
+    }
+
+    @Test
+    @DisplayName("A full disk is told apart from a broken one (P9)")
+    void aFullDiskIsToldApart() {
+        for (String words :
+                List.of(
+                        "No space left on device",
+                        "Disk quota exceeded",
+                        "kv/0000000001.seg: " + FullDisk.words(28))) {
+            assertThat(FullDisk.translated(new IOException(words), directory))
+                    .isInstanceOf(DiskFullException.class);
+        }
+        IOException broken = new IOException("Input/output error");
+        assertThat(FullDisk.translated(broken, directory)).isSameAs(broken);
+    }
+
+    @Test
+    @DisplayName("P10: a sync counts as a full disk only if the system says so, as NFS does")
+    void onlyTheWordsCountAtASync() {
+        assertThat(FullDisk.translatedAtSync(new IOException(FullDisk.words(122))))
+                .isInstanceOf(DiskFullException.class);
+        IOException broken = new IOException("Input/output error");
+        assertThat(FullDisk.translatedAtSync(broken)).isSameAs(broken);
+    }
+
+    @Test
+    void theSystemIsAskedHowItWordsAnError() {
+        // The words are in the system's language. Linux gives them for a write to this device.
+        Path full = Path.of("/dev/full");
+        assumeTrue(Files.exists(full));
+        assertThatThrownBy(() -> Files.write(full, new byte[1])).hasMessage(FullDisk.words(28));
+        assertThat(List.of(FullDisk.words(28), FullDisk.words(122), FullDisk.words(5)))
+                .doesNotHaveDuplicates();
+    }
+
+    private static long ownPid() {
+        return ProcessHandle.current().pid();
+    }
+
+    /** Another process that wants the same directory. */
+    static final class Intruder {
+        public static void main(String[] args) throws IOException {
+            try (FileDisk disk = FileDisk.open(Path.of(args[0]))) {
+                System.out.println("got in: " + disk.usableBytes());
+            } catch (DataDirectoryInUseException e) {
+                System.out.println(e.getMessage());
+            }
+        }
+    }
+}
