@@ -2,7 +2,7 @@ package dev.minidynamo.cli;
 
 import dev.minidynamo.client.NodeHttp;
 import dev.minidynamo.client.RingReport;
-import dev.minidynamo.dashboard.TypedKey;
+import dev.minidynamo.dashboard.console.TypedKey;
 import dev.minidynamo.server.config.StartRefused;
 
 import org.jspecify.annotations.Nullable;

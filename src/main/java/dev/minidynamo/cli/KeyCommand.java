@@ -1,6 +1,6 @@
 package dev.minidynamo.cli;
 
-import dev.minidynamo.dashboard.TypedKey;
+import dev.minidynamo.dashboard.console.TypedKey;
 
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package dev.minidynamo.cli;
 import com.fasterxml.jackson.annotation.JsonInclude;
 
 import dev.minidynamo.client.SiblingValue;
-import dev.minidynamo.dashboard.TypedKey;
+import dev.minidynamo.dashboard.console.TypedKey;
 import dev.minidynamo.server.config.StartRefused;
 
 import org.jspecify.annotations.Nullable;

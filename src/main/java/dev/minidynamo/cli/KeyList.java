@@ -1,7 +1,7 @@
 package dev.minidynamo.cli;
 
 import dev.minidynamo.client.KeyPage;
-import dev.minidynamo.dashboard.TypedKey;
+import dev.minidynamo.dashboard.console.TypedKey;
 import dev.minidynamo.server.config.StartRefused;
 
 /** Lists the keys of a cluster that begin with a prefix. */

@@ -1,7 +1,7 @@
 package dev.minidynamo.cli;
 
 import dev.minidynamo.client.MembersReport;
-import dev.minidynamo.dashboard.TypedKey;
+import dev.minidynamo.dashboard.console.TypedKey;
 
 import org.jspecify.annotations.Nullable;
 

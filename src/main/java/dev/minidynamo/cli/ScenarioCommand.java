@@ -1,6 +1,6 @@
 package dev.minidynamo.cli;
 
-import dev.minidynamo.dashboard.TypedKey;
+import dev.minidynamo.dashboard.console.TypedKey;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -2,7 +2,7 @@ package dev.minidynamo.cli;
 
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.client.RingReport;
-import dev.minidynamo.dashboard.Condition;
+import dev.minidynamo.dashboard.cluster.Condition;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 
 import org.jspecify.annotations.Nullable;

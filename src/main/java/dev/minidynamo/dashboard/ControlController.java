@@ -1,9 +1,9 @@
 package dev.minidynamo.dashboard;
 
 import dev.minidynamo.dashboard.scenario.ScenarioService;
-import dev.minidynamo.processes.ControlException;
-import dev.minidynamo.processes.LinkFault;
-import dev.minidynamo.processes.NodeControl;
+import dev.minidynamo.dashboard.process.ControlException;
+import dev.minidynamo.dashboard.process.LinkFault;
+import dev.minidynamo.dashboard.process.NodeControl;
 
 import jakarta.servlet.http.HttpServletRequest;
 
@@ -35,6 +35,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
+import dev.minidynamo.dashboard.console.KeyValueService;
+import dev.minidynamo.dashboard.control.ControlService;
+import dev.minidynamo.dashboard.live.Traffic;
 
 /**
  * Controls nodes, links and scenarios. Answers HTML forms with a redirect to the page, and other

@@ -14,7 +14,7 @@ import dev.minidynamo.server.http.MemoryBudget;
 import dev.minidynamo.server.http.Problem;
 import dev.minidynamo.server.kv.RawKey;
 import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.processes.ControlGuard;
+import dev.minidynamo.dashboard.process.ControlGuard;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -36,6 +36,8 @@ import java.util.Locale;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import dev.minidynamo.dashboard.cluster.ClusterWatch;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 
 /**
  * Passes requests for {@code /kv} on to a node that is up. The node checks their token, origin and

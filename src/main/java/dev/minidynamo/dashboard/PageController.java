@@ -3,7 +3,7 @@ package dev.minidynamo.dashboard;
 import dev.minidynamo.client.HintPage;
 import dev.minidynamo.dashboard.scenario.ScenarioService;
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.processes.ControlException;
+import dev.minidynamo.dashboard.process.ControlException;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
@@ -21,6 +21,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.ClusterWatch;
+import dev.minidynamo.dashboard.cluster.Timeline;
+import dev.minidynamo.dashboard.cluster.Words;
+import dev.minidynamo.dashboard.console.KeyValueService;
+import dev.minidynamo.dashboard.console.KvForm;
+import dev.minidynamo.dashboard.console.KvResult;
+import dev.minidynamo.dashboard.console.TypedKey;
+import dev.minidynamo.dashboard.control.ControlService;
+import dev.minidynamo.dashboard.live.EventHub;
+import dev.minidynamo.dashboard.live.LiveTable;
+import dev.minidynamo.dashboard.live.RingPicture;
+import dev.minidynamo.dashboard.live.ValueLabel;
 
 /**
  * Serves the page of the dashboard. Scripts request only the parts of the page that have changed.

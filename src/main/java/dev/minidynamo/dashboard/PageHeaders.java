@@ -1,6 +1,6 @@
 package dev.minidynamo.dashboard;
 
-import dev.minidynamo.processes.ControlGuard;
+import dev.minidynamo.dashboard.process.ControlGuard;
 
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;

@@ -11,6 +11,10 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 import java.util.NoSuchElementException;
+import dev.minidynamo.dashboard.process.ControlException;
+import dev.minidynamo.dashboard.process.Fleet;
+import dev.minidynamo.dashboard.process.NodeControl;
+import dev.minidynamo.dashboard.process.NodeProcessView;
 
 /** Lets a dashboard on another machine control an agent's node over HTTP. */
 @RestController

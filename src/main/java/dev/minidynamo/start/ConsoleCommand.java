@@ -2,8 +2,8 @@ package dev.minidynamo.start;
 
 import dev.minidynamo.client.NodeHttp;
 import dev.minidynamo.store.model.ClusterConfig;
-import dev.minidynamo.processes.ControlGuard;
-import dev.minidynamo.processes.Fleet;
+import dev.minidynamo.dashboard.process.ControlGuard;
+import dev.minidynamo.dashboard.process.Fleet;
 import dev.minidynamo.server.config.DefaultCluster;
 import dev.minidynamo.server.config.Flags;
 import dev.minidynamo.server.config.HostPort;

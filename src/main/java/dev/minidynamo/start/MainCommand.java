@@ -10,7 +10,7 @@ import dev.minidynamo.cli.NodesCommand;
 import dev.minidynamo.cli.PutCommand;
 import dev.minidynamo.cli.ScenarioCommand;
 import dev.minidynamo.cli.StatusCommand;
-import dev.minidynamo.processes.TerminalOutput;
+import dev.minidynamo.dashboard.process.TerminalOutput;
 import dev.minidynamo.server.config.Durations;
 import dev.minidynamo.server.config.FlagTable;
 import dev.minidynamo.server.config.Flags;

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import dev.minidynamo.dashboard.live.EventHub;
 
 /** The pages, and the state behind them. */
 class DashboardPageTest extends DashboardTest {

@@ -6,8 +6,8 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import dev.minidynamo.client.NodeHttp;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.processes.ControlGuard;
-import dev.minidynamo.processes.Fleet;
+import dev.minidynamo.dashboard.process.ControlGuard;
+import dev.minidynamo.dashboard.process.Fleet;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import dev.minidynamo.dashboard.cluster.ClusterWatch;
 
 /** Tests of the dashboard over HTTP, with fallbacks for the nodes. */
 @SpringBootTest(

@@ -21,9 +21,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import dev.minidynamo.dashboard.cluster.Snapshots;
 
 /** A fallback for a node that answers what the dashboard asks, without being a store. */
-final class FakeNode implements AutoCloseable {
+public final class FakeNode implements AutoCloseable {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -35,18 +36,18 @@ final class FakeNode implements AutoCloseable {
     private final List<String> all;
     private final HttpServer server;
     private final long started = System.currentTimeMillis();
-    final Map<String, byte[]> values = new ConcurrentSkipListMap<>();
-    final Map<String, String> contentTypes = new ConcurrentSkipListMap<>();
+    public final Map<String, byte[]> values = new ConcurrentSkipListMap<>();
+    public final Map<String, String> contentTypes = new ConcurrentSkipListMap<>();
     final AtomicInteger hints = new AtomicInteger();
 
     /** How many faults of links it was told. */
     final AtomicInteger rules = new AtomicInteger();
 
     /** The methods and keys of all requests for keys. */
-    final Queue<String> asked = new ConcurrentLinkedQueue<>();
+    public final Queue<String> asked = new ConcurrentLinkedQueue<>();
 
     /** Whether it refuses requests for keys. */
-    volatile boolean refuses;
+    public volatile boolean refuses;
 
     volatile boolean hintsPaused;
     volatile String liveness = "UP";
@@ -73,7 +74,7 @@ final class FakeNode implements AutoCloseable {
         server.start();
     }
 
-    String id() {
+    public String id() {
         return id;
     }
 
@@ -81,7 +82,7 @@ final class FakeNode implements AutoCloseable {
         return server.getAddress().getPort();
     }
 
-    String address() {
+    public String address() {
         return "127.0.0.1:" + port();
     }
 

@@ -5,18 +5,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Three fallbacks for nodes, on free ports. */
-final class FakeNodes implements AutoCloseable {
+public final class FakeNodes implements AutoCloseable {
 
     private final List<FakeNode> nodes = new ArrayList<>();
 
-    FakeNodes() throws IOException {
+    public FakeNodes() throws IOException {
         List<String> ids = List.of("n1", "n2", "n3");
         for (String id : ids) {
             nodes.add(new FakeNode(id, 0, ids));
         }
     }
 
-    List<FakeNode> all() {
+    public List<FakeNode> all() {
         return nodes;
     }
 

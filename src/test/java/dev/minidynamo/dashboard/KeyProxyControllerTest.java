@@ -18,8 +18,8 @@ import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 
 import dev.minidynamo.client.NodeHttp;
 import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.processes.ControlGuard;
-import dev.minidynamo.processes.ControlGuard.Guarded;
+import dev.minidynamo.dashboard.process.ControlGuard;
+import dev.minidynamo.dashboard.process.ControlGuard.Guarded;
 
 import jakarta.servlet.ServletOutputStream;
 
@@ -37,6 +37,8 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
+import dev.minidynamo.dashboard.cluster.ClusterWatch;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 
 /** What real nodes cannot be made to do on demand. {@code KeyProxyIT} has the rest. */
 class KeyProxyControllerTest {

@@ -200,6 +200,6 @@ abstract class DashboardAccess {
         assertThat(metrics).contains("\napplication_ready_time_seconds ");
         assertThat(Pattern.compile("dev\\.minidynamo[\\w.]*").matcher(metrics).results())
                 .extracting(MatchResult::group)
-                .allMatch("dev.minidynamo.dashboard.ClusterWatch"::equals);
+                .allMatch("dev.minidynamo.dashboard.cluster.ClusterWatch"::equals);
     }
 }

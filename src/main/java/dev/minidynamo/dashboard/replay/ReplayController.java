@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.replay;
 
-import dev.minidynamo.dashboard.ClusterWatch;
-import dev.minidynamo.dashboard.TypedKey;
+import dev.minidynamo.dashboard.cluster.ClusterWatch;
+import dev.minidynamo.dashboard.console.TypedKey;
 import dev.minidynamo.dashboard.replay.ReplayCache.Origin;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.replay.film.Replay;

@@ -1,14 +1,14 @@
 package dev.minidynamo.dashboard.scenario;
 
 import dev.minidynamo.client.NodeHttp;
-import dev.minidynamo.dashboard.ClusterWatch;
-import dev.minidynamo.dashboard.ControlService;
-import dev.minidynamo.dashboard.Words;
-import dev.minidynamo.processes.ControlException;
-import dev.minidynamo.processes.Fleet;
-import dev.minidynamo.processes.LinkFault;
-import dev.minidynamo.processes.NodeControl.Action;
-import dev.minidynamo.processes.NodeState;
+import dev.minidynamo.dashboard.cluster.ClusterWatch;
+import dev.minidynamo.dashboard.control.ControlService;
+import dev.minidynamo.dashboard.cluster.Words;
+import dev.minidynamo.dashboard.process.ControlException;
+import dev.minidynamo.dashboard.process.Fleet;
+import dev.minidynamo.dashboard.process.LinkFault;
+import dev.minidynamo.dashboard.process.NodeControl.Action;
+import dev.minidynamo.dashboard.process.NodeState;
 
 import org.jspecify.annotations.Nullable;
 

@@ -7,15 +7,15 @@ import dev.minidynamo.client.NodeHttp.Answer;
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.client.SiblingValue;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.dashboard.ClusterWatch;
-import dev.minidynamo.dashboard.TypedKey;
-import dev.minidynamo.dashboard.ValueFormat;
+import dev.minidynamo.dashboard.cluster.ClusterWatch;
+import dev.minidynamo.dashboard.console.TypedKey;
+import dev.minidynamo.dashboard.console.ValueFormat;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.processes.Fleet;
-import dev.minidynamo.processes.NodeControl;
-import dev.minidynamo.processes.NodeProcessView;
-import dev.minidynamo.processes.NodeState;
+import dev.minidynamo.dashboard.process.Fleet;
+import dev.minidynamo.dashboard.process.NodeControl;
+import dev.minidynamo.dashboard.process.NodeProcessView;
+import dev.minidynamo.dashboard.process.NodeState;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package dev.minidynamo.dashboard.scenario;
 
-import dev.minidynamo.dashboard.Words;
+import dev.minidynamo.dashboard.cluster.Words;
 import dev.minidynamo.dashboard.scenario.ClusterClient.Write;
-import dev.minidynamo.processes.NodeControl.Action;
+import dev.minidynamo.dashboard.process.NodeControl.Action;
 
 import java.util.Arrays;
 import java.util.Map;

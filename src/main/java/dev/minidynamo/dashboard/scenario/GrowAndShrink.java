@@ -1,6 +1,6 @@
 package dev.minidynamo.dashboard.scenario;
 
-import dev.minidynamo.dashboard.Words;
+import dev.minidynamo.dashboard.cluster.Words;
 import dev.minidynamo.dashboard.scenario.ClusterClient.Write;
 
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.scenario;
 
 import dev.minidynamo.store.ring.PreferenceList;
-import dev.minidynamo.dashboard.Words;
+import dev.minidynamo.dashboard.cluster.Words;
 import dev.minidynamo.dashboard.scenario.ClusterClient.Write;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;

@@ -3,10 +3,10 @@ package dev.minidynamo.dashboard.scenario;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 
 import dev.minidynamo.client.NodeHttp;
-import dev.minidynamo.dashboard.ClusterWatch;
-import dev.minidynamo.dashboard.ControlService;
-import dev.minidynamo.dashboard.EventHub;
-import dev.minidynamo.processes.Fleet;
+import dev.minidynamo.dashboard.cluster.ClusterWatch;
+import dev.minidynamo.dashboard.control.ControlService;
+import dev.minidynamo.dashboard.live.EventHub;
+import dev.minidynamo.dashboard.process.Fleet;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Autowired;

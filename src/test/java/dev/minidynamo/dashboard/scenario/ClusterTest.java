@@ -19,16 +19,16 @@ import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 
 import dev.minidynamo.client.Json;
 import dev.minidynamo.client.NodeHttp;
-import dev.minidynamo.dashboard.ClusterWatch;
-import dev.minidynamo.dashboard.ControlService;
-import dev.minidynamo.dashboard.EventHub;
-import dev.minidynamo.dashboard.Reports;
-import dev.minidynamo.dashboard.Timeline;
-import dev.minidynamo.dashboard.Traffic;
+import dev.minidynamo.dashboard.cluster.ClusterWatch;
+import dev.minidynamo.dashboard.control.ControlService;
+import dev.minidynamo.dashboard.live.EventHub;
+import dev.minidynamo.dashboard.cluster.Reports;
+import dev.minidynamo.dashboard.cluster.Timeline;
+import dev.minidynamo.dashboard.live.Traffic;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.processes.Fleet;
-import dev.minidynamo.processes.NodeState;
+import dev.minidynamo.dashboard.process.Fleet;
+import dev.minidynamo.dashboard.process.NodeState;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -3,14 +3,14 @@ package dev.minidynamo.dashboard.scenario;
 import dev.minidynamo.client.KeyLookup;
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.dashboard.Reports;
+import dev.minidynamo.dashboard.cluster.Reports;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.processes.NodeControl;
-import dev.minidynamo.processes.NodeControl.Action;
-import dev.minidynamo.processes.NodeProcessView;
-import dev.minidynamo.processes.NodeState;
+import dev.minidynamo.dashboard.process.NodeControl;
+import dev.minidynamo.dashboard.process.NodeControl.Action;
+import dev.minidynamo.dashboard.process.NodeProcessView;
+import dev.minidynamo.dashboard.process.NodeState;
 
 import org.jspecify.annotations.Nullable;
 

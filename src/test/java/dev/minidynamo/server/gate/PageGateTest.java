@@ -7,7 +7,7 @@ import dev.minidynamo.dashboard.PageHeaders;
 
 import dev.minidynamo.server.http.RawHttp;
 import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.processes.ControlGuard;
+import dev.minidynamo.dashboard.process.ControlGuard;
 
 import jakarta.servlet.http.HttpServletRequest;
 

@@ -1,0 +1,379 @@
+package dev.minidynamo.dashboard.cluster;
+
+import dev.minidynamo.client.NodeReport;
+import dev.minidynamo.store.ring.PreferenceList;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.dashboard.copies.ClusterCopies;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.ClusterConfig.Member;
+import dev.minidynamo.store.model.NodeId;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The state of the cluster at one moment, as the dashboard sees it. Determines which requests the
+ * cluster can serve.
+ *
+ * <p>A write needs any W nodes with space on their disks, and a read any R nodes, because fallbacks
+ * stand in for a key's replicas. But only the replicas have the values that were written before a
+ * failure, so a read also needs at least one replica of the key. Therefore the key with the fewest
+ * available replicas determines how many more nodes may fail. An owner that has not received its
+ * data yet is not an available replica.
+ *
+ * @param nodes the members in the order in which they joined, then the nodes that have not joined
+ *     yet
+ */
+public record ClusterSnapshot(
+        long atMillis,
+        Ring ring,
+        List<NodeSnapshot> nodes,
+        List<Link> links,
+        ClusterCopies copies) {
+
+    /** Creates a snapshot that knows nothing about copies. */
+    public ClusterSnapshot(long atMillis, Ring ring, List<NodeSnapshot> nodes, List<Link> links) {
+        this(atMillis, ring, nodes, links, ClusterCopies.NONE);
+    }
+
+    /**
+     * A fault on the link between two nodes, as one of them reports it. The fault ends by itself at
+     * {@code untilMillis}.
+     */
+    public record Link(String a, String b, NodeReport.Link fault, long untilMillis) {
+
+        public static Link cut(String a, String b) {
+            return new Link(a, b, NodeReport.Link.CUT, 0);
+        }
+
+        public boolean joins(String x, String y) {
+            return (a.equals(x) && b.equals(y)) || (a.equals(y) && b.equals(x));
+        }
+
+        public boolean cuts(String x, String y) {
+            return fault.drop() && joins(x, y);
+        }
+    }
+
+    public ClusterConfig config() {
+        return ring.members().config();
+    }
+
+    /**
+     * Returns the configuration of the cluster with all nodes that the page shows: the members, and
+     * the nodes that have not joined yet.
+     */
+    public ClusterConfig shown() {
+        List<Member> all = new ArrayList<>(config().nodes());
+        nodes.stream()
+                .map(NodeSnapshot::view)
+                .filter(node -> !ring.members().contains(node.id()))
+                .forEach(node -> all.add(new Member(node.id(), node.address(), "", null)));
+        return config().withNodes(all);
+    }
+
+    private Stream<NodeSnapshot> members() {
+        return nodes.stream().filter(node -> ring.members().contains(node.view().id()));
+    }
+
+    private Stream<NodeSnapshot> healthy() {
+        return nodes.stream().filter(NodeSnapshot::healthy);
+    }
+
+    /**
+     * Returns the nodes that answer reads and can coordinate requests of clients: the healthy
+     * nodes, and those whose disks are full.
+     */
+    private Stream<NodeSnapshot> readers() {
+        return nodes.stream().filter(NodeSnapshot::reads);
+    }
+
+    private Stream<NodeSnapshot> writers() {
+        return running()
+                .filter(node -> node.healthy() || node.condition() == Condition.CUT_OFF)
+                .filter(node -> !node.report().store().log().spaceShort());
+    }
+
+    public long up() {
+        return healthy().count();
+    }
+
+    public long hintsFor(String node) {
+        return nodes.stream().mapToLong(keeper -> keeper.report().hintsFor(node)).sum();
+    }
+
+    /** Returns the nodes that keep hints for {@code node}. */
+    public List<String> keepersFor(String node) {
+        return nodes.stream()
+                .filter(keeper -> keeper.report().hintsFor(node) > 0)
+                .map(NodeSnapshot::id)
+                .toList();
+    }
+
+    public List<String> shortOfMemory() {
+        return nodes.stream()
+                .filter(node -> node.report().store().isMemoryShort())
+                .map(NodeSnapshot::id)
+                .toList();
+    }
+
+    /**
+     * Whether the last comparisons of anti-entropy say how many keys differ. They do not while
+     * nodes may miss writes, or have not compared their copies.
+     */
+    public boolean isDivergenceKnown() {
+        return up() == nodes.size()
+                && links.isEmpty()
+                && hints() == 0
+                && copies.differing() == 0
+                && catchingUp().isEmpty()
+                && (nodes.size() == 1 || nodes.stream().allMatch(NodeSnapshot::compares));
+    }
+
+    /** Returns the number of keys on the node that has most of them. */
+    public long keys() {
+        return nodes.stream().mapToLong(node -> node.report().store().liveKeys()).max().orElse(0);
+    }
+
+    public long hints() {
+        return nodes.stream().mapToLong(node -> hintsFor(node.id())).sum();
+    }
+
+    /**
+     * Returns the number that the button <i>Heal all</i> shows: members that are starting, paused,
+     * down or unknown, and links that are cut or slow.
+     */
+    public long faults() {
+        return members().filter(node -> node.condition().stopped()).count() + links.size();
+    }
+
+    /**
+     * Returns the members that disagree with this dashboard about the ring: their ring has the same
+     * epoch, but other contents. Members with an older ring are not included, because they will
+     * adopt the newer one.
+     */
+    public List<String> onAnotherRing() {
+        String own = Long.toHexString(ring.fingerprint());
+        return members()
+                .filter(node -> node.answering() && !own.equals(node.report().ringFingerprint()))
+                .filter(node -> node.report().ringEpoch() == ring.members().changes())
+                .map(NodeSnapshot::id)
+                .toList();
+    }
+
+    /** Returns the members that have not received all data of the partitions that they own. */
+    public List<NodeSnapshot> catchingUp() {
+        return members().filter(node -> !node.report().pending().isEmpty()).toList();
+    }
+
+    /**
+     * Returns the nodes of {@code among} that {@code node} can reach, including itself. Omits nodes
+     * that are leaving the ring or are not members.
+     */
+    private List<NodeId> reached(NodeSnapshot node, Stream<NodeSnapshot> among) {
+        return among.filter(other -> ring.members().staying().contains(other.view().id()))
+                .filter(other -> links.stream().noneMatch(link -> link.cuts(node.id(), other.id())))
+                .filter(other -> !node.report().misses(other.id()))
+                .map(other -> other.view().id())
+                .toList();
+    }
+
+    public boolean takesWrites() {
+        return readers().anyMatch(node -> reached(node, healthy()).size() >= config().w());
+    }
+
+    /** Returns the nodes that answer the dashboard, even if other nodes cannot reach them. */
+    public Stream<NodeSnapshot> running() {
+        return nodes.stream().filter(node -> node.answering() && !node.condition().stopped());
+    }
+
+    /**
+     * Returns the running nodes that refuse writes, because they reach too few other nodes. Nodes
+     * that are cut off from the majority can still store the writes of their own side.
+     */
+    public List<String> refusingWrites() {
+        return running()
+                .filter(node -> reached(node, writers()).size() < config().w())
+                .map(NodeSnapshot::id)
+                .toList();
+    }
+
+    public List<String> takingWrites() {
+        List<String> refusing = refusingWrites();
+        return running().map(NodeSnapshot::id).filter(id -> !refusing.contains(id)).toList();
+    }
+
+    /**
+     * Returns the running members that {@code node} cannot reach, such as after a network split.
+     */
+    public List<String> hiddenFrom(String node) {
+        List<NodeId> reached =
+                node(node).map(from -> reached(from, nodes.stream())).orElse(List.of());
+        return running()
+                .filter(other -> ring.members().staying().contains(other.view().id()))
+                .filter(other -> !reached.isEmpty() && !reached.contains(other.view().id()))
+                .map(NodeSnapshot::id)
+                .toList();
+    }
+
+    public boolean answersReads() {
+        return readers().anyMatch(node -> reached(node, readers()).size() >= config().r());
+    }
+
+    /** Whether there is a node through which every stored key can be read. */
+    public boolean readsEveryKey() {
+        Set<List<NodeId>> holders = holders();
+        return readers().anyMatch(node -> spareForReads(node, holders) >= 0);
+    }
+
+    /**
+     * Returns every set of nodes that the ring assigns to some key, each set once. Includes new
+     * owners that have not received their data yet.
+     */
+    private Set<List<NodeId>> owners() {
+        return ring.preferenceLists().stream()
+                .map(PreferenceList::primaries)
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    /**
+     * Returns {@link #owners} and, for each partition whose data is still moving, the set of those
+     * owners that already have the data.
+     */
+    private Set<List<NodeId>> holders() {
+        Map<NodeId, BitSet> pending = new HashMap<>();
+        BitSet any = new BitSet();
+        BitSet none = new BitSet();
+        for (NodeSnapshot node : catchingUp()) {
+            pending.put(node.view().id(), node.report().pending());
+            any.or(node.report().pending());
+        }
+        Set<List<NodeId>> holders = owners();
+        any.stream()
+                .mapToObj(partition ->
+                        ring.preferenceList(partition).primaries().stream()
+                                .filter(node -> !pending.getOrDefault(node, none).get(partition))
+                                .toList())
+                .filter(there -> !there.isEmpty())
+                .forEach(holders::add);
+        return holders;
+    }
+
+    /**
+     * Returns how many of the nodes that {@code node} reaches can fail, whichever they are, while
+     * every key can still be read through {@code node}. The result is negative if some key cannot
+     * be read now.
+     */
+    private int spareForReads(NodeSnapshot node, Set<List<NodeId>> holders) {
+        List<NodeId> reached = reached(node, readers());
+        long replicasOfWorstKey =
+                holders.stream()
+                        .mapToLong(key -> reached.stream().filter(key::contains).count())
+                        .min()
+                        .orElse(0);
+        return Math.min(reached.size() - config().r(), (int) replicasOfWorstKey - 1);
+    }
+
+    private int spare(NodeSnapshot node, Set<List<NodeId>> holders) {
+        int forWrites = reached(node, healthy()).size() - config().w();
+        return Math.min(forWrites, spareForReads(node, holders));
+    }
+
+    /**
+     * Returns how many more nodes can fail, whichever they are, while every key can still be read
+     * and written. The result is negative if some key cannot be read or written now.
+     */
+    public int spare() {
+        return spare(holders());
+    }
+
+    /**
+     * Returns the value that {@link #spare()} will have once all owners have received their data.
+     */
+    public int spareThen() {
+        return spare(owners());
+    }
+
+    /**
+     * Returns how many nodes can fail, whichever they are, while every key can still be read and
+     * written. {@code holders} has the sets of nodes that store the keys.
+     *
+     * <p>If any k nodes fail, at least one of the k + 1 nodes with the highest {@code spare(node)}
+     * is left. This node has lost at most k of the nodes that it reached, so it still serves all
+     * keys if its {@code spare(node)} is at least k.
+     */
+    private int spare(Set<List<NodeId>> holders) {
+        List<Integer> spares =
+                readers()
+                        .map(node -> spare(node, holders))
+                        .sorted(Comparator.reverseOrder())
+                        .toList();
+        int failed = 0;
+        while (failed < spares.size() && spares.get(failed) >= failed) {
+            failed++;
+        }
+        return failed == 0 && !spares.isEmpty() ? spares.getFirst() : failed - 1;
+    }
+
+    /**
+     * Returns how many more nodes must be up, whichever they are, until every key can be read and
+     * written.
+     */
+    public int missing() {
+        int ownersThatMeetEachKey = ring.members().staying().size() - config().n() + 1;
+        int needed = Math.max(ownersThatMeetEachKey, Math.max(config().r(), config().w()));
+        int most = readers().mapToInt(node -> reached(node, healthy()).size()).max().orElse(0);
+        return Math.max(1, needed - most);
+    }
+
+    /** Whether writes are served now, but would not be without this node. */
+    public boolean losesWritesWithout(String node) {
+        List<NodeSnapshot> others = nodes.stream().filter(one -> !one.id().equals(node)).toList();
+        return takesWrites() && !new ClusterSnapshot(atMillis, ring, others, links).takesWrites();
+    }
+
+    /** Whether writes are served now, but would not be with these links cut. */
+    public boolean losesWritesWith(List<Link> cuts) {
+        List<Link> all = Stream.concat(links.stream(), cuts.stream()).toList();
+        return takesWrites() && !new ClusterSnapshot(atMillis, ring, nodes, all).takesWrites();
+    }
+
+    /** Returns the cuts that separate the first half of the members from the others. */
+    public List<Link> split() {
+        List<String> ids = members().map(NodeSnapshot::id).toList();
+        List<String> others = ids.subList(ids.size() / 2, ids.size());
+        return ids.stream()
+                .limit(ids.size() / 2)
+                .flatMap(a -> others.stream().map(b -> Link.cut(a, b)))
+                .toList();
+    }
+
+    /**
+     * Returns the nodes that can answer requests about the whole cluster, such as for a list of all
+     * keys. These are the healthy nodes, because a node that is cut off knows only its own data. If
+     * no node is healthy, returns all nodes that answer.
+     */
+    public List<NodeSnapshot> toAsk() {
+        List<NodeSnapshot> answering = nodes.stream().filter(NodeSnapshot::answering).toList();
+        List<NodeSnapshot> healthy = answering.stream().filter(NodeSnapshot::healthy).toList();
+        return healthy.isEmpty() ? answering : healthy;
+    }
+
+    public Optional<NodeSnapshot> node(String id) {
+        return nodes.stream().filter(node -> node.id().equals(id)).findFirst();
+    }
+
+    /** Whether this node answers the dashboard, even if other nodes cannot reach it. */
+    public boolean runs(String id) {
+        return node(id).filter(NodeSnapshot::answering).isPresent();
+    }
+}

@@ -1,0 +1,397 @@
+package dev.minidynamo.dashboard.control;
+
+import dev.minidynamo.client.Json;
+import dev.minidynamo.client.NodeHttp;
+import dev.minidynamo.client.NodeHttp.Answer;
+import dev.minidynamo.client.NodeHttp.Body;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot.Link;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.dashboard.process.ControlException;
+import dev.minidynamo.dashboard.process.Fleet;
+import dev.minidynamo.dashboard.process.LinkFault;
+import dev.minidynamo.dashboard.process.NodeControl;
+import dev.minidynamo.dashboard.process.NodeControl.Action;
+import dev.minidynamo.dashboard.process.NodeProcessView;
+import dev.minidynamo.dashboard.process.NodeState;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+
+import tools.jackson.databind.JsonNode;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.ClusterWatch;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.cluster.Timeline;
+import dev.minidynamo.dashboard.cluster.Words;
+import dev.minidynamo.dashboard.live.EventHub;
+
+/** Carries out actions on nodes, ring and links, and shows their effects on every open page. */
+@Service
+public final class ControlService {
+
+    public static final String ANTI_ENTROPY = "/admin/anti-entropy";
+    public static final String HINTS = "/admin/hints";
+
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration CHANGING = Duration.ofSeconds(10);
+    private static final Duration JOINING = Duration.ofSeconds(100);
+
+    private final Fleet fleet;
+    private final NodeHttp http;
+    private final EventHub hub;
+    private final ClusterWatch watch;
+    private final Timeline timeline;
+    private final AtomicBoolean healing = new AtomicBoolean();
+
+    public ControlService(
+            Fleet fleet, NodeHttp http, EventHub hub, ClusterWatch watch, Timeline timeline) {
+        this.fleet = fleet;
+        this.http = http;
+        this.hub = hub;
+        this.watch = watch;
+        this.timeline = timeline;
+        watch.onSnapshot(this::tellWhenHealed);
+    }
+
+    /** Whether this action would make the cluster refuse writes, even if only during a restart. */
+    public boolean stopsWrites(String node, Action action) {
+        return action != Action.RESUME && watch.snapshot().losesWritesWithout(node);
+    }
+
+    public boolean stopsWrites(LinkFault fault) {
+        Link cut = Link.cut(fault.a().value(), fault.b().value());
+        return fault.drop() && watch.snapshot().losesWritesWith(List.of(cut));
+    }
+
+    /** Carries out an action, waits for its effect, and returns a sentence about the result. */
+    public String act(String node, Action action) {
+        NodeId id = fleet.node(new NodeId(node)).id();
+        hub.doing(node, action.doing);
+        if (watch.snapshot().runs(node)) { // the table shows these copies while the node is away
+            watch.askForCopies(fleet.node(id).view());
+        }
+        try {
+            Long pid = fleet.act(id, action).pid();
+            return node + action.done + (pid == null ? "." : " (process " + pid + ").");
+        } finally {
+            hub.doing(node, "");
+            watch.lookSoon();
+        }
+    }
+
+    /** Makes a node run {@code snapshot} or {@code compact}; returns its sentence about it. */
+    public String maintain(String node, String command) {
+        String address = fleet.node(new NodeId(node)).view().address();
+        try {
+            Answer answer = http.send("POST", address, "/admin/" + command, null, CHANGING);
+            JsonNode result = answer.as(JsonNode.class);
+            if (!answer.ok() || result == null) {
+                throw new ControlException(answer.refusal(node));
+            }
+            return node + ": " + result.path("outcome").asString("Done.");
+        } catch (IOException e) {
+            throw new ControlException(node + " did not answer in time.", e);
+        } finally {
+            watch.lookSoon();
+        }
+    }
+
+    public String nextName() {
+        return fleet.nextName(watch.snapshot().config()).value();
+    }
+
+    public RingPlan planToAdd() {
+        ClusterSnapshot now = watch.snapshot();
+        return RingPlan.join(now, fleet.nextName(now.config()));
+    }
+
+    public RingPlan planToRemove(String id) {
+        try {
+            return RingPlan.leave(watch.snapshot(), member(id));
+        } catch (IllegalArgumentException e) {
+            throw new ControlException(e.getMessage() + ".", e);
+        }
+    }
+
+    private NodeId member(String id) {
+        NodeId node = new NodeId(id);
+        if (!isMember(node)) {
+            throw new NoSuchElementException("The cluster has no node " + id + ".");
+        }
+        return node;
+    }
+
+    private boolean isMember(NodeId node) {
+        return watch.snapshot().ring().members().contains(node);
+    }
+
+    /**
+     * Starts a node and waits until it has joined the ring. If {@code id} is empty, the node gets
+     * the next free name.
+     */
+    public String add(String id) {
+        ClusterSnapshot now = watch.snapshot();
+        NodeId name = id.isEmpty() ? fleet.nextName(now.config()) : new NodeId(id);
+        List<String> missing = missing(now);
+        if (!missing.isEmpty()) { // all members must agree to a change of the ring
+            throw new ControlException(
+                    "A node can join only while all others are up, but "
+                            + Words.list(missing)
+                            + ".");
+        }
+        NodeControl node = fleet.add(now.config(), name);
+        watch.lookSoon();
+        await(() -> isMember(name) || !node.view().state().running());
+        if (!isMember(name)) {
+            fleet.dismiss(node);
+            node.stop();
+            watch.lookSoon();
+            String note = node.view().note();
+            throw new ControlException(
+                    name
+                            + " did not join"
+                            + (note.isEmpty() ? ". See its log for the reason." : ". " + note));
+        }
+        timeline.add(
+                name.value(), "membership", "joined", "joined the ring and is getting its keys");
+        return name + " has joined the ring and is getting its share of the keys.";
+    }
+
+    public String growTo(int count) {
+        int now;
+        while ((now = watch.snapshot().config().nodes().size()) < count) {
+            add("");
+            // It takes a moment until the new node is seen as up. Before that, add() refuses.
+            await(() -> missing(watch.snapshot()).isEmpty());
+        }
+        return "The cluster has " + now + " nodes now. Each gets its share of the keys.";
+    }
+
+    public List<String> addresses() {
+        return watch.snapshot().config().nodes().stream()
+                .map(ClusterConfig.Member::address)
+                .toList();
+    }
+
+    private static List<String> missing(ClusterSnapshot now) {
+        return now.nodes().stream()
+                .filter(node -> !node.reads())
+                .map(node -> node.id() + " is " + node.condition().word())
+                .toList();
+    }
+
+    private static void await(BooleanSupplier condition) {
+        long deadline = System.nanoTime() + JOINING.toNanos();
+        while (!condition.getAsBoolean() && System.nanoTime() < deadline) {
+            LockSupport.parkNanos(50_000_000);
+        }
+    }
+
+    /**
+     * Makes a member hand over its data, leave the ring and end. With {@code dead}, removes the
+     * member immediately, without its data.
+     */
+    public String remove(String id, boolean dead) {
+        leave("/admin/ring/nodes/" + member(id) + (dead ? "?dead=true" : ""));
+        watch.lookSoon();
+        String text =
+                dead
+                        ? "was removed for good; the others restore its copies"
+                        : "hands over its data, then ends";
+        timeline.add(id, "membership", dead ? "removed" : "leaves", text);
+        return dead
+                ? id + " was removed from the ring. The others restore its copies."
+                : id + " is leaving: it hands over its data, then ends.";
+    }
+
+    /**
+     * Sends a request that removes a member of the ring. Throws an exception with the reason if the
+     * node that gets the request refuses it or does not answer.
+     */
+    private void leave(String path) {
+        List<NodeSnapshot> nodes = watch.snapshot().toAsk();
+        if (nodes.isEmpty()) {
+            throw new ControlException("No node answers.");
+        }
+        NodeProcessView asked = nodes.getFirst().view();
+        try {
+            Answer answer = http.send("DELETE", asked.address(), path, null, CHANGING);
+            if (!answer.ok()) {
+                throw new ControlException(answer.refusal(asked.id().value()));
+            }
+        } catch (IOException e) {
+            throw new ControlException(asked.id() + " did not answer in time.", e);
+        }
+    }
+
+    /** Cuts or slows a link for some time; returns a sentence about the result. */
+    public String disturb(LinkFault fault) {
+        put(fault);
+        String words =
+                fault.drop()
+                        ? "is cut for " + fault.seconds() + " s"
+                        : "is slowed by %d ms and loses %d %% of its messages for %d s"
+                                .formatted(
+                                        fault.delayMillis(), fault.lossPercent(), fault.seconds());
+        String kind = fault.drop() ? "link cut" : "link slow";
+        timeline.add(fault.a().value(), "links", kind, "link to " + fault.b() + " " + words);
+        watch.lookSoon();
+        return "The link between " + fault.a() + " and " + fault.b() + " " + words + ".";
+    }
+
+    /**
+     * Sets the fault of a link on both of its nodes, and replaces an earlier fault. Fails only if
+     * neither node accepts the fault, because one node disturbs both directions.
+     */
+    private void put(LinkFault fault) {
+        NodeProcessView a = fleet.node(fault.a()).view();
+        NodeProcessView b = fleet.node(fault.b()).view();
+        String failure = tellOfLinks("POST", a, rule(b, fault));
+        String other = tellOfLinks("POST", b, rule(a, fault));
+        if (failure != null && other != null) {
+            throw new ControlException(failure + " " + other);
+        }
+    }
+
+    private static Body rule(NodeProcessView peer, LinkFault fault) {
+        Map<String, Object> rule =
+                Map.of(
+                        "peer", peer.id(),
+                        "drop", fault.drop(),
+                        "delayMillis", fault.delayMillis(),
+                        "lossPercent", fault.lossPercent(),
+                        "seconds", fault.seconds());
+        return Body.of("application/json", Json.MAPPER.writeValueAsString(rule));
+    }
+
+    /** Ends the faults of all links; returns a sentence for each node that did not confirm it. */
+    public List<String> mendLinks() {
+        List<String> failures = new ArrayList<>();
+        for (NodeProcessView node : fleet.views()) {
+            String failure = tellOfLinks("DELETE", node, null);
+            if (failure != null
+                    && node.state() != NodeState.STARTING) { // a new process has no faults
+                failures.add(failure);
+            }
+        }
+        return failures;
+    }
+
+    /**
+     * Sends a request about link faults to a node. Returns null if the node accepted it, or else
+     * the reason.
+     */
+    private @Nullable String tellOfLinks(String method, NodeProcessView node, @Nullable Body rule) {
+        try {
+            Answer answer = http.send(method, node.address(), "/admin/links", rule, PATIENCE);
+            if (answer.ok()) {
+                return null;
+            }
+            return answer.status() == 404
+                    ? node.id() + " was started without fault injection."
+                    : node.id() + " refused the fault with status " + answer.status() + ".";
+        } catch (IOException e) {
+            return node.id() + " did not answer.";
+        }
+    }
+
+    public boolean splitStopsWrites() {
+        ClusterSnapshot now = watch.snapshot();
+        return now.losesWritesWith(now.split());
+    }
+
+    /**
+     * Splits the network into two halves for ten minutes, or until the user heals it. Returns a
+     * sentence about the result.
+     */
+    public String split() {
+        ClusterSnapshot now = watch.snapshot();
+        now.split().stream()
+                .filter(link ->
+                        now.runs(link.a())
+                                || now.runs(link.b())) // put() fails if neither of the nodes runs
+                .forEach(link -> put(LinkFault.cut(link.a(), link.b())));
+        String words = ends(now, Link::a) + " on one side, " + ends(now, Link::b) + " on the other";
+        timeline.add("all", "links", "network split", words);
+        watch.lookSoon();
+        return "The network is split: " + words + ".";
+    }
+
+    private static String ends(ClusterSnapshot now, Function<Link, String> end) {
+        return Words.list(now.split().stream().map(end).distinct().toList());
+    }
+
+    public String healAll() {
+        List<String> failures = endFaults();
+        healing.set(failures.isEmpty());
+        watch.lookSoon();
+        if (!failures.isEmpty()) {
+            throw new ControlException(String.join(" ", failures));
+        }
+        return "Everything is being healed.";
+    }
+
+    private void tellWhenHealed(ClusterSnapshot snapshot) {
+        if (snapshot.faults() == 0 && healing.compareAndSet(true, false)) {
+            timeline.add("all", "process", "heal all", "all faults have ended");
+        }
+    }
+
+    /**
+     * Ends all faults and the temporary settings of scenarios. Returns a sentence for each that
+     * could not be ended. Nodes of the first version have no temporary settings; the same request
+     * gives them the default settings.
+     */
+    public List<String> endFaults() {
+        List<String> failures = new ArrayList<>();
+        for (NodeProcessView seen : fleet.views()) {
+            try {
+                NodeControl node = fleet.node(seen.id());
+                switch (node.view().state()) {
+                    case PAUSED -> node.act(Action.RESUME);
+                    case KILLED, CRASHED, STOPPED -> node.act(Action.RESTART);
+                    case STARTING, UP, UNKNOWN -> {}
+                }
+            } catch (NoSuchElementException left) {
+                // The node has left the cluster.
+            } catch (ControlException e) {
+                failures.add(String.valueOf(e.getMessage()));
+            }
+        }
+        failures.addAll(mendLinks());
+        failures.addAll(tellNodes("POST", ANTI_ENTROPY, "{\"enabled\":true,\"seconds\":0}"));
+        failures.addAll(tellNodes("POST", HINTS, "{\"paused\":false,\"seconds\":0}"));
+        return failures;
+    }
+
+    /** Sends a request to all running nodes; returns a sentence for each that did not accept it. */
+    public List<String> tellNodes(String method, String path, String json) {
+        List<String> failures = new ArrayList<>();
+        Body body = Body.of("application/json", json);
+        for (NodeProcessView node : fleet.views()) {
+            if (node.state() == NodeState.UP) {
+                try {
+                    Answer answer = http.send(method, node.address(), path, body, PATIENCE);
+                    if (!answer.ok()) {
+                        failures.add(answer.refusal(node.id().value()));
+                    }
+                } catch (IOException e) {
+                    failures.add(node.id() + " did not answer a request to " + path + ".");
+                }
+            }
+        }
+        return failures;
+    }
+}

@@ -1,0 +1,312 @@
+package dev.minidynamo.dashboard.process;
+
+import dev.minidynamo.store.model.NodeId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * The process of one node on this machine, as a state machine. {@link Fleet} calls {@link #tick} at
+ * short intervals.
+ *
+ * <p>The state is what this class observes. If another program pauses the process, the state is
+ * paused; if another program kills the process, the state is crashed. A crashed node is restarted
+ * after a delay, which doubles with each restart from {@value #FIRST_BACKOFF_MILLIS} ms to {@value
+ * #LAST_BACKOFF_MILLIS} ms. These nodes are not restarted:
+ *
+ * <ul>
+ *   <li>a node that the user killed
+ *   <li>a node that ended with exit status 1 or 2 and has never been up, because it would fail
+ *       again
+ *   <li>a node that ended with exit status 0, which means that it has left the ring
+ * </ul>
+ *
+ * <p>A node that was paused with {@link #act} resumes after {@link #LONGEST_PAUSE}. A node that
+ * another program paused does not resume by itself.
+ */
+public final class NodeProcess implements NodeControl {
+
+    static final long FIRST_BACKOFF_MILLIS = 500;
+    static final long LAST_BACKOFF_MILLIS = 30_000;
+    static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
+    private static final long STABLE_MILLIS = 30_000;
+
+    /** Exit statuses above this value mean that a signal ended the process. */
+    private static final int SIGNALS = 128;
+
+    private static final Duration GRACE = Duration.ofSeconds(8);
+    private static final Duration OBSERVE = Duration.ofSeconds(5);
+
+    /** The objects that a process needs; {@code log} receives each line of its output. */
+    record Surroundings(
+            OperatingSystem system,
+            Predicate<String> answers,
+            Duration longestPause,
+            BiConsumer<NodeId, String> log,
+            Consumer<AgentEvent> events) {}
+
+    private final LaunchPlan plan;
+    private final Surroundings around;
+    private final OperatingSystem system;
+    private volatile NodeProcessView view;
+    private @Nullable Process process;
+    private @Nullable ProcessOutput output;
+
+    /** The state that the user wants: up, stopped or killed. */
+    private NodeState wish = NodeState.STOPPED;
+
+    private long startedMillis;
+    private long backoffMillis = FIRST_BACKOFF_MILLIS;
+    private int restarts;
+    private boolean everUp;
+
+    /** The time at which a pause by the user ends. Every change of the state resets this time. */
+    private long resumeAtMillis = Long.MAX_VALUE;
+
+    /** Whether the current process has answered a health check. */
+    private boolean answered;
+
+    private @Nullable Integer exitStatus;
+
+    NodeProcess(LaunchPlan plan, Surroundings around) {
+        this.plan = plan;
+        this.around = around;
+        this.system = around.system();
+        this.view = viewOf(NodeState.STOPPED, "");
+    }
+
+    @Override
+    public NodeProcessView view() {
+        return view;
+    }
+
+    private NodeProcessView viewOf(NodeState state, String note) {
+        return new NodeProcessView(
+                plan.id(),
+                plan.address(),
+                state,
+                process == null ? null : Long.valueOf(process.pid()),
+                System.currentTimeMillis(),
+                exitStatus,
+                restarts,
+                note,
+                system.canPause());
+    }
+
+    private void enter(NodeState next, String note, String text) {
+        view = viewOf(next, note);
+        resumeAtMillis = Long.MAX_VALUE;
+        around.events().accept(new AgentEvent(view.sinceMillis(), id(), next, text));
+    }
+
+    @Override
+    public synchronized void start() {
+        wish = NodeState.UP;
+        if (process == null) {
+            spawn();
+        }
+    }
+
+    /** Stops the process cleanly, or with SIGKILL if it is paused or does not end in time. */
+    @Override
+    public synchronized void stop() {
+        wish = NodeState.STOPPED;
+        Process current = process;
+        if (current != null) {
+            if (view.state() != NodeState.PAUSED) {
+                askToEnd(current);
+                boolean _ = hasEnded(current, GRACE);
+            }
+            endForcibly(current);
+        }
+    }
+
+    /**
+     * Asks the process to end. On systems without SIGTERM, such as Windows, closes the standard
+     * input of the node instead; the node then ends.
+     */
+    private static void askToEnd(Process current) {
+        try {
+            if (current.supportsNormalTermination()) {
+                current.destroy();
+            } else {
+                current.getOutputStream().close();
+            }
+        } catch (IOException e) {
+            current.destroyForcibly();
+        }
+    }
+
+    @Override
+    public synchronized NodeProcessView act(Action action) {
+        switch (action) {
+            case KILL -> {
+                Process current = expectRunning("killed");
+                wish = NodeState.KILLED;
+                endForcibly(current);
+            }
+            case RESTART -> {
+                stop();
+                backoffMillis = FIRST_BACKOFF_MILLIS;
+                start();
+            }
+            case PAUSE -> {
+                Process current = expectRunning("paused");
+                if (!system.canPause()) {
+                    throw new ControlException(
+                            id() + " cannot be paused, because this system has no SIGSTOP.");
+                }
+                signal(current, NodeState.PAUSED);
+                resumeAtMillis = System.currentTimeMillis() + around.longestPause().toMillis();
+            }
+            case RESUME -> {
+                if (process == null || view.state() != NodeState.PAUSED) {
+                    throw new ControlException(is() + ", not paused.");
+                }
+                signal(process, runningOn());
+            }
+        }
+        return view;
+    }
+
+    private String is() {
+        return id() + " is " + view.state().word();
+    }
+
+    private Process expectRunning(String verb) {
+        if (process == null) {
+            throw new ControlException(is() + ", so it cannot be " + verb + ".");
+        }
+        return process;
+    }
+
+    /** Pauses or resumes the process with a signal, and waits until the process has reacted. */
+    private void signal(Process current, NodeState goal) {
+        boolean stop = goal == NodeState.PAUSED;
+        String name = stop ? "STOP" : "CONT";
+        try {
+            system.signal(name, current.pid());
+        } catch (IOException e) {
+            throw new ControlException(
+                    id() + " could not be sent SIG" + name + ": " + e.getMessage(), e);
+        }
+        long deadline = System.nanoTime() + OBSERVE.toNanos();
+        while (system.stopped(current.pid()).orElse(stop) != stop) {
+            if (System.nanoTime() > deadline) {
+                throw new ControlException(id() + " did not react to the signal in time.");
+            }
+            LockSupport.parkNanos(5_000_000);
+        }
+        if (view.state() != goal) {
+            enter(goal, "", stop ? "was paused" : "was resumed");
+        }
+    }
+
+    /** Returns the state of a resumed process: starting if it has never answered, otherwise up. */
+    private NodeState runningOn() {
+        return answered ? NodeState.UP : NodeState.STARTING;
+    }
+
+    @Override
+    public synchronized void tick() {
+        Process current = process;
+        if (current == null) {
+            restartIfDue();
+        } else if (!current.isAlive()) {
+            ended(current);
+        } else if (view.state() == NodeState.PAUSED) {
+            // macOS does not report whether a process is paused. There, an answer shows that
+            // it runs again.
+            if (!system.stopped(current.pid()).orElseGet(() -> !answers())) {
+                enter(runningOn(), "", "was resumed");
+            } else if (System.currentTimeMillis() >= resumeAtMillis) {
+                signal(current, runningOn());
+            }
+        } else if (system.stopped(current.pid()).orElse(false)) {
+            enter(NodeState.PAUSED, "", "was paused");
+        } else if (view.state() == NodeState.STARTING && answers()) {
+            answered = true;
+            everUp = true;
+            double seconds = (System.currentTimeMillis() - startedMillis) / 1000.0;
+            String text = "is up after %.1f s, pid %d".formatted(seconds, current.pid());
+            enter(NodeState.UP, "", text);
+        }
+    }
+
+    private boolean answers() {
+        return around.answers().test(plan.address());
+    }
+
+    private void restartIfDue() {
+        long waited = System.currentTimeMillis() - view.sinceMillis();
+        if (view.state() == NodeState.CRASHED && wish == NodeState.UP && waited >= backoffMillis) {
+            backoffMillis = Math.min(backoffMillis * 2, LAST_BACKOFF_MILLIS);
+            restarts++;
+            spawn();
+        }
+    }
+
+    private void spawn() {
+        startedMillis = System.currentTimeMillis();
+        answered = false;
+        try {
+            Process fresh = system.spawn(plan.command().get());
+            process = fresh;
+            enter(NodeState.STARTING, "", "is starting, pid " + fresh.pid());
+            output =
+                    new ProcessOutput(
+                            fresh, "log-" + id(), line -> around.log().accept(id(), line));
+        } catch (IOException e) {
+            enter(NodeState.CRASHED, "It could not be started: " + e.getMessage(), "did not start");
+        }
+    }
+
+    private void endForcibly(Process current) {
+        current.destroyForcibly();
+        if (!hasEnded(current, OBSERVE)) {
+            throw new ControlException(id() + " did not end after SIGKILL.");
+        }
+        ended(current);
+    }
+
+    private static boolean hasEnded(Process current, Duration atMost) {
+        try {
+            return current.waitFor(atMost);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private void ended(Process current) {
+        process = null;
+        int status = current.exitValue();
+        exitStatus = status;
+        String how = "ended by itself, exit status " + status;
+        String why = status >= SIGNALS || output == null ? "" : output.reason();
+        if (System.currentTimeMillis() - startedMillis >= STABLE_MILLIS) {
+            backoffMillis = FIRST_BACKOFF_MILLIS;
+        }
+        if (wish == NodeState.KILLED) {
+            enter(NodeState.KILLED, "", "was killed");
+        } else if (wish == NodeState.STOPPED) {
+            enter(NodeState.STOPPED, "", "is stopped");
+        } else if (status == 0) {
+            wish = NodeState.STOPPED;
+            enter(NodeState.STOPPED, "It has left the ring.", "has left the ring and ended");
+        } else if (!everUp && (status == 1 || status == 2)) {
+            wish = NodeState.STOPPED;
+            String told = why.isEmpty() ? ". See its log for the reason." : ": " + why;
+            enter(NodeState.CRASHED, "It could not start" + told, how);
+        } else {
+            String told = why.isEmpty() ? "; it is" : ": " + why + " It is";
+            enter(NodeState.CRASHED, "It " + how + told + " started again.", how);
+        }
+    }
+}

@@ -1,0 +1,402 @@
+package dev.minidynamo.dashboard.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.minidynamo.ExternalProgram;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.dashboard.process.NodeControl.Action;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+
+/** Real processes, real signals. */
+class NodeProcessTest {
+
+    private static final Duration SOON = Duration.ofSeconds(20);
+
+    private final List<String> lines = new CopyOnWriteArrayList<>();
+    private final List<AgentEvent> events = new CopyOnWriteArrayList<>();
+    private final OperatingSystem system = new OperatingSystem();
+    private final NodeProcess node = process("echo hello; exec sleep 600");
+
+    private NodeProcess process(String script) {
+        return new NodeProcess(
+                new LaunchPlan(
+                        new NodeId("n1"), "127.0.0.1:1", () -> List.of("/bin/sh", "-c", script)),
+                surroundings(NodeProcess.LONGEST_PAUSE));
+    }
+
+    private NodeProcess.Surroundings surroundings(Duration longestPause) {
+        return surroundings(system, address -> true, longestPause);
+    }
+
+    private NodeProcess.Surroundings surroundings(
+            OperatingSystem system, Predicate<String> answers, Duration longestPause) {
+        return new NodeProcess.Surroundings(
+                system, answers, longestPause, (id, line) -> lines.add(line), events::add);
+    }
+
+    /** A process that ends at the end of its input. */
+    private static LaunchPlan patient() {
+        return new LaunchPlan(new NodeId("n2"), "127.0.0.1:1", () -> List.of("cat"));
+    }
+
+    @BeforeAll
+    static void findTheShell() {
+        ExternalProgram.SHELL.require();
+    }
+
+    @AfterEach
+    void stop() {
+        node.stop();
+    }
+
+    private ProcessHandle up() {
+        node.start();
+        awaitState(node, NodeState.UP);
+        return handle(node);
+    }
+
+    private static ProcessHandle handle(NodeControl control) {
+        Long pid = control.view().pid();
+        assertThat(pid).isNotNull();
+        return ProcessHandle.of(pid).orElseThrow();
+    }
+
+    private static void awaitState(NodeProcess process, NodeState state) {
+        await().atMost(SOON)
+                .pollInterval(Duration.ofMillis(20))
+                .until(() -> {
+                    process.tick();
+                    return process.view().state() == state;
+                });
+    }
+
+    @Test
+    void aStartedNodeIsUpOnceItAnswersAndItsLinesAreForwarded() {
+        up();
+        await().atMost(SOON).until(() -> lines.contains("hello"));
+        assertThat(events)
+                .extracting(AgentEvent::state)
+                .containsExactly(NodeState.STARTING, NodeState.UP);
+    }
+
+    @Test
+    void killIsSigkillAndTheNodeStaysDown() {
+        ProcessHandle before = up();
+
+        NodeProcessView view = node.act(Action.KILL);
+
+        assertThat(view.state()).isEqualTo(NodeState.KILLED);
+        assertThat(view.exitStatus()).isEqualTo(128 + 9);
+        assertThat(view.pid()).isNull();
+        assertThat(before.isAlive()).isFalse();
+        node.tick();
+        assertThat(node.view().state()).isEqualTo(NodeState.KILLED);
+        assertThatThrownBy(() -> node.act(Action.KILL))
+                .isInstanceOf(ControlException.class)
+                .hasMessage("n1 is killed, so it cannot be killed.");
+    }
+
+    @Test
+    void aNodeThatHasLeftTheRingIsNotStartedAgain() {
+        NodeProcess leaving = process("exit 0");
+        leaving.start();
+        awaitState(leaving, NodeState.STOPPED);
+        await().during(Duration.ofMillis(NodeProcess.FIRST_BACKOFF_MILLIS * 2))
+                .atMost(SOON)
+                .until(() -> {
+                    leaving.tick();
+                    return leaving.view().state() == NodeState.STOPPED;
+                });
+        assertThat(leaving.view().note()).isEqualTo("It has left the ring.");
+    }
+
+    @Test
+    void pauseIsSigstopAndResumeLetsTheSameProcessRunOn() {
+        ProcessHandle process = up();
+
+        assertThat(node.act(Action.PAUSE).state()).isEqualTo(NodeState.PAUSED);
+        assertThat(system.stopped(process.pid())).contains(true);
+
+        assertThat(node.act(Action.RESUME).state()).isEqualTo(NodeState.UP);
+        assertThat(system.stopped(process.pid())).contains(false);
+        assertThat(handle(node).pid()).isEqualTo(process.pid());
+        assertThatThrownBy(() -> node.act(Action.RESUME)).hasMessage("n1 is up, not paused.");
+    }
+
+    @Test
+    void aNodeThatIsPausedWhileItStartsIsStartingAgainWhenItRunsOn() {
+        NodeProcess silent =
+                new NodeProcess(
+                        patient(),
+                        surroundings(system, address -> false, NodeProcess.LONGEST_PAUSE));
+        silent.start();
+        silent.act(Action.PAUSE);
+
+        assertThat(silent.act(Action.RESUME).state()).isEqualTo(NodeState.STARTING);
+        silent.stop();
+    }
+
+    @Test
+    void aProcessThatSomebodyElseStoppedIsShownAsPaused() throws Exception {
+        ProcessHandle process = up();
+        system.signal("STOP", process.pid());
+        awaitState(node, NodeState.PAUSED);
+        system.signal("CONT", process.pid());
+        awaitState(node, NodeState.UP);
+    }
+
+    @Test
+    void restartEndsAPausedProcessAndStartsAFreshOne() {
+        ProcessHandle before = up();
+        node.act(Action.PAUSE);
+
+        assertThat(node.act(Action.RESTART).state()).isEqualTo(NodeState.STARTING);
+
+        assertThat(before.isAlive()).isFalse();
+        awaitState(node, NodeState.UP);
+        assertThat(handle(node).pid()).isNotEqualTo(before.pid());
+    }
+
+    @Test
+    void aNodeThatSomebodyElseKilledIsShownAsCrashedAndStartedAgain() {
+        ProcessHandle before = up();
+        before.destroyForcibly();
+
+        awaitState(node, NodeState.CRASHED);
+        assertThat(node.view().note())
+                .isEqualTo("It ended by itself, exit status 137; it is started again.");
+        awaitState(node, NodeState.UP);
+        assertThat(node.view().restarts()).isEqualTo(1);
+    }
+
+    @Test
+    void theReasonThatAProcessGivesForItsEndIsShown(@TempDir Path folder) {
+        String script =
+                """
+                [ -e %1$s/second ] && echo 'mini-dynamo: nodes.json is not JSON.' && exit 2
+                touch %1$s/second; echo first; exec sleep 600
+                """;
+        NodeProcess failing = process(script.formatted(folder));
+        failing.start();
+        awaitState(failing, NodeState.UP);
+        await().atMost(SOON).until(() -> lines.contains("first"));
+        failing.act(Action.RESTART);
+        awaitState(failing, NodeState.CRASHED);
+        assertThat(failing.view().note())
+                .isEqualTo(
+                        "It ended by itself, exit status 2: nodes.json is not JSON. It is started"
+                                + " again.");
+        failing.stop();
+    }
+
+    @Test
+    void aNodeThatRefusesItsFirstStartIsNotStartedAgain() {
+        NodeProcess refusing =
+                new NodeProcess(
+                        new LaunchPlan(
+                                new NodeId("n1"),
+                                "127.0.0.1:1",
+                                () -> List.of("/bin/sh", "-c", "exit 2")),
+                        surroundings(system, address -> false, NodeProcess.LONGEST_PAUSE));
+        refusing.start();
+        awaitState(refusing, NodeState.CRASHED);
+        assertThat(refusing.view().exitStatus()).isEqualTo(2);
+        assertThat(refusing.view().note())
+                .isEqualTo("It could not start. See its log for the reason.");
+        await().during(Duration.ofMillis(NodeProcess.FIRST_BACKOFF_MILLIS * 2))
+                .atMost(SOON)
+                .until(() -> {
+                    refusing.tick();
+                    return refusing.view().state() == NodeState.CRASHED;
+                });
+    }
+
+    @Test
+    void aPauseThatNobodyEndsEndsByItself() {
+        NodeProcess paused =
+                new NodeProcess(
+                        new LaunchPlan(
+                                new NodeId("n2"), "127.0.0.1:1", () -> List.of("sleep", "600")),
+                        surroundings(Duration.ZERO));
+        paused.start();
+        awaitState(paused, NodeState.UP);
+        paused.act(Action.PAUSE);
+        awaitState(paused, NodeState.UP);
+        paused.stop();
+        assertThat(events)
+                .extracting(AgentEvent::state)
+                .containsExactly(
+                        NodeState.STARTING,
+                        NodeState.UP,
+                        NodeState.PAUSED,
+                        NodeState.UP,
+                        NodeState.STOPPED);
+    }
+
+    /** Whoever stopped the process by a signal of his own lets it run on himself. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPauseOfSomebodyElseDoesNotEndByItself(boolean afterOneOfThePage) throws Exception {
+        Duration longest = Duration.ofMillis(500);
+        NodeProcess stopped = new NodeProcess(patient(), surroundings(longest));
+        stopped.start();
+        awaitState(stopped, NodeState.UP);
+        if (afterOneOfThePage) {
+            stopped.act(Action.PAUSE);
+            system.signal("CONT", handle(stopped).pid());
+            awaitState(stopped, NodeState.UP);
+        }
+        system.signal("STOP", handle(stopped).pid());
+        awaitState(stopped, NodeState.PAUSED);
+        await().during(longest.multipliedBy(2))
+                .atMost(SOON)
+                .until(() -> {
+                    stopped.tick();
+                    return stopped.view().state() == NodeState.PAUSED;
+                });
+        stopped.stop();
+    }
+
+    /** As on Windows: to end a process is to kill it, and nothing can stop one for a while. */
+    @Test
+    void withoutSignalsANodeEndsAtTheEndOfItsInputAndCannotBePaused() {
+        OperatingSystem windows =
+                new OperatingSystem() {
+                    @Override
+                    Process spawn(List<String> command) throws IOException {
+                        return new WindowsProcess(super.spawn(command));
+                    }
+
+                    @Override
+                    boolean canPause() {
+                        return false;
+                    }
+                };
+        NodeProcess process =
+                new NodeProcess(
+                        patient(),
+                        surroundings(windows, address -> true, NodeProcess.LONGEST_PAUSE));
+        process.start();
+        awaitState(process, NodeState.UP);
+        assertThat(process.view().pausable()).isFalse();
+        assertThatThrownBy(() -> process.act(Action.PAUSE))
+                .hasMessage("n2 cannot be paused, because this system has no SIGSTOP.");
+
+        process.stop();
+
+        assertThat(process.view().state()).isEqualTo(NodeState.STOPPED);
+        assertThat(process.view().exitStatus()).as("ended in order").isZero();
+    }
+
+    /** As on macOS, which has no /proc. */
+    @Test
+    void whereTheSystemDoesNotTellWhoIsStoppedTheSignalsAndTheAnswersDo() throws IOException {
+        AtomicBoolean answers = new AtomicBoolean(true);
+        OperatingSystem silent =
+                new OperatingSystem() {
+                    @Override
+                    Optional<Boolean> stopped(long pid) {
+                        return Optional.empty();
+                    }
+                };
+        NodeProcess process =
+                new NodeProcess(
+                        patient(),
+                        surroundings(silent, address -> answers.get(), NodeProcess.LONGEST_PAUSE));
+        process.start();
+        awaitState(process, NodeState.UP);
+        answers.set(false);
+        assertThat(process.act(Action.PAUSE).state()).isEqualTo(NodeState.PAUSED);
+        process.tick();
+        assertThat(process.view().state()).isEqualTo(NodeState.PAUSED);
+        assertThat(process.act(Action.RESUME).state()).isEqualTo(NodeState.UP);
+
+        process.act(Action.PAUSE);
+        system.signal("CONT", handle(process).pid()); // by somebody else
+        answers.set(true);
+        awaitState(process, NodeState.UP);
+        process.stop();
+    }
+
+    @Test
+    void aProgramThatDoesNotExistIsACrashWithItsReason() {
+        NodeProcess missing =
+                new NodeProcess(
+                        new LaunchPlan(
+                                new NodeId("n2"), "127.0.0.1:1", () -> List.of("/no/such/program")),
+                        surroundings(NodeProcess.LONGEST_PAUSE));
+        missing.start();
+        awaitState(missing, NodeState.CRASHED);
+        missing.stop();
+        assertThat(missing.view().state()).isIn(NodeState.STOPPED, NodeState.CRASHED);
+    }
+
+    /** A process of which Java says what it says on Windows, where SIGTERM is SIGKILL. */
+    private static final class WindowsProcess extends Process {
+
+        private final Process real;
+
+        WindowsProcess(Process real) {
+            this.real = real;
+        }
+
+        @Override
+        public boolean supportsNormalTermination() {
+            return false;
+        }
+
+        @Override
+        public void destroy() {
+            real.destroyForcibly();
+        }
+
+        @Override
+        public OutputStream getOutputStream() {
+            return real.getOutputStream();
+        }
+
+        @Override
+        public InputStream getInputStream() {
+            return real.getInputStream();
+        }
+
+        @Override
+        public InputStream getErrorStream() {
+            return real.getErrorStream();
+        }
+
+        @Override
+        public int waitFor() throws InterruptedException {
+            return real.waitFor();
+        }
+
+        @Override
+        public int exitValue() {
+            return real.exitValue();
+        }
+
+        @Override
+        public long pid() {
+            return real.pid();
+        }
+    }
+}
