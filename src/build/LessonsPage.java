@@ -1,11 +1,11 @@
-import dev.minidynamo.dashboard.simulate.SimulateController;
-import dev.minidynamo.simulator.recording.Recording;
-import dev.minidynamo.simulator.timemachine.Lesson;
-import dev.minidynamo.simulator.timemachine.Lessons;
-import dev.minidynamo.simulator.timemachine.Puzzle;
-import dev.minidynamo.simulator.timemachine.Puzzles;
-import dev.minidynamo.simulator.timemachine.Rule;
-import dev.minidynamo.simulator.timemachine.TimeMachine;
+import dev.minidynamo.teaching.web.lessons.SimulateController;
+import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.lessons.Lesson;
+import dev.minidynamo.teaching.lessons.Lessons;
+import dev.minidynamo.teaching.exercises.Puzzle;
+import dev.minidynamo.teaching.exercises.Puzzles;
+import dev.minidynamo.teaching.exercises.Rule;
+import dev.minidynamo.teaching.TimeMachine;
 
 import org.thymeleaf.context.Context;
 import org.thymeleaf.spring6.SpringTemplateEngine;

@@ -1,8 +1,8 @@
 package dev.minidynamo.browser;
 
-import dev.minidynamo.simulator.timemachine.Odds;
-import dev.minidynamo.simulator.timemachine.TimeMachine;
-import dev.minidynamo.simulator.timemachine.VisitorRule;
+import dev.minidynamo.teaching.Odds;
+import dev.minidynamo.teaching.TimeMachine;
+import dev.minidynamo.teaching.exercises.VisitorRule;
 
 import org.teavm.jso.JSExport;
 

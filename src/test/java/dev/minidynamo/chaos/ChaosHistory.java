@@ -1,7 +1,7 @@
 package dev.minidynamo.chaos;
 
 import dev.minidynamo.it.RealCluster;
-import dev.minidynamo.simulator.sim.OneCopy;
+import dev.minidynamo.teaching.simulator.OneCopy;
 
 import java.math.BigInteger;
 import java.util.ArrayList;

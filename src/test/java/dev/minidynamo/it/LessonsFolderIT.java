@@ -12,8 +12,8 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.SimpleFileServer;
 
 import dev.minidynamo.ExternalProgram;
-import dev.minidynamo.simulator.timemachine.Lessons;
-import dev.minidynamo.simulator.timemachine.TimeMachine;
+import dev.minidynamo.teaching.lessons.Lessons;
+import dev.minidynamo.teaching.TimeMachine;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

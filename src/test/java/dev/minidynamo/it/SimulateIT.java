@@ -13,11 +13,11 @@ import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.BoundingBox;
 import com.microsoft.playwright.options.ReducedMotion;
 
-import dev.minidynamo.simulator.sim.Part;
-import dev.minidynamo.simulator.timemachine.Lesson;
-import dev.minidynamo.simulator.timemachine.Lessons;
-import dev.minidynamo.simulator.timemachine.Puzzles;
-import dev.minidynamo.simulator.timemachine.ToldTest;
+import dev.minidynamo.teaching.simulator.Part;
+import dev.minidynamo.teaching.lessons.Lesson;
+import dev.minidynamo.teaching.lessons.Lessons;
+import dev.minidynamo.teaching.exercises.Puzzles;
+import dev.minidynamo.teaching.lessons.ToldTest;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;

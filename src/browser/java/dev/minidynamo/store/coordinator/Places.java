@@ -1,7 +1,7 @@
 package dev.minidynamo.store.coordinator;
 
-import dev.minidynamo.simulator.timemachine.Rule;
-import dev.minidynamo.simulator.timemachine.VisitorRule;
+import dev.minidynamo.teaching.exercises.Rule;
+import dev.minidynamo.teaching.exercises.VisitorRule;
 
 import java.util.List;
 import java.util.function.Predicate;

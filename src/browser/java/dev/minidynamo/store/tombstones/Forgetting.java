@@ -1,8 +1,8 @@
 package dev.minidynamo.store.tombstones;
 
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.simulator.timemachine.Rule;
-import dev.minidynamo.simulator.timemachine.VisitorRule;
+import dev.minidynamo.teaching.exercises.Rule;
+import dev.minidynamo.teaching.exercises.VisitorRule;
 
 import java.util.ArrayList;
 import java.util.List;

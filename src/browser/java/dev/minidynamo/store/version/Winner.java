@@ -3,8 +3,8 @@ package dev.minidynamo.store.version;
 import dev.minidynamo.store.model.Bytes;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.simulator.timemachine.Rule;
-import dev.minidynamo.simulator.timemachine.VisitorRule;
+import dev.minidynamo.teaching.exercises.Rule;
+import dev.minidynamo.teaching.exercises.VisitorRule;
 
 import java.util.Comparator;
 

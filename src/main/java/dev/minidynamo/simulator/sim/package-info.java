@@ -3,7 +3,7 @@
  * wrong clocks. One seed determines the whole run.
  *
  * <p>It does not check the results itself, but passes all events to a {@link
- * dev.minidynamo.simulator.sim.ClusterObserver}. Nodes in production do not use this package.
+ * dev.minidynamo.teaching.simulator.ClusterObserver}. Nodes in production do not use this package.
  */
 @NullMarked
 package dev.minidynamo.simulator.sim;

@@ -2,7 +2,7 @@ package dev.minidynamo.teaching.course;
 
 import static dev.minidynamo.teaching.course.CoursePromise.PLAIN_MESSAGES;
 
-import dev.minidynamo.simulator.sim.SimLoop;
+import dev.minidynamo.teaching.simulator.SimLoop;
 
 import java.util.HashMap;
 import java.util.List;

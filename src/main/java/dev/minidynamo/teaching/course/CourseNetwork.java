@@ -4,7 +4,7 @@ import static dev.minidynamo.teaching.course.CoursePromise.NO_ENDLESS_LOOPS;
 import static dev.minidynamo.teaching.course.CoursePromise.PLAIN_MESSAGES;
 
 import dev.minidynamo.store.ports.Scheduler;
-import dev.minidynamo.simulator.sim.SimRandom;
+import dev.minidynamo.teaching.simulator.SimRandom;
 
 import org.jspecify.annotations.Nullable;
 

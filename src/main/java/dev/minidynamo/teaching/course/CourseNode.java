@@ -1,6 +1,6 @@
 package dev.minidynamo.teaching.course;
 
-import dev.minidynamo.simulator.sim.SimRandom;
+import dev.minidynamo.teaching.simulator.SimRandom;
 
 import org.jspecify.annotations.Nullable;
 

@@ -11,7 +11,7 @@ import static dev.minidynamo.teaching.course.CourseAction.Kind.PUT;
 import static dev.minidynamo.teaching.course.CourseAction.Kind.SLOW_DOWN;
 import static dev.minidynamo.teaching.course.CourseAction.Kind.START;
 
-import dev.minidynamo.simulator.sim.SimRandom;
+import dev.minidynamo.teaching.simulator.SimRandom;
 import dev.minidynamo.teaching.course.CourseAction.Kind;
 
 import java.util.ArrayList;

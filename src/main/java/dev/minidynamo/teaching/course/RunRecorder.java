@@ -1,6 +1,6 @@
 package dev.minidynamo.teaching.course;
 
-import static dev.minidynamo.simulator.recording.Recording.CLIENT;
+import static dev.minidynamo.teaching.recording.Recording.CLIENT;
 import static dev.minidynamo.teaching.course.CourseCluster.KEYS;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -9,15 +9,15 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.replay.film.Reel;
-import dev.minidynamo.replay.film.Replay;
-import dev.minidynamo.simulator.recording.Changes;
-import dev.minidynamo.simulator.recording.Finding;
-import dev.minidynamo.simulator.recording.NodeState;
-import dev.minidynamo.simulator.recording.Recording;
-import dev.minidynamo.simulator.recording.Told;
-import dev.minidynamo.simulator.recording.VersionBook;
-import dev.minidynamo.simulator.recording.Words;
+import dev.minidynamo.teaching.replay.Reel;
+import dev.minidynamo.teaching.replay.Replay;
+import dev.minidynamo.teaching.recording.Changes;
+import dev.minidynamo.teaching.recording.Finding;
+import dev.minidynamo.teaching.recording.NodeState;
+import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.recording.Told;
+import dev.minidynamo.teaching.recording.VersionBook;
+import dev.minidynamo.teaching.recording.Words;
 import dev.minidynamo.teaching.course.CourseNode.Copy;
 
 import org.jspecify.annotations.Nullable;

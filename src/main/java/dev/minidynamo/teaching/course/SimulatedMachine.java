@@ -3,7 +3,7 @@ package dev.minidynamo.teaching.course;
 import static java.util.Objects.requireNonNull;
 
 import dev.minidynamo.store.ports.Scheduler;
-import dev.minidynamo.simulator.sim.SimLife;
+import dev.minidynamo.teaching.simulator.SimLife;
 import dev.minidynamo.teaching.course.CourseNode.Copy;
 import dev.minidynamo.teaching.course.CourseNode.Hint;
 

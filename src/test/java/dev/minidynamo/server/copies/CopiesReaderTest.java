@@ -21,9 +21,9 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
 import dev.minidynamo.server.http.OnLoop;
-import dev.minidynamo.simulator.sim.ClusterObserver;
-import dev.minidynamo.simulator.sim.Shape;
-import dev.minidynamo.simulator.sim.SimNode;
+import dev.minidynamo.teaching.simulator.ClusterObserver;
+import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.simulator.sim.checks.SimScript;
 import dev.minidynamo.store.storage.wal.LogLayout;
 

@@ -6,7 +6,7 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.simulator.sim.SimDisk;
+import dev.minidynamo.teaching.simulator.SimDisk;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

@@ -7,8 +7,8 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Transport.Priority;
-import dev.minidynamo.simulator.sim.SimLoop;
-import dev.minidynamo.simulator.sim.SimRandom;
+import dev.minidynamo.teaching.simulator.SimLoop;
+import dev.minidynamo.teaching.simulator.SimRandom;
 import dev.minidynamo.store.storage.EntryRef;
 
 import java.util.LinkedHashMap;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.store.replica.MayAnswer;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.simulator.sim.SimDisk;
+import dev.minidynamo.teaching.simulator.SimDisk;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

@@ -8,9 +8,9 @@ import dev.minidynamo.store.protocol.DataMark;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
-import dev.minidynamo.simulator.sim.SimLife;
-import dev.minidynamo.simulator.sim.SimLoop;
-import dev.minidynamo.simulator.sim.SimRandom;
+import dev.minidynamo.teaching.simulator.SimLife;
+import dev.minidynamo.teaching.simulator.SimLoop;
+import dev.minidynamo.teaching.simulator.SimRandom;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -9,7 +9,7 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply;
-import dev.minidynamo.simulator.sim.SimRandom;
+import dev.minidynamo.teaching.simulator.SimRandom;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.simulator.sim.Shape;
-import dev.minidynamo.simulator.sim.SimDisk;
+import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.simulator.sim.checks.SimScript;
 
 import org.junit.jupiter.api.DisplayName;

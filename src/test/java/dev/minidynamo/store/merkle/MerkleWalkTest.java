@@ -7,7 +7,7 @@ import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.simulator.sim.SimRandom;
+import dev.minidynamo.teaching.simulator.SimRandom;
 import dev.minidynamo.store.storage.EntryRef;
 
 import org.junit.jupiter.api.DisplayName;

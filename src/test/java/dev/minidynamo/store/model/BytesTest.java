@@ -2,7 +2,7 @@ package dev.minidynamo.store.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.simulator.sim.SimRandom;
+import dev.minidynamo.teaching.simulator.SimRandom;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package dev.minidynamo.store.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.simulator.sim.SimRandom;
+import dev.minidynamo.teaching.simulator.SimRandom;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

@@ -6,8 +6,8 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
-import dev.minidynamo.simulator.sim.SimDisk;
-import dev.minidynamo.simulator.sim.SimRandom;
+import dev.minidynamo.teaching.simulator.SimDisk;
+import dev.minidynamo.teaching.simulator.SimRandom;
 import dev.minidynamo.store.storage.wal.CheckedFile.DamagedException;
 import dev.minidynamo.store.storage.wal.LogMark;
 

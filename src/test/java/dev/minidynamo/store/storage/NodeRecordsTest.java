@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.DiskFullException;
-import dev.minidynamo.simulator.sim.SimDisk;
+import dev.minidynamo.teaching.simulator.SimDisk;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

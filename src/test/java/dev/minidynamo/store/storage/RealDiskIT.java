@@ -8,7 +8,7 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
-import dev.minidynamo.simulator.sim.SimRandom;
+import dev.minidynamo.teaching.simulator.SimRandom;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;

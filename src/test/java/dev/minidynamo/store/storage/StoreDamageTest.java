@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
-import dev.minidynamo.simulator.sim.SimDisk;
+import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.store.storage.StoreOptions.Upkeep;
 
 import org.junit.jupiter.api.DisplayName;

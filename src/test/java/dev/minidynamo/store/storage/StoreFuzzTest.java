@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.protocol.Reply;
-import dev.minidynamo.simulator.sim.SimDisk;
-import dev.minidynamo.simulator.sim.SimRandom;
+import dev.minidynamo.teaching.simulator.SimDisk;
+import dev.minidynamo.teaching.simulator.SimRandom;
 import dev.minidynamo.store.storage.StoreOptions.Upkeep;
 
 import org.junit.jupiter.api.DisplayName;

@@ -6,11 +6,11 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
-import dev.minidynamo.simulator.sim.SimDisk;
-import dev.minidynamo.simulator.sim.SimLife;
-import dev.minidynamo.simulator.sim.SimLoop;
-import dev.minidynamo.simulator.sim.SimPorts;
-import dev.minidynamo.simulator.sim.SimRandom;
+import dev.minidynamo.teaching.simulator.SimDisk;
+import dev.minidynamo.teaching.simulator.SimLife;
+import dev.minidynamo.teaching.simulator.SimLoop;
+import dev.minidynamo.teaching.simulator.SimPorts;
+import dev.minidynamo.teaching.simulator.SimRandom;
 import dev.minidynamo.store.storage.StoreOptions.Upkeep;
 import dev.minidynamo.store.storage.wal.LogOptions;
 

@@ -2,10 +2,10 @@ package dev.minidynamo.teaching.course;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.replay.film.Replay;
-import dev.minidynamo.simulator.recording.Recording;
-import dev.minidynamo.simulator.timemachine.Lesson;
-import dev.minidynamo.simulator.timemachine.Lessons;
+import dev.minidynamo.teaching.replay.Replay;
+import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.lessons.Lesson;
+import dev.minidynamo.teaching.lessons.Lessons;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package dev.minidynamo.simulator.sim.checks;
 
-import dev.minidynamo.simulator.sim.SimCluster;
-import dev.minidynamo.simulator.sim.SimNode;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNode;
 
 import java.util.LinkedHashMap;
 import java.util.Map;

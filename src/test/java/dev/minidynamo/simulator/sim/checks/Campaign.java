@@ -1,8 +1,8 @@
 package dev.minidynamo.simulator.sim.checks;
 
-import dev.minidynamo.simulator.sim.Blueprint;
-import dev.minidynamo.simulator.sim.Scenario;
-import dev.minidynamo.simulator.sim.Scenarios;
+import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.Scenario;
+import dev.minidynamo.teaching.simulator.Scenarios;
 
 import java.time.Duration;
 import java.util.ArrayList;

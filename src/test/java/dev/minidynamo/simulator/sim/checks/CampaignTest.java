@@ -2,10 +2,10 @@ package dev.minidynamo.simulator.sim.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.simulator.sim.Blueprint;
-import dev.minidynamo.simulator.sim.Scenario;
+import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.Scenario;
 import dev.minidynamo.simulator.sim.mutants.Mutants;
-import dev.minidynamo.simulator.sim.scenarios.ScenarioGenerator;
+import dev.minidynamo.teaching.simulator.generator.ScenarioGenerator;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -4,9 +4,9 @@ import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.simulator.sim.NodeTools;
-import dev.minidynamo.simulator.sim.SimCluster;
-import dev.minidynamo.simulator.sim.SimNode;
+import dev.minidynamo.teaching.simulator.NodeTools;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNode;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

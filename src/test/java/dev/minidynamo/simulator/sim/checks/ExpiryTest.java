@@ -12,8 +12,8 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Reply.PageEntry;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.simulator.sim.Shape;
-import dev.minidynamo.simulator.sim.SimNode;
+import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.Test;
 

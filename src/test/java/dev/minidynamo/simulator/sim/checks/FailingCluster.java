@@ -8,8 +8,8 @@ import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Reply;
-import dev.minidynamo.simulator.sim.Shape;
-import dev.minidynamo.simulator.sim.SimNode;
+import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.SimNode;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -7,10 +7,10 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
-import dev.minidynamo.simulator.sim.Scenario;
-import dev.minidynamo.simulator.sim.Scenarios;
-import dev.minidynamo.simulator.sim.SimCluster;
-import dev.minidynamo.simulator.sim.SimNode;
+import dev.minidynamo.teaching.simulator.Scenario;
+import dev.minidynamo.teaching.simulator.Scenarios;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.store.storage.StoredMeta;
 
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package dev.minidynamo.simulator.sim.checks;
 
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.simulator.sim.SimCluster;
-import dev.minidynamo.simulator.sim.SimNode;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNode;
 
 import java.util.ArrayList;
 import java.util.List;

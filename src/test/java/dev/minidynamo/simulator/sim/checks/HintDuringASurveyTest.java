@@ -6,10 +6,10 @@ import dev.minidynamo.store.coordinator.Mode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.simulator.sim.ClusterObserver;
-import dev.minidynamo.simulator.sim.Shape;
-import dev.minidynamo.simulator.sim.SimNode;
-import dev.minidynamo.simulator.sim.SimOptions;
+import dev.minidynamo.teaching.simulator.ClusterObserver;
+import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimOptions;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

@@ -15,12 +15,12 @@ import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.simulator.sim.Clients;
-import dev.minidynamo.simulator.sim.Scenarios;
-import dev.minidynamo.simulator.sim.SimCluster;
-import dev.minidynamo.simulator.sim.SimNode;
-import dev.minidynamo.simulator.sim.SimOptions;
-import dev.minidynamo.simulator.sim.Step;
+import dev.minidynamo.teaching.simulator.Clients;
+import dev.minidynamo.teaching.simulator.Scenarios;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimOptions;
+import dev.minidynamo.teaching.simulator.Step;
 
 import java.util.Arrays;
 import java.util.LinkedHashMap;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.store.coordinator.Mode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
-import dev.minidynamo.simulator.sim.ClusterObserver;
-import dev.minidynamo.simulator.sim.Shape;
-import dev.minidynamo.simulator.sim.SimNode;
+import dev.minidynamo.teaching.simulator.ClusterObserver;
+import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.store.storage.wal.SyncMode;
 
 import org.junit.jupiter.api.DisplayName;

@@ -12,10 +12,10 @@ import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.simulator.sim.ClusterObserver;
-import dev.minidynamo.simulator.sim.Shape;
-import dev.minidynamo.simulator.sim.SimCluster;
-import dev.minidynamo.simulator.sim.SimRandom;
+import dev.minidynamo.teaching.simulator.ClusterObserver;
+import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimRandom;
 import dev.minidynamo.store.storage.wal.SyncMode;
 
 import org.junit.jupiter.api.DisplayName;

@@ -2,8 +2,8 @@ package dev.minidynamo.simulator.sim.checks;
 
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.simulator.sim.Scenarios;
-import dev.minidynamo.simulator.sim.SimCluster;
+import dev.minidynamo.teaching.simulator.Scenarios;
+import dev.minidynamo.teaching.simulator.SimCluster;
 
 import java.util.ArrayList;
 import java.util.List;

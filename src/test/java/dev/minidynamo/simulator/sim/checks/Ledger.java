@@ -7,11 +7,11 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.simulator.sim.Scenarios;
-import dev.minidynamo.simulator.sim.Shape;
-import dev.minidynamo.simulator.sim.SimCluster;
-import dev.minidynamo.simulator.sim.SimNode;
-import dev.minidynamo.simulator.sim.SimOptions;
+import dev.minidynamo.teaching.simulator.Scenarios;
+import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimOptions;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -8,8 +8,8 @@ import dev.minidynamo.store.replica.Replica;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.simulator.sim.Shape;
-import dev.minidynamo.simulator.sim.SimNode;
+import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

@@ -3,9 +3,9 @@ package dev.minidynamo.simulator.sim.checks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.store.coordinator.Mode;
-import dev.minidynamo.simulator.sim.SimDisk;
-import dev.minidynamo.simulator.sim.SimNode;
-import dev.minidynamo.simulator.sim.SimOptions;
+import dev.minidynamo.teaching.simulator.SimDisk;
+import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimOptions;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

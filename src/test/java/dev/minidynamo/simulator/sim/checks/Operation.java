@@ -6,8 +6,8 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.simulator.sim.OneCopy;
-import dev.minidynamo.simulator.sim.Step;
+import dev.minidynamo.teaching.simulator.OneCopy;
+import dev.minidynamo.teaching.simulator.Step;
 
 import java.nio.ByteBuffer;
 

@@ -9,8 +9,8 @@ import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.simulator.sim.Shape;
-import dev.minidynamo.simulator.sim.SimNode;
+import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.store.storage.wal.SyncMode;
 
 import org.junit.jupiter.api.DisplayName;

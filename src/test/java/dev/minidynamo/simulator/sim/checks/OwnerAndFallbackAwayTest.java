@@ -6,9 +6,9 @@ import dev.minidynamo.store.coordinator.Mode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.simulator.sim.ClusterObserver;
-import dev.minidynamo.simulator.sim.Shape;
-import dev.minidynamo.simulator.sim.SimNode;
+import dev.minidynamo.teaching.simulator.ClusterObserver;
+import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -7,8 +7,8 @@ import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
-import dev.minidynamo.simulator.sim.Blueprint;
-import dev.minidynamo.simulator.sim.scenarios.ScenarioGenerator;
+import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.generator.ScenarioGenerator;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;

@@ -9,10 +9,10 @@ import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.simulator.sim.NodeTools;
-import dev.minidynamo.simulator.sim.Shape;
-import dev.minidynamo.simulator.sim.SimNode;
-import dev.minidynamo.simulator.sim.Step;
+import dev.minidynamo.teaching.simulator.NodeTools;
+import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.Step;
 import dev.minidynamo.store.storage.wal.SyncMode;
 
 import org.junit.jupiter.api.DisplayName;

@@ -8,8 +8,8 @@ import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.simulator.sim.Shape;
-import dev.minidynamo.simulator.sim.SimNode;
+import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.store.storage.RingFile;
 import dev.minidynamo.store.storage.wal.SyncMode;
 

@@ -1,7 +1,7 @@
 package dev.minidynamo.simulator.sim.checks;
 
-import dev.minidynamo.simulator.sim.Scenario;
-import dev.minidynamo.simulator.sim.Step;
+import dev.minidynamo.teaching.simulator.Scenario;
+import dev.minidynamo.teaching.simulator.Step;
 
 import java.util.ArrayList;
 import java.util.List;

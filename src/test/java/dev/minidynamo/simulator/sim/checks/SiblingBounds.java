@@ -6,11 +6,11 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.SiblingLimits;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.protocol.Reply;
-import dev.minidynamo.simulator.sim.ClusterObserver;
-import dev.minidynamo.simulator.sim.Scenarios;
-import dev.minidynamo.simulator.sim.SimCluster;
-import dev.minidynamo.simulator.sim.SimNode;
-import dev.minidynamo.simulator.sim.SimOptions;
+import dev.minidynamo.teaching.simulator.ClusterObserver;
+import dev.minidynamo.teaching.simulator.Scenarios;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimOptions;
 import dev.minidynamo.store.storage.WalStore;
 
 import java.util.ArrayList;

@@ -1,17 +1,17 @@
 package dev.minidynamo.simulator.sim.checks;
 
-import dev.minidynamo.simulator.sim.Blueprint;
-import dev.minidynamo.simulator.sim.FaultInjector;
-import dev.minidynamo.simulator.sim.FaultKind;
-import dev.minidynamo.simulator.sim.Scenario;
-import dev.minidynamo.simulator.sim.Scenarios;
-import dev.minidynamo.simulator.sim.Shape;
-import dev.minidynamo.simulator.sim.SimClock;
-import dev.minidynamo.simulator.sim.SimCluster;
-import dev.minidynamo.simulator.sim.SimCrash;
-import dev.minidynamo.simulator.sim.SimNode;
-import dev.minidynamo.simulator.sim.SimOptions;
-import dev.minidynamo.simulator.sim.Step;
+import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.FaultInjector;
+import dev.minidynamo.teaching.simulator.FaultKind;
+import dev.minidynamo.teaching.simulator.Scenario;
+import dev.minidynamo.teaching.simulator.Scenarios;
+import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.SimClock;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimCrash;
+import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimOptions;
+import dev.minidynamo.teaching.simulator.Step;
 
 import java.util.List;
 

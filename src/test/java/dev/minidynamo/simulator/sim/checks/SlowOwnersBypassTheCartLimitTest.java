@@ -8,10 +8,10 @@ import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.SiblingLimits;
 import dev.minidynamo.store.model.Siblings;
-import dev.minidynamo.simulator.sim.ClusterObserver;
-import dev.minidynamo.simulator.sim.Shape;
-import dev.minidynamo.simulator.sim.SimCluster;
-import dev.minidynamo.simulator.sim.SimNode;
+import dev.minidynamo.teaching.simulator.ClusterObserver;
+import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

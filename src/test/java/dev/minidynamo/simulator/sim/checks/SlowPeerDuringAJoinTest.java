@@ -6,9 +6,9 @@ import dev.minidynamo.store.coordinator.Mode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.simulator.sim.ClusterObserver;
-import dev.minidynamo.simulator.sim.Shape;
-import dev.minidynamo.simulator.sim.SimCluster;
+import dev.minidynamo.teaching.simulator.ClusterObserver;
+import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.store.storage.wal.SyncMode;
 
 import org.junit.jupiter.api.Test;

@@ -3,11 +3,11 @@ package dev.minidynamo.simulator.sim.checks;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.simulator.sim.NodeTools;
-import dev.minidynamo.simulator.sim.Scenarios;
-import dev.minidynamo.simulator.sim.SimCluster;
-import dev.minidynamo.simulator.sim.SimNode;
-import dev.minidynamo.simulator.sim.SimOptions;
+import dev.minidynamo.teaching.simulator.NodeTools;
+import dev.minidynamo.teaching.simulator.Scenarios;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimOptions;
 import dev.minidynamo.store.storage.StoredMeta;
 
 import java.util.ArrayList;

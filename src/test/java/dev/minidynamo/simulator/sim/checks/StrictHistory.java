@@ -4,9 +4,9 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.simulator.sim.OneCopy;
-import dev.minidynamo.simulator.sim.SimOptions;
-import dev.minidynamo.simulator.sim.Step;
+import dev.minidynamo.teaching.simulator.OneCopy;
+import dev.minidynamo.teaching.simulator.SimOptions;
+import dev.minidynamo.teaching.simulator.Step;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -2,11 +2,11 @@ package dev.minidynamo.simulator.sim.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.simulator.sim.Blueprint;
-import dev.minidynamo.simulator.sim.Scenario;
+import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.Scenario;
 import dev.minidynamo.simulator.sim.mutants.SiblingMutants;
-import dev.minidynamo.simulator.sim.scenarios.ScenarioGenerator;
-import dev.minidynamo.simulator.sim.scenarios.TightScenarios;
+import dev.minidynamo.teaching.simulator.generator.ScenarioGenerator;
+import dev.minidynamo.teaching.simulator.generator.TightScenarios;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;

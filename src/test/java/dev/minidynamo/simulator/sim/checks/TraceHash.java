@@ -1,7 +1,7 @@
 package dev.minidynamo.simulator.sim.checks;
 
-import dev.minidynamo.simulator.sim.SimLoop;
-import dev.minidynamo.simulator.sim.Trace;
+import dev.minidynamo.teaching.simulator.SimLoop;
+import dev.minidynamo.teaching.simulator.Trace;
 
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -6,10 +6,10 @@ import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
-import dev.minidynamo.simulator.sim.NodeTools;
-import dev.minidynamo.simulator.sim.Shape;
-import dev.minidynamo.simulator.sim.SimCluster;
-import dev.minidynamo.simulator.sim.SimNode;
+import dev.minidynamo.teaching.simulator.NodeTools;
+import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.store.storage.wal.SyncMode;
 
 import java.util.ArrayList;

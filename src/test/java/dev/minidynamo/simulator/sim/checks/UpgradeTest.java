@@ -8,7 +8,7 @@ import dev.minidynamo.store.coordinator.ReplicaAnswer.Answer;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.simulator.sim.Shape;
+import dev.minidynamo.teaching.simulator.Shape;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

@@ -2,11 +2,11 @@ package dev.minidynamo.simulator.sim.checks;
 
 import dev.minidynamo.store.hints.HintStatus;
 import dev.minidynamo.store.Node;
-import dev.minidynamo.simulator.sim.NodeTools;
-import dev.minidynamo.simulator.sim.Scenario;
-import dev.minidynamo.simulator.sim.SimCluster;
-import dev.minidynamo.simulator.sim.SimNode;
-import dev.minidynamo.simulator.sim.SimOptions;
+import dev.minidynamo.teaching.simulator.NodeTools;
+import dev.minidynamo.teaching.simulator.Scenario;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimOptions;
 
 import java.util.Set;
 import java.util.TreeSet;

@@ -4,9 +4,9 @@ import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.simulator.sim.SimClock;
-import dev.minidynamo.simulator.sim.SimCluster;
-import dev.minidynamo.simulator.sim.SimNode;
+import dev.minidynamo.teaching.simulator.SimClock;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.store.storage.EntryRef;
 import dev.minidynamo.store.storage.StoredMeta;
 

@@ -24,8 +24,8 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.RequestBatch;
 import dev.minidynamo.store.version.HybridLogicalClock;
-import dev.minidynamo.simulator.sim.Blueprint;
-import dev.minidynamo.simulator.sim.FaultKind;
+import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.simulator.sim.mutants.Mutants.Mutant;
 import dev.minidynamo.store.storage.WalStore;
 

@@ -8,7 +8,7 @@ import dev.minidynamo.store.ports.DiskFile;
 import dev.minidynamo.store.ports.DiskFullException;
 import dev.minidynamo.store.ports.PassingDisk;
 import dev.minidynamo.store.ports.PassingFile;
-import dev.minidynamo.simulator.sim.FaultKind;
+import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.simulator.sim.mutants.Mutants.Mutant;
 
 import java.io.IOException;

@@ -20,9 +20,9 @@ import dev.minidynamo.store.ports.PassingDisk;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
-import dev.minidynamo.simulator.sim.Blueprint;
-import dev.minidynamo.simulator.sim.FaultKind;
-import dev.minidynamo.simulator.sim.SimCluster;
+import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.FaultKind;
+import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.simulator.sim.mutants.Mutants.Mutant;
 
 import java.io.IOException;

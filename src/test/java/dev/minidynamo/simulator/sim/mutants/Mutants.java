@@ -6,10 +6,10 @@ import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.protocol.Transport.Priority;
-import dev.minidynamo.simulator.sim.Blueprint;
-import dev.minidynamo.simulator.sim.FaultKind;
-import dev.minidynamo.simulator.sim.Scenario;
-import dev.minidynamo.simulator.sim.Scenarios;
+import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.FaultKind;
+import dev.minidynamo.teaching.simulator.Scenario;
+import dev.minidynamo.teaching.simulator.Scenarios;
 
 import java.util.ArrayList;
 import java.util.List;

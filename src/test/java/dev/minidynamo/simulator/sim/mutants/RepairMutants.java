@@ -24,8 +24,8 @@ import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
 import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.protocol.Transport;
-import dev.minidynamo.simulator.sim.Blueprint;
-import dev.minidynamo.simulator.sim.SimCluster;
+import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.simulator.sim.mutants.Mutants.Mutant;
 import dev.minidynamo.store.storage.WalStore;
 

@@ -13,8 +13,8 @@ import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.simulator.sim.Blueprint;
-import dev.minidynamo.simulator.sim.Shape;
+import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.Shape;
 import dev.minidynamo.simulator.sim.mutants.Mutants.Mutant;
 
 import java.util.List;

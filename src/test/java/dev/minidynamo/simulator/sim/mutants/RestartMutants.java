@@ -21,10 +21,10 @@ import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport.Priority;
-import dev.minidynamo.simulator.sim.Blueprint;
-import dev.minidynamo.simulator.sim.FaultKind;
-import dev.minidynamo.simulator.sim.Scenario;
-import dev.minidynamo.simulator.sim.Scenarios;
+import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.FaultKind;
+import dev.minidynamo.teaching.simulator.Scenario;
+import dev.minidynamo.teaching.simulator.Scenarios;
 import dev.minidynamo.simulator.sim.mutants.Mutants.Mutant;
 import dev.minidynamo.store.storage.RingFile;
 

@@ -10,7 +10,7 @@ import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.simulator.sim.Blueprint;
+import dev.minidynamo.teaching.simulator.Blueprint;
 
 import java.util.List;
 import java.util.function.Consumer;

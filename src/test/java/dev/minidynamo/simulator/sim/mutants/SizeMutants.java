@@ -18,9 +18,9 @@ import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.protocol.Transport.Priority;
-import dev.minidynamo.simulator.sim.Blueprint;
-import dev.minidynamo.simulator.sim.Scenarios;
-import dev.minidynamo.simulator.sim.SimOptions;
+import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.Scenarios;
+import dev.minidynamo.teaching.simulator.SimOptions;
 import dev.minidynamo.simulator.sim.mutants.SiblingMutants.Mutant;
 
 import java.util.List;

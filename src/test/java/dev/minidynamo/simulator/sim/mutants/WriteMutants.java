@@ -25,9 +25,9 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
 import dev.minidynamo.store.protocol.Transport;
-import dev.minidynamo.simulator.sim.Blueprint;
-import dev.minidynamo.simulator.sim.Scenarios;
-import dev.minidynamo.simulator.sim.SimCluster;
+import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.Scenarios;
+import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.simulator.sim.mutants.Mutants.Mutant;
 import dev.minidynamo.store.storage.wal.LogOptions;
 

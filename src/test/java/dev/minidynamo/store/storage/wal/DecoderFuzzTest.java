@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 
 import dev.minidynamo.store.ports.DiskFile;
-import dev.minidynamo.simulator.sim.SimDisk;
-import dev.minidynamo.simulator.sim.SimRandom;
+import dev.minidynamo.teaching.simulator.SimDisk;
+import dev.minidynamo.teaching.simulator.SimRandom;
 
 import org.junit.jupiter.api.Test;
 

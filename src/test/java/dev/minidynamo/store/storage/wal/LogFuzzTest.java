@@ -4,8 +4,8 @@ import static dev.minidynamo.store.storage.wal.LogRig.texts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.simulator.sim.SimDisk;
-import dev.minidynamo.simulator.sim.SimRandom;
+import dev.minidynamo.teaching.simulator.SimDisk;
+import dev.minidynamo.teaching.simulator.SimRandom;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

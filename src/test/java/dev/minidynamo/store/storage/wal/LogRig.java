@@ -1,11 +1,11 @@
 package dev.minidynamo.store.storage.wal;
 
 import dev.minidynamo.store.ports.NodePorts;
-import dev.minidynamo.simulator.sim.SimDisk;
-import dev.minidynamo.simulator.sim.SimLife;
-import dev.minidynamo.simulator.sim.SimLoop;
-import dev.minidynamo.simulator.sim.SimPorts;
-import dev.minidynamo.simulator.sim.SimRandom;
+import dev.minidynamo.teaching.simulator.SimDisk;
+import dev.minidynamo.teaching.simulator.SimLife;
+import dev.minidynamo.teaching.simulator.SimLoop;
+import dev.minidynamo.teaching.simulator.SimPorts;
+import dev.minidynamo.teaching.simulator.SimRandom;
 
 import org.jspecify.annotations.Nullable;
 

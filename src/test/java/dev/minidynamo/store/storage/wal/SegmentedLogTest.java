@@ -6,8 +6,8 @@ import static dev.minidynamo.store.storage.wal.LogRig.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.store.ports.DiskFullException;
-import dev.minidynamo.simulator.sim.SimDisk;
-import dev.minidynamo.simulator.sim.SimDisk.Operation;
+import dev.minidynamo.teaching.simulator.SimDisk;
+import dev.minidynamo.teaching.simulator.SimDisk.Operation;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

@@ -1,0 +1,152 @@
+package dev.minidynamo.teaching;
+
+import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.simulator.FaultGroup;
+import dev.minidynamo.teaching.simulator.FaultKind;
+import dev.minidynamo.teaching.simulator.Part;
+import dev.minidynamo.teaching.simulator.Scenario;
+import dev.minidynamo.teaching.simulator.Step;
+import dev.minidynamo.teaching.simulator.generator.ScenarioGenerator;
+
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import dev.minidynamo.teaching.exercises.Puzzle;
+import dev.minidynamo.teaching.exercises.Puzzles;
+import dev.minidynamo.teaching.exercises.Rule;
+import dev.minidynamo.teaching.lessons.Act;
+import dev.minidynamo.teaching.lessons.Change;
+import dev.minidynamo.teaching.lessons.Lesson;
+import dev.minidynamo.teaching.lessons.Lessons;
+import dev.minidynamo.teaching.lessons.SeededLife;
+import dev.minidynamo.teaching.lessons.Stage;
+import dev.minidynamo.teaching.lessons.Story;
+
+/**
+ * Creates recordings of simulated runs. The same parameters give the same recording on every
+ * machine.
+ */
+public final class TimeMachine {
+
+    private static final List<String> KNOBS = List.of("n", "r", "w", "vnodes");
+
+    private TimeMachine() {}
+
+    /**
+     * Returns the recording that the parameters of a URL describe:
+     *
+     * <ul>
+     *   <li>{@code lesson=quorums&n=5}: a lesson, here with N = 5
+     *   <li>{@code seed=7}: a random scenario; {@code faults} can limit its faults to some {@link
+     *       FaultGroup}s
+     *   <li>{@code puzzle=lost}: a puzzle
+     *   <li>{@code rule=winner&run=3}: a run that tests a {@link Rule}
+     * </ul>
+     *
+     * <p>In addition, {@code do=44ms:kill:n3} adds {@link Act}s, and {@code without} disables
+     * {@link Part}s, except in puzzles.
+     *
+     * @param query the values of each parameter; unknown parameters are ignored
+     * @throws NoSuchElementException if there is no such lesson, puzzle or rule
+     * @throws IllegalArgumentException if a parameter is invalid; the message is for users
+     */
+    public static Recording recording(Map<String, List<String>> query) {
+        List<Act> acts = Act.all(query.getOrDefault("do", List.of()));
+        Change change = new Change(acts, some("without", query, Part.values()));
+        List<String> seeds = query.getOrDefault("seed", List.of());
+        if (!seeds.isEmpty()) {
+            Set<FaultKind> faults = kinds(some("faults", query, FaultGroup.values()));
+            Scenario scenario = ScenarioGenerator.of(number("seed", seeds.getFirst()), faults);
+            return new SeededLife(only(faults, scenario), change).record();
+        }
+        List<String> puzzles = query.getOrDefault("puzzle", List.of());
+        if (!puzzles.isEmpty()) {
+            return puzzle(puzzles.getFirst()).play(acts);
+        }
+        List<String> rules = query.getOrDefault("rule", List.of());
+        if (!rules.isEmpty()) {
+            int run = count("run", query.getOrDefault("run", List.of("1")).getFirst());
+            return Rule.of(rules.getFirst()).run(run, change);
+        }
+        Map<String, Integer> knobs = new TreeMap<>();
+        for (String name : KNOBS) {
+            for (String value : query.getOrDefault(name, List.of())) {
+                knobs.put(name, count(name, value));
+            }
+        }
+        Lesson lesson = lesson(String.join("", query.getOrDefault("lesson", List.of())));
+        Stage stage = lesson.stage().with(knobs).withSpares(change.newcomers());
+        return Story.tell(lesson, stage, change);
+    }
+
+    private static Lesson lesson(String name) {
+        return Stream.concat(Lessons.ALL.stream(), Stream.of(Lessons.OWN))
+                .filter(one -> one.name().equals(name))
+                .findFirst()
+                .orElseThrow(
+                        () -> new NoSuchElementException("There is no lesson \"" + name + "\"."));
+    }
+
+    private static Puzzle puzzle(String name) {
+        return Puzzles.ALL.stream()
+                .filter(one -> one.name().equals(name))
+                .findFirst()
+                .orElseThrow(
+                        () -> new NoSuchElementException("There is no puzzle \"" + name + "\"."));
+    }
+
+    static int count(String name, String value) {
+        return Math.clamp(number(name, value), 0, Integer.MAX_VALUE);
+    }
+
+    private static long number(String name, String value) {
+        try {
+            return Long.parseLong(value);
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException(
+                    name + " is \"" + value + "\"; it must be a whole number.", e);
+        }
+    }
+
+    /**
+     * Returns the constants that a parameter names. The names can be separated by commas, or the
+     * parameter can be repeated. Throws an exception if a name is unknown.
+     */
+    private static <E extends Enum<E>> Set<E> some(
+            String parameter, Map<String, List<String>> query, E[] known) {
+        String names = String.join(",", query.getOrDefault(parameter, List.of()));
+        List<String> wanted = Act.split(names, ",");
+        Set<E> some = new LinkedHashSet<>(List.of(known));
+        some.removeIf(one -> !wanted.remove(one.name()));
+        if (!wanted.isEmpty()) {
+            throw new IllegalArgumentException(
+                    parameter + " is " + names + "; it must be some of " + List.of(known) + ".");
+        }
+        return some;
+    }
+
+    /** Leaves out the faults that a seed's theme adds although the visitor has not chosen them. */
+    private static Scenario only(Set<FaultKind> faults, Scenario scenario) {
+        List<Step> steps =
+                scenario.steps().stream()
+                        .filter(step ->
+                                !(step instanceof Step.Fault f) || faults.contains(f.kind()))
+                        .toList();
+        return new Scenario(scenario.seed(), scenario.shape(), steps);
+    }
+
+    /**
+     * Returns the faults of the given groups. If no group is given, returns all faults, as in the
+     * test suite.
+     */
+    private static Set<FaultKind> kinds(Set<FaultGroup> groups) {
+        Set<FaultKind> kinds = EnumSet.allOf(FaultKind.class);
+        kinds.removeIf(kind -> !groups.isEmpty() && !groups.contains(kind.group));
+        return kinds;
+    }
+}

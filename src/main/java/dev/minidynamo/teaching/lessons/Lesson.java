@@ -1,0 +1,60 @@
+package dev.minidynamo.teaching.lessons;
+
+import dev.minidynamo.teaching.simulator.Part;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * A scripted run of a simulated cluster that teaches one idea of the paper.
+ *
+ * @param live the URL at which the dashboard shows the same idea with real nodes
+ * @param knobs the settings that users can change, out of n, r, w and vnodes
+ */
+public record Lesson(
+        String name,
+        String title,
+        String about,
+        String section,
+        String live,
+        List<String> knobs,
+        Stage stage,
+        Consumer<Story> script,
+        @Nullable Trial trial) {
+
+    /**
+     * A suggestion to repeat the lesson while one {@link Part} of all nodes, such as read repair,
+     * is disabled.
+     *
+     * @param acts additional {@link Act}s, as in URLs; usually empty
+     */
+    public record Trial(Part part, String sentence, String acts) {}
+
+    public static Lesson of(String name, String section, Stage stage, Consumer<Story> script) {
+        return new Lesson(name, "", "", section, "/", List.of(), stage, script, null);
+    }
+
+    Lesson about(String newTitle, String sentence) {
+        return new Lesson(name, newTitle, sentence, section, live, knobs, stage, script, trial);
+    }
+
+    Lesson live(String address) {
+        return new Lesson(name, title, about, section, address, knobs, stage, script, trial);
+    }
+
+    Lesson knobs(String... names) {
+        List<String> some = List.of(names);
+        return new Lesson(name, title, about, section, live, some, stage, script, trial);
+    }
+
+    /**
+     * Suggests to repeat the lesson while {@code part} is disabled; {@code sentence} describes the
+     * effect.
+     */
+    Lesson without(Part part, String sentence, String... acts) {
+        Trial last = new Trial(part, sentence, String.join(",", acts));
+        return new Lesson(name, title, about, section, live, knobs, stage, script, last);
+    }
+}

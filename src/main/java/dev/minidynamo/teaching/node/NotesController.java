@@ -1,0 +1,36 @@
+package dev.minidynamo.teaching.node;
+
+
+import dev.minidynamo.server.http.OnLoop;
+import dev.minidynamo.server.http.Problem;
+import dev.minidynamo.teaching.replay.capture.Notebook;
+
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** {@code /notes}: what this node did last. Notes contain values, so they need the API token. */
+@RestController
+public record NotesController(Notes notes, OnLoop loop) {
+
+    /**
+     * Returns the notes that the reader does not know yet.
+     *
+     * @param process the process of the last note that the reader knows
+     * @param after the number of this note
+     */
+    @GetMapping("/notes")
+    ResponseEntity<String> since(
+            @RequestParam(defaultValue = "0") long process,
+            @RequestParam(defaultValue = "0") long after) {
+        Notebook notebook = notes.notebook();
+        if (notebook == null) {
+            throw new Problem(404, "this node takes no notes; see --fault-injection");
+        }
+        return ResponseEntity.ok()
+                .contentType(MediaType.APPLICATION_JSON)
+                .body(NotesJson.write(loop.call(() -> notebook.page(process, after))));
+    }
+}

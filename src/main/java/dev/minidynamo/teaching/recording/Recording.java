@@ -1,0 +1,140 @@
+package dev.minidynamo.teaching.recording;
+
+import java.util.List;
+
+/**
+ * The recording of a simulated cluster, which a page plays back. It contains the complete state
+ * after each event, so the page can show any moment without reading the earlier events.
+ *
+ * <p>Nodes, keys, rings, versions and states are referred to by their indexes in these lists.
+ */
+public record Recording(
+        List<String> nodes,
+        Quorums quorums,
+        List<Ring> rings,
+        List<Place> keys,
+        List<Version> versions,
+        List<NodeState> states,
+        List<Event> events,
+        List<Message> messages,
+        List<Comparison> comparisons,
+        List<Step> steps,
+        Told told,
+        Finding finding) {
+
+    /** The number that stands for the client where a node is expected. */
+    public static final int CLIENT = -1;
+
+    /**
+     * The number that stands for an event that did not happen. For example, a message was lost, or
+     * had not arrived at the end of the recording.
+     */
+    public static final int NEVER = -1;
+
+    private static final double CIRCLE = 360 / 0x1p64;
+
+    /** Returns the angle of a token on the ring, in degrees. */
+    public static double angle(long token) {
+        double degrees = (token >>> 1) * 2.0 * CIRCLE;
+        return Math.round(degrees * 100) / 100.0;
+    }
+
+    public Recording with(Finding found) {
+        return new Recording(
+                nodes,
+                quorums,
+                rings,
+                keys,
+                versions,
+                states,
+                events,
+                messages,
+                comparisons,
+                steps,
+                told,
+                found);
+    }
+
+    public record Quorums(int n, int r, int w, int vnodes) {}
+
+    /**
+     * One version of the ring.
+     *
+     * @param arcs the arcs of the ring, clockwise from twelve o'clock
+     * @param orders for each key, the nodes of its preference list, the owners first
+     */
+    public record Ring(List<Arc> arcs, List<List<Integer>> orders) {}
+
+    /**
+     * The part of the ring that ends at a virtual node and belongs to it.
+     *
+     * @param end the angle of the virtual node, from 0 to 360 degrees
+     * @param node the node to which the virtual node belongs
+     */
+    public record Arc(double end, int node) {}
+
+    public record Place(String name, double angle) {}
+
+    /**
+     * A version of a key.
+     *
+     * @param rank the number of recorded writes that this version has seen; of two versions of a
+     *     key, the one with the lower rank is out of date
+     * @param clock the vector clock, such as "n1 2, n3 1"; empty if the key has none
+     */
+    public record Version(String value, boolean deleted, String writer, int rank, String clock) {}
+
+    public record Event(long micros, int ring, List<Integer> states, List<String> texts) {}
+
+    /**
+     * A message between two nodes, or between a client and a node.
+     *
+     * @param arrived the event at which it arrived, or {@link #NEVER}
+     * @param kind ask, write, yes or no
+     */
+    public record Message(
+            int from, int to, int sent, int arrived, String kind, String label, String text) {
+
+        public Message arrivedAt(int event) {
+            return new Message(from, to, sent, event, kind, label, text);
+        }
+    }
+
+    /**
+     * The comparison of two nodes' Merkle trees at one level.
+     *
+     * @param level from 0 for the root to 4 for the keys of a leaf
+     * @param mine the hashes or keys of the asking node; an empty hash means that there is no data
+     * @param theirs the hashes or keys of the other node
+     */
+    public record Comparison(
+            int event, int asker, int peer, int level, List<String> mine, List<String> theirs) {}
+
+    /**
+     * One step of a lesson: a text, and the events that it describes.
+     *
+     * @param marks how much is marked on the ring: 0 for nothing, 1 for the key, 2 for the key and
+     *     its first owner, and so on
+     * @param question the question that the viewer answers before the step is shown, with {@code
+     *     choices} as possible answers; empty if there is none
+     * @param usually what the step says in the unchanged lesson, if the viewer's changes of the
+     *     lesson have made this wrong; otherwise empty
+     */
+    public record Step(
+            String text,
+            int from,
+            int to,
+            int marks,
+            boolean trees,
+            String question,
+            List<String> choices,
+            String usually) {
+
+        /** The value of {@code marks} that marks the key and all its owners. */
+        public static final int ALL_MARKS = 99;
+
+        public Step(String text, int from, int to) {
+            this(text, from, to, ALL_MARKS, false, "", List.of(), "");
+        }
+    }
+}

@@ -1,0 +1,174 @@
+package dev.minidynamo.teaching.simulator;
+
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** A simulated cluster: time, network and nodes. */
+public final class SimCluster {
+
+    private static final Map<Membership, Ring> RINGS = new ConcurrentHashMap<>();
+
+    public final SimLoop loop = new SimLoop();
+    public final Shape shape;
+    final Blueprint blueprint;
+    public final Scenario scenario;
+    public final SimNetwork network;
+
+    /** The receiver of all events. The default one ignores them. */
+    public Trace trace = (what, detail, text) -> {};
+
+    final List<ClusterConfig> files = new ArrayList<>();
+    private Step.Copies copies; // from the newest nodes.json
+    private final List<Membership> rings = new ArrayList<>();
+    private final Map<Long, Integer> numbers = new HashMap<>();
+    private ClusterObserver observer = new ClusterObserver() {};
+    public final List<SimNode> nodes = new ArrayList<>();
+    public final Operator operator = new Operator(this);
+    public final List<Key> keys = new ArrayList<>();
+
+    public SimCluster(Scenario scenario, Blueprint blueprint) {
+        this.scenario = scenario;
+        this.shape = scenario.shape();
+        this.blueprint = blueprint;
+        copies = shape.copies();
+        files.add(shape.config());
+        numberOf(ring(shape.config()));
+        for (int i = 0; i < shape.keys(); i++) {
+            keys.add(Shape.key(i));
+        }
+        SimRandom random = new SimRandom(scenario.seed() ^ 0x5eed5eed5eedL);
+        this.network = new SimNetwork(this, random.split());
+        for (int i = 0; i < shape.nodes(); i++) {
+            nodes.add(new SimNode(this, i, random.split()));
+        }
+    }
+
+    /** Sets the observer that receives all further events. */
+    public void observe(ClusterObserver newObserver) {
+        observer = newObserver;
+    }
+
+    ClusterObserver observer() {
+        return observer;
+    }
+
+    /** Returns the ring of a configuration, from a cache that all simulations share. */
+    public static Ring ring(ClusterConfig config) {
+        return ring(Membership.of(config));
+    }
+
+    static Ring ring(Membership members) {
+        return RINGS.computeIfAbsent(members, Ring::new);
+    }
+
+    public Ring ring(int number) {
+        return ring(rings.get(number));
+    }
+
+    SimNode node(NodeId id) {
+        return nodes.get(Shape.index(id));
+    }
+
+    public void after(long millis, Runnable task) {
+        loop.at(loop.nowNanos() + millis * 1_000_000, task);
+    }
+
+    // ---- versions of nodes.json, numbered from 0
+
+    /**
+     * Gives the cluster a new {@code nodes.json}. Nodes that are not in it are removed at once. The
+     * other nodes restart with it, one after the other, within {@code change.millis()}.
+     */
+    public void restartWith(Step.NewRing change) {
+        copies = change.copies() == null ? copies : change.copies();
+        files.add(shape.config(change.members(), copies));
+        trace.add(34, newestFile(), change::toString);
+        long pause = 0;
+        for (SimNode node : nodes) {
+            if (file(newestFile()).ids().contains(node.id)) {
+                after(pause, node::takeNewestFile);
+                pause += change.millis() / nodes.size();
+            } else if (node.isNamed()) {
+                observer.removed(node);
+                node.takeNewestFile();
+            }
+        }
+    }
+
+    int newestFile() {
+        return files.size() - 1;
+    }
+
+    ClusterConfig file(int number) {
+        return files.get(number);
+    }
+
+    /**
+     * Whether the newest ring is the intended one: the ring of the newest {@code nodes.json} or, if
+     * nodes have joined or left at runtime, a ring with the members that the operator wants.
+     */
+    public boolean hasWishedRing() {
+        Membership newest = rings.get(newestRing());
+        if (!newest.ofFiles()) {
+            return operator.isContent(newest);
+        }
+        Membership now = Membership.of(newest.config());
+        return operator.isContent(now)
+                && Ring.fingerprintOf(now) == Ring.fingerprintOf(Membership.of(file(newestFile())));
+    }
+
+    // ---- rings, numbered from 0
+
+    public int rings() {
+        return rings.size();
+    }
+
+    /**
+     * Returns the number of the newest ring that any node has had. Of two rings with the same
+     * epoch, the one that appeared later counts as newer.
+     */
+    public int newestRing() {
+        nodes.forEach(SimNode::ring);
+        int newest = 0;
+        for (int ring = 1; ring < rings.size(); ring++) {
+            if (rings.get(ring).epoch() >= rings.get(newest).epoch()) {
+                newest = ring;
+            }
+        }
+        return newest;
+    }
+
+    int numberOf(Ring ring) {
+        Integer known = numbers.putIfAbsent(ring.fingerprint(), rings.size());
+        if (known == null) {
+            rings.add(ring.members());
+            observer.newRing(rings.size() - 1);
+        }
+        int number = known == null ? rings.size() - 1 : known;
+        if (ring.members().epoch() > rings.get(number).epoch()) {
+            rings.set(number, ring.members()); // its members have agreed on it, so its epoch rises
+        }
+        return number;
+    }
+
+    public boolean isOn(int ring, SimNode node) {
+        return rings.get(ring).contains(node.id);
+    }
+
+    public List<SimNode> members() {
+        return nodes.stream().filter(node -> isOn(newestRing(), node)).toList();
+    }
+
+    public List<SimNode> owners(int ring, Key key) {
+        return ring(ring).preferenceList(key).primaries().stream().map(this::node).toList();
+    }
+}

@@ -1,0 +1,361 @@
+package dev.minidynamo.teaching.simulator;
+
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.NodePorts;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+
+/** A simulated node. Its disk and clock persist, while its processes start and end. */
+public final class SimNode {
+
+    private static final long RESTART_MILLIS = 400;
+    private static final long NEW_FILE_MILLIS = 100;
+
+    public enum End {
+        KILL,
+        POWER_LOSS,
+        EXIT
+    }
+
+    public final int index;
+    public final NodeId id;
+    public final SimClock clock;
+    public final DiskFaults faults = new DiskFaults();
+
+    final SimCluster cluster;
+    private final SimRandom random;
+    private SimDisk disk;
+    private SimLife life;
+    private @Nullable Node node;
+    private @Nullable Node last;
+    private Blueprint.@Nullable Admission admission;
+    SimWorker log;
+    SimWorker hints;
+    SimWorker background;
+    boolean ready;
+    boolean otherFile;
+    private boolean newcomer;
+    private boolean gone;
+    private int file;
+    private @Nullable ClusterConfig startedWith;
+    private int ring;
+    private boolean healed;
+    private long heldDownUntilMillis;
+    private End crashEnd = End.POWER_LOSS;
+    private int lives;
+    private long interruptedNanos = -1;
+    long bootedNanos;
+    boolean everReady;
+
+    SimNode(SimCluster cluster, int index, SimRandom random) {
+        this.cluster = cluster;
+        this.index = index;
+        this.id = Shape.id(index);
+        this.random = random;
+        this.clock = new SimClock(cluster.loop);
+        this.disk = new SimDisk(random.split());
+        this.life = new SimLife();
+        life.end();
+        startWorkers();
+    }
+
+    public SimDisk disk() {
+        return disk;
+    }
+
+    /** Returns the node if it is running and ready, or else null. */
+    public @Nullable Node node() {
+        return ready && !life.ended() ? node : null;
+    }
+
+    /** Returns the node of the current or the last process, or null before the first start. */
+    public @Nullable Node last() {
+        return last;
+    }
+
+    public boolean isNamed() {
+        return newcomer || cluster.file(file).ids().contains(id);
+    }
+
+    /** Returns the number of the node's current or last ring, see {@link SimCluster#ring(int)}. */
+    public int ring() {
+        Node running = opened();
+        if (running != null) {
+            ring = cluster.numberOf(running.ring());
+        }
+        return ring;
+    }
+
+    /** Returns the {@code nodes.json} of the last start, or null before the first start. */
+    public @Nullable ClusterConfig startedWith() {
+        return startedWith;
+    }
+
+    /** Returns the node if its process is running and has opened its files, or else null. */
+    public @Nullable Node opened() {
+        return life.ended() ? null : node;
+    }
+
+    public SimLife life() {
+        return life;
+    }
+
+    /** Returns the last time at which the process ended, was paused or resumed; -1 for never. */
+    public long interruptedNanos() {
+        return interruptedNanos;
+    }
+
+    /** Whether the node has yet to write or sync data or hints. */
+    public boolean isSyncing() {
+        return !life.ended() && log.backlog() + hints.backlog() > 0;
+    }
+
+    // ---- life and death
+
+    public void boot() {
+        if (!life.ended() || gone || !isNamed()) {
+            return;
+        }
+        bootedNanos = cluster.loop.nowNanos();
+        lives++;
+        life = new SimLife(() -> ended(crashEnd));
+        node = null;
+        ready = false;
+        disk.setFaults(faults);
+        startWorkers();
+        ClusterConfig config = nodesFile();
+        NodePorts ports =
+                new NodePorts(
+                        clock,
+                        cluster.loop.scheduler(life),
+                        disk,
+                        log,
+                        hints,
+                        background,
+                        worker(),
+                        random.split(),
+                        cluster.network.transport(this, life),
+                        this::fatal,
+                        progress -> {});
+        cluster.trace.add(10, index, () -> id + " starts, life " + lives);
+        cluster.loop.at(cluster.loop.nowNanos(), life, () -> assemble(config, ports));
+    }
+
+    private void assemble(ClusterConfig config, NodePorts ports) {
+        NodeOptions options = SimOptions.node(id, config, comparison(), cluster.shape);
+        cluster.blueprint
+                .assembly(options, ports)
+                .assemble(assembled -> run(assembled, config), this::notStarted);
+    }
+
+    /**
+     * Starts a node that is to join the running cluster. Its own {@code nodes.json} lists it, but
+     * those of the other nodes do not.
+     */
+    public void bootAsNewcomer() {
+        newcomer = true;
+        boot();
+    }
+
+    /** Removes the node permanently, together with its data. */
+    void takeAway() {
+        cluster.observer().removed(this);
+        goAway();
+    }
+
+    private void goAway() {
+        gone = true;
+        end(End.EXIT);
+    }
+
+    private ClusterConfig nodesFile() {
+        if (newcomer) {
+            return cluster.shape.config(cluster.shape.firstMembers() | 1L << index);
+        }
+        return otherFile ? cluster.shape.otherConfig(index) : cluster.file(file);
+    }
+
+    /**
+     * Returns how often this node compares replicas. {@code AFTER_HEAL} becomes {@code ALWAYS} once
+     * the faults have been healed.
+     */
+    private Shape.Comparison comparison() {
+        Shape.Comparison comparison = cluster.shape.comparison();
+        return comparison == Shape.Comparison.AFTER_HEAL && healed
+                ? Shape.Comparison.ALWAYS
+                : comparison;
+    }
+
+    private void startWorkers() {
+        log = worker();
+        hints = worker();
+        background = worker();
+    }
+
+    /** Returns the workers for the store's log, for the hints, and for work in the background. */
+    List<SimWorker> workers() {
+        return List.of(log, hints, background);
+    }
+
+    private SimWorker worker() {
+        return new SimWorker(cluster.loop, life, disk, this::jobNanos);
+    }
+
+    private long jobNanos() {
+        return 10_000L + random.nextInt(40_000);
+    }
+
+    private void run(Node assembled, ClusterConfig config) {
+        node = assembled;
+        last = assembled;
+        startedWith = config;
+        admission = cluster.blueprint.admission(assembled, config);
+        cluster.observer().opened(this, assembled);
+        assembled.rings().onChange(members -> ring());
+        assembled.rings().onLeft(() -> cluster.after(0, this::goAway));
+        assembled.start();
+        ready = true;
+        everReady = true;
+        cluster.observer().ready(this);
+        cluster.trace.add(11, index, () -> id + " is ready");
+    }
+
+    private void notStarted(IOException failure) {
+        cluster.trace.add(12, index, () -> id + " does not start: " + failure);
+        cluster.observer().notStarted(this, failure);
+        end(End.EXIT);
+    }
+
+    private void fatal(String why) {
+        cluster.trace.add(13, index, () -> id + " stops for good: " + why);
+        cluster.observer().givesUp(this, why);
+        crashEnd = End.EXIT;
+        throw new SimCrash(why);
+    }
+
+    /** Ends the process after {@code away} further disk operations. */
+    void endAtDiskOperation(long away, End how) {
+        crashEnd = how;
+        disk.crashAtOperation(disk.operations() + away);
+    }
+
+    /** Ends the process. It restarts by itself, unless {@link #boot} is called earlier. */
+    void end(End how) {
+        if (!life.ended()) {
+            life.end();
+            ended(how);
+        }
+    }
+
+    private void ended(End how) {
+        cluster.trace.add(14, index, () -> id + " ended by " + how);
+        crashEnd = End.POWER_LOSS;
+        interruptedNanos = cluster.loop.nowNanos();
+        if (how == End.POWER_LOSS) {
+            disk.losePower();
+            cluster.observer().powerLost(this);
+        } else {
+            disk.killProcess();
+        }
+        cluster.observer().ended(this);
+        cluster.network.processEnded(this);
+        int before = lives;
+        cluster.after(
+                RESTART_MILLIS,
+                () -> {
+                    if (lives == before) {
+                        bootUnlessHeldDown();
+                    }
+                });
+    }
+
+    /** Ends the process and prevents a restart for at least {@code millis}. */
+    public void endFor(End how, long millis) {
+        heldDownUntilMillis = Math.max(heldDownUntilMillis, cluster.loop.nowMillis() + millis);
+        end(how);
+        cluster.after(millis, this::bootUnlessHeldDown);
+    }
+
+    private void bootUnlessHeldDown() {
+        if (cluster.loop.nowMillis() >= heldDownUntilMillis) {
+            boot();
+        }
+    }
+
+    public void pause(long millis) {
+        SimLife current = life;
+        if (!current.ended() && !current.paused()) {
+            current.pause();
+            interruptedNanos = cluster.loop.nowNanos();
+            cluster.after(millis, () -> resume(current));
+        }
+    }
+
+    public void resume() {
+        if (paused()) {
+            resume(life);
+        }
+    }
+
+    private void resume(SimLife paused) {
+        interruptedNanos = cluster.loop.nowNanos();
+        paused.resume(cluster.loop);
+    }
+
+    boolean paused() {
+        return !life.ended() && life.paused();
+    }
+
+    /** Restarts with the newest {@code nodes.json}, unless the node already has it. */
+    void takeNewestFile() {
+        if (file < cluster.newestFile()) {
+            file = cluster.newestFile();
+            endFor(End.KILL, NEW_FILE_MILLIS);
+        }
+    }
+
+    /** Replaces the disk; the process must have ended. */
+    void replaceDisk(SimDisk other) {
+        disk = other;
+    }
+
+    SimDisk copyOfDisk() {
+        return SimDisk.copyOf(disk, random.split());
+    }
+
+    void heal() {
+        heldDownUntilMillis = 0;
+        healed = true;
+        clock.correct();
+        faults.clear();
+        disk.setCapacityBytes(Long.MAX_VALUE);
+        disk.setSyncMillis(0);
+        workers().forEach(worker -> worker.delayNext(0));
+        disk.crashAtOperation(Long.MAX_VALUE);
+        if (otherFile || file < cluster.newestFile()) {
+            otherFile = false;
+            file = cluster.newestFile();
+            end(End.KILL);
+        }
+        resume();
+        if (opened() != null) {
+            opened().antiEntropy().setEnabled(comparison().isOn());
+        }
+        boot();
+    }
+
+    /**
+     * Returns the check that decides which batches of requests the node accepts. Must be called
+     * only while the node is ready.
+     */
+    Blueprint.Admission admission() {
+        return Objects.requireNonNull(admission);
+    }
+}

@@ -1,0 +1,155 @@
+package dev.minidynamo.teaching.web.replay;
+
+import dev.minidynamo.client.NodeHttp;
+import dev.minidynamo.client.NodeHttp.Answer;
+import dev.minidynamo.teaching.node.NotesJson;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.dashboard.process.AgentEvent;
+import dev.minidynamo.dashboard.process.Fleet;
+import dev.minidynamo.dashboard.process.NodeProcessView;
+import dev.minidynamo.dashboard.process.NodeState;
+import dev.minidynamo.teaching.replay.capture.NotePage;
+import dev.minidynamo.teaching.replay.merge.Archive;
+import dev.minidynamo.teaching.replay.merge.Past;
+
+import jakarta.annotation.PreDestroy;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpStatus;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.stereotype.Component;
+
+import tools.jackson.core.JacksonException;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/**
+ * Reads the notes of all nodes once a second, and before the dashboard kills a node. A process that
+ * is killed in another way takes its notes of the last second with it.
+ */
+@Component
+public final class NotesReader {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NotesReader.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofMillis(700);
+
+    /** The time after which a node that takes no notes is asked again. */
+    private static final long ASK_AGAIN_MILLIS = 30_000;
+
+    private final Fleet fleet;
+    private final NodeHttp http;
+    private final TaskScheduler timer;
+    private final Archive archive = new Archive();
+    private final Map<NodeId, Object> locks = new ConcurrentHashMap<>();
+    private final Map<NodeId, Long> withoutNotes = new ConcurrentHashMap<>();
+    private final ExecutorService threads =
+            Executors.newCachedThreadPool(
+                    task -> Thread.ofPlatform().daemon().name("notes").unstarted(task));
+
+    /**
+     * @param timer used instead of {@code @Scheduled}, which would name this class in a metric
+     */
+    NotesReader(Fleet fleet, NodeHttp http, TaskScheduler timer) {
+        this.fleet = fleet;
+        this.http = http;
+        this.timer = timer;
+        fleet.onEvent(this::add);
+        fleet.beforeEnd(this::read);
+        var _ = timer.scheduleWithFixedDelay(this::readSoon, INTERVAL);
+    }
+
+    @PreDestroy
+    void close() {
+        threads.shutdownNow();
+    }
+
+    private void add(AgentEvent event) {
+        Past.State state =
+                switch (event.state()) {
+                    case STARTING -> Past.State.STARTING;
+                    case UP -> Past.State.UP;
+                    case PAUSED -> Past.State.PAUSED;
+                    case KILLED -> Past.State.KILLED;
+                    case CRASHED -> Past.State.CRASHED;
+                    case STOPPED -> Past.State.STOPPED;
+                    case UNKNOWN -> Past.State.SILENT;
+                };
+        archive.add(new Past.Event(event.atMillis() * 1_000, event.node(), state));
+    }
+
+    /** Whether a node takes notes, as far as is known. */
+    boolean mayHaveNotes() {
+        return fleet.views().stream().anyMatch(node -> !withoutNotes.containsKey(node.id()));
+    }
+
+    /** Spreads the reads over the interval, so that they do not take all processors at once. */
+    private void readSoon() {
+        List<NodeProcessView> nodes = fleet.views();
+        for (int i = 0; i < nodes.size(); i++) {
+            NodeProcessView node = nodes.get(i);
+            Instant turn = Instant.now().plus(INTERVAL.multipliedBy(i).dividedBy(nodes.size()));
+            var _ = timer.schedule(() -> threads.execute(() -> read(node)), turn);
+        }
+    }
+
+    /** Reads the latest notes of all nodes. */
+    void readAll() {
+        List<Callable<Object>> reads =
+                fleet.views().stream().map(node -> Executors.callable(() -> read(node))).toList();
+        try {
+            threads.invokeAll(reads);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns everything that is known. */
+    Past past() {
+        return archive.past();
+    }
+
+    private void read(NodeProcessView node) {
+        long now = System.currentTimeMillis();
+        boolean paused = node.state() == NodeState.PAUSED;
+        if (paused || now - withoutNotes.getOrDefault(node.id(), 0L) < ASK_AGAIN_MILLIS) {
+            return;
+        }
+        synchronized (locks.computeIfAbsent(node.id(), _ -> new Object())) {
+            Archive.Mark mark = archive.mark(node.id());
+            String path = "/notes?process=" + mark.process() + "&after=" + mark.sequence();
+            long asked = nowMicros();
+            try {
+                Answer answer = http.send("GET", node.address(), path, null, TIMEOUT);
+                long answered = nowMicros();
+                if (answer.ok()) {
+                    NotePage page = NotesJson.read(answer.bytes());
+                    Past.Reading reading = new Past.Reading(asked, page.nowMicros(), answered);
+                    archive.add(node.id(), page, reading);
+                    withoutNotes.remove(node.id());
+                } else if (answer.status() == HttpStatus.NOT_FOUND.value()) {
+                    withoutNotes.put(node.id(), now);
+                }
+            } catch (IOException e) {
+                LOG.debug("{} did not send its notes.", node.id(), e); // it may be down
+            } catch (JacksonException e) {
+                LOG.debug("{} sent notes of another version.", node.id(), e);
+                withoutNotes.put(node.id(), now);
+            }
+        }
+    }
+
+    private static long nowMicros() {
+        return ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
+    }
+}

@@ -1,0 +1,115 @@
+package dev.minidynamo.teaching.web.replay;
+
+import dev.minidynamo.dashboard.cluster.ClusterWatch;
+import dev.minidynamo.dashboard.console.TypedKey;
+import dev.minidynamo.teaching.web.replay.ReplayCache.Origin;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.teaching.replay.Replay;
+import dev.minidynamo.teaching.replay.Replays;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.io.InputStreamResource;
+import org.springframework.core.io.Resource;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.server.ResponseStatusException;
+import org.springframework.web.servlet.view.RedirectView;
+
+import java.util.Map;
+
+/** Makes replays of the last minutes, and serves them to the player of the lessons. */
+@Controller
+final class ReplayController {
+
+    private static final long LONGEST_MILLIS = 180_000;
+
+    private final NotesReader notes;
+    private final ClusterWatch watch;
+    private final ReplayCache cache = new ReplayCache();
+
+    ReplayController(NotesReader notes, ClusterWatch watch) {
+        this.notes = notes;
+        this.watch = watch;
+    }
+
+    /**
+     * Makes a replay and opens it in the player.
+     *
+     * @param asked can have a key, as {@code key} and {@code keyEncoded}
+     * @param from the time at which the replay begins, in milliseconds since 1970
+     * @param to the time at which it ends
+     * @param at opens the replay at the last request before this time, and not at the latest fault
+     */
+    @GetMapping("/replay")
+    RedirectView replay(
+            @RequestParam Map<String, String> asked,
+            @RequestParam(defaultValue = "0") long from,
+            @RequestParam(required = false) @Nullable Long to,
+            @RequestParam(defaultValue = "0") long at) {
+        Key key = key(TypedKey.of(asked));
+        Replay replay = make(key, from, to == null ? Long.MAX_VALUE : to, at);
+        int step = at == 0 ? replay.latestFaultStep() : replay.requestAt(at);
+        return show(replay, new Origin(key, from, at, replay.lastStepMillis()), step);
+    }
+
+    /** Makes a replay again with what has happened since, and opens it where the old one ended. */
+    @GetMapping(path = "/replay", params = "again")
+    RedirectView again(@RequestParam long again) {
+        Origin old = cached(again).origin();
+        Replay replay = make(old.key(), old.fromMillis(), Long.MAX_VALUE, old.requestMillis());
+        Origin origin =
+                new Origin(
+                        old.key(), old.fromMillis(), old.requestMillis(), replay.lastStepMillis());
+        return show(replay, origin, replay.stepAt(old.lastStepMillis()));
+    }
+
+    private Replay make(@Nullable Key key, long fromMillis, long toMillis, long atMillis) {
+        long now = System.currentTimeMillis();
+        long first = Math.max(fromMillis, now - LONGEST_MILLIS);
+        long last = Math.min(toMillis, now);
+        long request = Math.clamp(atMillis, 0, now) * 1_000 + 999;
+        Replays.Choice choice = new Replays.Choice(key, first * 1_000, last * 1_000, request);
+        notes.readAll();
+        synchronized (
+                this) { // one at a time, because each needs a processor and a copy of all notes
+            return Replays.of(notes.past(), choice, watch.ring().members());
+        }
+    }
+
+    private RedirectView show(Replay replay, Origin origin, int step) {
+        long number = cache.add(replay, origin);
+        RedirectView view = new RedirectView("simulate?replay=" + number + "&step=" + step);
+        view.setStatusCode(HttpStatus.FOUND); // otherwise the server makes the URL absolute
+        return view;
+    }
+
+    private static @Nullable Key key(TypedKey typed) {
+        try {
+            return typed.text().isEmpty() ? null : typed.key();
+        } catch (IllegalArgumentException e) {
+            throw new ResponseStatusException(HttpStatus.BAD_REQUEST, e.getMessage(), e);
+        }
+    }
+
+    @GetMapping("/simulate/replay")
+    ResponseEntity<Resource> kept(@RequestParam long replay) {
+        return ResponseEntity.ok()
+                .contentType(MediaType.APPLICATION_JSON)
+                .body(new InputStreamResource(cached(replay).json()));
+    }
+
+    private ReplayCache.CachedReplay cached(long number) {
+        ReplayCache.CachedReplay cached = cache.find(number);
+        if (cached == null) {
+            throw new ResponseStatusException(
+                    HttpStatus.NOT_FOUND,
+                    "This replay no longer exists. The dashboard keeps the latest ones until it"
+                            + " ends; to keep one for longer, save it as a file.");
+        }
+        return cached;
+    }
+}

@@ -1,0 +1,54 @@
+package dev.minidynamo.teaching.simulator;
+
+import dev.minidynamo.store.ports.Clock;
+import dev.minidynamo.store.ports.NodePorts;
+
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/** The simulated world of a part of a node that sends nothing by itself. */
+public final class SimPorts {
+
+    private SimPorts() {}
+
+    private static SimWorker worker(SimLoop loop, SimLife life, SimDisk disk) {
+        return new SimWorker(loop, life, disk, () -> 20_000);
+    }
+
+    /** A clock that shows virtual time, its wall part beginning at {@code wallStartMillis}. */
+    public static Clock clock(SimLoop loop, long wallStartMillis) {
+        return new Clock() {
+            @Override
+            public long wallMillis() {
+                return wallStartMillis + loop.nowMillis();
+            }
+
+            @Override
+            public long monotonicNanos() {
+                return loop.nowNanos();
+            }
+        };
+    }
+
+    public static NodePorts of(
+            SimLoop loop,
+            SimLife life,
+            SimDisk disk,
+            Clock clock,
+            RandomGenerator random,
+            Consumer<String> fatal,
+            Consumer<String> progress) {
+        return new NodePorts(
+                clock,
+                loop.scheduler(life),
+                disk,
+                worker(loop, life, disk),
+                worker(loop, life, disk),
+                worker(loop, life, disk),
+                worker(loop, life, disk),
+                random,
+                (to, request, priority, timeoutMillis, onReply) -> {},
+                fatal,
+                progress);
+    }
+}
