@@ -11,7 +11,7 @@ WORKDIR /src
 COPY mvnw pom.xml ./
 COPY .mvn/ .mvn/
 RUN mkdir -p src/main/java/dev/minidynamo/start \
-    && echo 'package dev.minidynamo.start; class Launcher {}' > src/main/java/dev/minidynamo/start/Launcher.java \
+    && echo 'package dev.minidynamo.start; class Launcher {}' > src/main/java/dev/minidynamo/cli/launch/Launcher.java \
     && sh mvnw --batch-mode -q -Dmaven.test.skip=true -Dexec.skip=true package \
     && rm -rf src target
 

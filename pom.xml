@@ -20,7 +20,7 @@
         <!-- A release sets the version of its tag: -Drevision=1.2.3 -->
         <revision>1.0.0</revision>
         <java.version>25</java.version>
-        <start-class>dev.minidynamo.start.Launcher</start-class>
+        <start-class>dev.minidynamo.cli.launch.Launcher</start-class>
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
         <!-- The lessons as a folder for any web server. The jar gets their program for browsers too. -->
@@ -205,7 +205,7 @@
                                 </path>
                             </annotationProcessorPaths>
                             <excludes>
-                                <exclude>dev/minidynamo/start/Launcher.java</exclude>
+                                <exclude>dev/minidynamo/cli/launch/Launcher.java</exclude>
                             </excludes>
                         </configuration>
                     </execution>
@@ -220,7 +220,7 @@
                             <compilerArgs combine.self="override"/>
                             <annotationProcessorPaths combine.self="override"/>
                             <includes>
-                                <include>dev/minidynamo/start/Launcher.java</include>
+                                <include>dev/minidynamo/cli/launch/Launcher.java</include>
                             </includes>
                         </configuration>
                     </execution>

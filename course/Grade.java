@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 public class Grade {
 
     private static final int CANNOT_GRADE = 2;
-    private static final String LAUNCHER = "dev.minidynamo.start.Launcher";
+    private static final String LAUNCHER = "dev.minidynamo.cli.launch.Launcher";
     private static final String GRADER = "dev/minidynamo/teaching/course";
 
     /** A quick start, and a small heap that an endless loop fills soon. */

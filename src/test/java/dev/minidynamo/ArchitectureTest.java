@@ -14,7 +14,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 
 import dev.minidynamo.store.model.Bytes;
-import dev.minidynamo.start.Launcher;
+import dev.minidynamo.cli.launch.Launcher;
 
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeAll;

@@ -1,7 +1,7 @@
 package dev.minidynamo.it;
 
 import dev.minidynamo.ExternalProgram;
-import dev.minidynamo.start.CachedProgram;
+import dev.minidynamo.cli.launch.CachedProgram;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
-import dev.minidynamo.cli.ScenarioCommand;
+import dev.minidynamo.cli.commands.ScenarioCommand;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.minidynamo.server.http.RawHttp;
-import dev.minidynamo.start.NodeApplication;
+import dev.minidynamo.cli.launch.NodeApplication;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

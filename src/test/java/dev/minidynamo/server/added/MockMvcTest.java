@@ -2,7 +2,7 @@ package dev.minidynamo.server.added;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.start.NodeApplication;
+import dev.minidynamo.cli.launch.NodeApplication;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.minidynamo.store.coordinator.Mode;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.start.Failures;
+import dev.minidynamo.cli.launch.Failures;
 import dev.minidynamo.store.storage.wal.SyncMode;
 
 import org.junit.jupiter.api.Test;

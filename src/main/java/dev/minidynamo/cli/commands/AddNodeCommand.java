@@ -1,0 +1,162 @@
+package dev.minidynamo.cli.commands;
+
+import dev.minidynamo.client.NodeHttp;
+import dev.minidynamo.client.RingReport;
+import dev.minidynamo.dashboard.console.TypedKey;
+import dev.minidynamo.server.config.StartRefused;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import tools.jackson.databind.json.JsonMapper;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** {@code nodes add}: adds a running node to the ring, or has the dashboard start a new one. */
+@Command(
+        name = "add",
+        description =
+                "Asks the dashboard to start one more node, which joins the ring and receives its"
+                        + " share of the keys. With --addr, adds a node that is already running.")
+final class AddNodeCommand extends RingCommand {
+
+    /** The timeout for a new node; the dashboard answers after the node has started and joined. */
+    private static final Duration START = Duration.ofSeconds(90);
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "ID",
+            description = "The name of the new node (default: the next free name).")
+    private String id = "";
+
+    @Option(
+            names = "--addr",
+            paramLabel = "HOST:PORT",
+            description = "The address at which the other nodes reach the running node.")
+    private @Nullable String address;
+
+    @Option(
+            names = "--zone",
+            paramLabel = "NAME",
+            description = "The zone of the node; only with --addr (default: none).")
+    private String zone = "";
+
+    @Option(
+            names = "--dashboard",
+            paramLabel = "URL",
+            defaultValue = "http://localhost:8080",
+            description =
+                    "The dashboard that starts the node (default: ${DEFAULT-VALUE}). Required if"
+                            + " --url is given.")
+    private String dashboard = "";
+
+    @Option(names = "--dry-run", description = "Show what would move, without changing anything.")
+    private boolean dryRun;
+
+    @Override
+    int run() throws InterruptedException {
+        if (address == null) {
+            requireSameCluster();
+        }
+        Client client = client();
+        if (dryRun && address == null) { // the plan does not depend on the address
+            String name = id.isEmpty() ? "n" + (members(client).size() + 1) : id;
+            return plan(add(client, name, name + ":1"));
+        }
+        Client.Answer answer =
+                address == null ? started() : add(client, name(client, address), address);
+        if (dryRun) {
+            return plan(answer);
+        }
+        if (!answer.ok()) {
+            return refused(answer);
+        }
+        String joined = "The node has joined the ring and is receiving its share of the keys.";
+        line(answer.json().path("detail").asString(joined));
+        int status = awaitMoved(address == null && !isGiven("--url") ? nodesOf(answer) : client);
+        json(answer.json());
+        return status;
+    }
+
+    /**
+     * Fails if the command would start a node on the default dashboard although {@code --url} is
+     * given, or ask the default node for a plan although {@code --dashboard} is given. The default
+     * address may belong to another cluster.
+     */
+    private void requireSameCluster() {
+        if (!dryRun && isGiven("--url") && !isGiven("--dashboard")) {
+            throw new StartRefused(
+                    "--url is given without --dashboard; add --dashboard=URL, the dashboard of the"
+                            + " same cluster, which starts the node.");
+        }
+        if (dryRun && isGiven("--dashboard") && !isGiven("--url")) {
+            throw new StartRefused(
+                    "--dry-run asks a node, not the dashboard; add --url=URL, a node of the same"
+                            + " cluster.");
+        }
+    }
+
+    /**
+     * Returns a client for the nodes that the dashboard lists in its answer. Older dashboards list
+     * none; the client then uses the default nodes.
+     */
+    private Client nodesOf(Client.Answer answer) {
+        List<String> urls =
+                answer.json()
+                        .path("addresses")
+                        .valueStream()
+                        .map(node -> Client.beside(answer.url(), node.asString()))
+                        .toList();
+        return urls.isEmpty() ? client() : new Client(urls, nodes.timeout, secret.token());
+    }
+
+    private Client.Answer add(Client client, String name, String at) {
+        Map<String, String> node = Map.of("id", name, "addr", at, "zone", zone);
+        NodeHttp.Body body =
+                new NodeHttp.Body("application/json", JsonMapper.shared().writeValueAsBytes(node));
+        String path = RING + "/nodes" + (dryRun ? "?dry-run=true" : "");
+        return client.send(new Client.Call("POST", path, body, null));
+    }
+
+    /** Returns the given name, or else asks the node at {@code at} for its name. */
+    private String name(Client client, String at) {
+        if (!id.isEmpty()) {
+            return id;
+        }
+        try {
+            String url = Client.beside(client.urls().getFirst(), at);
+            Client.Answer answer = client.sendTo(url, Client.Call.of("GET", "/debug/ring"));
+            RingReport ring = answer.ok() ? answer.as(RingReport.class) : null;
+            if (ring != null && ring.self() != null) {
+                return ring.self().value();
+            }
+        } catch (IOException e) {
+            // The exception below reports that the name is unknown.
+        }
+        throw new StartRefused(
+                "the node at %1$s did not report its name; give the name too, such as: nodes add n4 --addr=%1$s."
+                        .formatted(at));
+    }
+
+    private Client.Answer started() {
+        String field = id.isEmpty() ? "" : "?id=" + TypedKey.encode(id);
+        try {
+            return new Client(List.of(dashboard), START, secret.token())
+                    .send(Client.Call.of("POST", "/control/nodes" + field));
+        } catch (StartRefused unreachable) {
+            String sentence = unreachable.sentence();
+            throw new StartRefused(
+                    unreachable.exitStatus(),
+                    sentence.substring(0, sentence.length() - 1)
+                            + "; without a dashboard, start the node with --id=n4 --join=HOST:PORT,"
+                            + " the address of a member.");
+        }
+    }
+}

@@ -1,0 +1,267 @@
+package dev.minidynamo.cli.commands;
+
+import dev.minidynamo.cli.bench.BenchOptions;
+import dev.minidynamo.cli.bench.BenchResult;
+import dev.minidynamo.cli.bench.LoadRun;
+import dev.minidynamo.cli.bench.Ratios;
+import dev.minidynamo.server.config.StartRefused;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+import tools.jackson.databind.node.ObjectNode;
+
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * {@code bench}: measures throughput and latency of a cluster, and can compare it with another
+ * system.
+ */
+@Command(
+        name = "bench",
+        description = {
+            "Measures throughput and latency with the YCSB workloads and Zipfian keys.",
+            "",
+            "Each client sends one request at a time, to the given nodes in turn. Without --rate,"
+                + " it sends the next request as soon as the answer arrives (closed loop). With"
+                + " --rate, requests are scheduled at a steady rate and latency is measured from"
+                + " the scheduled time (open loop), so that stalls are included."
+        })
+public final class BenchCommand extends ClientCommand {
+
+    private static final String HEAD = "%-8s %10s %9s %9s %9s %9s %9s %9s";
+    private static final Set<String> MODES = Set.of("strict", "sloppy");
+
+    @Mixin private final ClientOptions.OfKeys client = new ClientOptions.OfKeys();
+
+    @Mixin private final BenchOptions options = new BenchOptions();
+
+    @SuppressWarnings("UnusedVariable")
+    @Option(
+            names = "--threads",
+            hidden = true,
+            description = "Ignored: each client has its own thread.")
+    private int threads;
+
+    @Option(
+            names = "--no-load",
+            description = "Do not store the keys first; use those of an earlier run.")
+    private boolean noLoad;
+
+    @Option(names = "--remove", description = "Delete the keys of earlier runs, without measuring.")
+    private boolean remove;
+
+    private long removed;
+
+    @Option(
+            names = "--peer",
+            split = ",",
+            paramLabel = "URL",
+            description =
+                    "The addresses of another system to compare with. Runs alternate between the"
+                            + " two.")
+    private List<String> peer = new ArrayList<>();
+
+    @Option(
+            names = "--runs",
+            defaultValue = "3",
+            description =
+                    "The number of runs of each system with --peer (default: ${DEFAULT-VALUE}).")
+    private int runs;
+
+    /** One of the two systems that are compared. */
+    private record Side(String name, List<URI> targets, List<BenchResult> results) {}
+
+    @Override
+    int run() throws InterruptedException {
+        check();
+        if (remove) {
+            return remove(client.client());
+        }
+        int status = measure();
+        error("the keys stay for runs with --no-load; delete them with bench --remove.");
+        return status;
+    }
+
+    private int measure() throws InterruptedException {
+        boolean alone = peer.isEmpty();
+        Side ours = side(alone ? "bench" : "ours", client.urls);
+        Side theirs = side("peer", peer);
+        List<Side> sides = alone ? List.of(ours) : List.of(theirs, ours);
+        for (int run = 1; run <= (alone ? 1 : runs); run++) {
+            for (Side side : sides) {
+                String name = alone ? "" : side.name() + ", run " + run + ": ";
+                side.results().add(measure(name, side.targets(), run == 1 && !noLoad));
+            }
+        }
+        sides.forEach(side -> table(side.name(), side.results()));
+        if (alone) {
+            json(report(ours.results().getFirst()));
+        } else {
+            compare(ours.results(), theirs.results());
+        }
+        boolean failed =
+                sides.stream()
+                        .flatMap(side -> side.results().stream())
+                        .anyMatch(result -> result.errorCount() > 0);
+        return failed ? FAILED : OK;
+    }
+
+    private int remove(Client nodes) throws InterruptedException {
+        Progress progress = Progress.onTerminal();
+        try (InOrder<Client.Answer> deletes = new InOrder<>(done -> progress.keys(++removed))) {
+            KeyList.forEach(
+                    nodes,
+                    LoadRun.KEYS,
+                    key -> {
+                        if (LoadRun.KEY.matcher(key).matches()) {
+                            Client.Call delete = Client.Call.of("DELETE", Client.KEYS + key);
+                            deletes.begin(key, () -> nodes.sendPatiently(delete));
+                        }
+                    });
+            deletes.finish();
+        }
+        progress.clear();
+        json(Map.of("removed", removed));
+        line("keys deleted: " + removed + ".");
+        return OK;
+    }
+
+    private void check() {
+        requirePositive("keys", options.keys);
+        requirePositive("value-bytes", options.valueBytes);
+        requirePositive("connections", options.connections);
+        requirePositive("runs", runs);
+        if (!(options.rate >= 0)) {
+            throw StartRefused.value(
+                    "rate", String.valueOf(options.rate), "a number, 0 or greater");
+        }
+        if (options.mode != null && !MODES.contains(options.mode)) {
+            throw StartRefused.value("mode", options.mode, "strict or sloppy");
+        }
+        options.timeout = client.timeout;
+        options.token = client.token();
+    }
+
+    /** Returns a system to measure, without results yet. Fails if the system does not answer. */
+    private Side side(String name, List<String> urls) {
+        List<URI> targets = urls.stream().map(BenchCommand::target).toList();
+        if (!urls.isEmpty()) {
+            new Client(urls, ClientOptions.TIMEOUT, client.token()).get("/kv/bench");
+        }
+        return new Side(name, targets, new ArrayList<>());
+    }
+
+    private void compare(List<BenchResult> ours, List<BenchResult> theirs) {
+        Ratios ratios = Ratios.of(ours, theirs);
+        json(
+                object().putPOJO("ours", ours.stream().map(this::report).toList())
+                        .putPOJO("peer", theirs.stream().map(this::report).toList())
+                        .putPOJO("ratios", ratios));
+        line(
+                "ours / peer: throughput %.2f   p50 %.2f   p99 %.2f   (medians of %d runs each)"
+                        .formatted(ratios.throughput(), ratios.p50(), ratios.p99(), runs));
+    }
+
+    private BenchResult measure(String name, List<URI> targets, boolean load)
+            throws InterruptedException {
+        Progress progress = Progress.onTerminal();
+        try {
+            return new LoadRun(options, targets, (text, done) -> progress.bar(done, name + text))
+                    .run(load);
+        } finally {
+            progress.clear();
+        }
+    }
+
+    private void table(String name, List<BenchResult> results) {
+        line(
+                "%s: workload %s (%s), %,d keys, %d B values, %d clients, %s%s"
+                        .formatted(
+                                name,
+                                options.workload,
+                                options.workload.summary(),
+                                options.keys,
+                                options.valueBytes,
+                                options.connections,
+                                options.rate > 0
+                                        ? "open loop at %.0f/s".formatted(options.rate)
+                                        : "closed loop",
+                                options.mode == null ? "" : ", " + options.mode));
+        line(HEAD.formatted("", "op/s", "mean ms", "p50", "p95", "p99", "p99.9", "max"));
+        results.forEach(this::rows);
+    }
+
+    private void rows(BenchResult result) {
+        row("all", result.throughput(), result.all());
+        if (result.reads().count() > 0 && result.writes().count() > 0) {
+            row("reads", result.reads().count() / result.seconds(), result.reads());
+            row("writes", result.writes().count() / result.seconds(), result.writes());
+        }
+        if (!result.corrected()) {
+            line(
+                    "         p99 corrected for coordinated omission: %s ms"
+                            .formatted(millis(result.all().p99Expected())));
+        }
+        line(
+                "         %,d operations in %.1f s, %,d errors, %,d reads of missing keys"
+                        .formatted(
+                                result.operations(),
+                                result.seconds(),
+                                result.errorCount(),
+                                result.missing()));
+        result.errors().forEach((reason, count) -> line("         " + count + " × " + reason));
+    }
+
+    private void row(String name, double throughput, BenchResult.Latency latency) {
+        line(
+                HEAD.formatted(
+                        name,
+                        "%,.0f".formatted(throughput),
+                        millis(latency.mean()),
+                        millis(latency.p50()),
+                        millis(latency.p95()),
+                        millis(latency.p99()),
+                        millis(latency.p999()),
+                        millis(latency.max())));
+    }
+
+    private static String millis(Number micros) {
+        return "%.2f".formatted(micros.doubleValue() / 1000);
+    }
+
+    private ObjectNode report(BenchResult result) {
+        return object().put("workload", options.workload.name())
+                .put("keys", options.keys)
+                .put("valueBytes", options.valueBytes)
+                .put("connections", options.connections)
+                .put("rate", options.rate)
+                .put("mode", options.mode)
+                .put("operationsPerSecond", result.throughput())
+                .put("errorCount", result.errorCount())
+                .putPOJO("result", result);
+    }
+
+    private static URI target(String url) {
+        URI target = Client.url(url);
+        if (target.getScheme().equals("https")) {
+            throw new StartRefused(
+                    "url is \""
+                            + url
+                            + "\"; bench speaks HTTP in the clear only, so that it measures the"
+                            + " nodes and not its own encryption.");
+        }
+        return target;
+    }
+
+    private static void requirePositive(String name, int value) {
+        if (value < 1) {
+            throw StartRefused.value(name, String.valueOf(value), "a whole number from 1");
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package dev.minidynamo.cli.commands;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Option;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The flags {@code --url} and {@code --timeout}: the nodes to which a command sends its requests,
+ * and how long it waits for an answer.
+ */
+class ClientOptions {
+
+    /** The timeout of requests to which the flag {@code --timeout} does not apply. */
+    static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    @Option(
+            names = "--url",
+            split = ",",
+            paramLabel = "URL",
+            description =
+                    "The node to ask. If it cannot be reached, the next one is asked (default:"
+                            + " ${DEFAULT-VALUE}).",
+            defaultValue = "http://localhost:9001")
+    List<String> urls = new ArrayList<>();
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            defaultValue = "10s",
+            description = "How long to wait for an answer (default: ${DEFAULT-VALUE}).")
+    Duration timeout = Duration.ZERO;
+
+    /** The flags of commands that read or write keys: the nodes, and the API token. */
+    static final class OfKeys extends ClientOptions {
+
+        @Option(
+                names = "--token",
+                paramLabel = "TOKEN",
+                description = "The bearer token of the key-value API (default: $DYNAMO_API_TOKEN).")
+        private @Nullable String given;
+
+        @Nullable String token() {
+            return orVariable(given, "DYNAMO_API_TOKEN");
+        }
+
+        Client client() {
+            return new Client(urls, timeout, token());
+        }
+    }
+
+    /** The option for the secret that nodes require from commands that inspect or control them. */
+    static final class Secret {
+
+        @Option(
+                names = "--token",
+                paramLabel = "TOKEN",
+                description = "The cluster's secret (default: $DYNAMO_SECRET).")
+        private @Nullable String given;
+
+        @Nullable String token() {
+            return orVariable(given, "DYNAMO_SECRET");
+        }
+    }
+
+    /**
+     * Returns the given token, or else the value of the environment variable. Picocli cannot read
+     * the variable itself, because it would replace a {@code ${NAME}} in the token.
+     */
+    private static @Nullable String orVariable(@Nullable String given, String variable) {
+        return given == null ? System.getenv(variable) : given;
+    }
+}

@@ -1,0 +1,75 @@
+package dev.minidynamo.cli.commands;
+
+import picocli.CommandLine.Command;
+
+import tools.jackson.databind.JsonNode;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** {@code explain KEY}: reads a key and shows what each replica answered. */
+@Command(
+        name = "explain",
+        description =
+                "Reads a key and shows how: which nodes keep it, what each replica answered, and"
+                        + " the result.")
+public final class ExplainCommand extends KeyCommand {
+
+    private static final String STEP = "  ";
+
+    @Override
+    int run() {
+        Client.Answer answer = send(Client.Call.of("GET", path("&explain=true")));
+        JsonNode told = answer.json();
+        if (!told.has("replicas")) {
+            return refused(answer);
+        }
+        json(told);
+        fields(told, "");
+        return answer.ok() ? OK : FAILED;
+    }
+
+    /** Prints JSON as indented lines without quotes and braces. */
+    private void fields(JsonNode object, String indent) {
+        object.properties().forEach(field -> value(field.getKey(), field.getValue(), indent));
+    }
+
+    private void value(String name, JsonNode value, String indent) {
+        if (value.isObject()) {
+            line(indent + name);
+            fields(value, indent + STEP);
+        } else if (value.isArray()) {
+            list(name, value, indent);
+        } else {
+            line(indent + name + ": " + Client.scalar(value));
+        }
+    }
+
+    private void list(String name, JsonNode array, String indent) {
+        List<String> words = new ArrayList<>();
+        boolean plain = true;
+        for (JsonNode item : array) {
+            plain = plain && item.isValueNode();
+            words.add(item.isValueNode() ? Client.scalar(item) : inline(item));
+        }
+        if (plain) {
+            line(indent + name + ": " + (words.isEmpty() ? "none" : String.join(", ", words)));
+            return;
+        }
+        line(indent + name);
+        words.forEach(word -> line(indent + STEP + word));
+    }
+
+    private static String inline(JsonNode item) {
+        List<String> words = new ArrayList<>();
+        item.properties()
+                .forEach(field -> {
+                    JsonNode value = field.getValue();
+                    boolean telling = !value.isNull() && !value.toString().equals("[]");
+                    if (telling) {
+                        words.add(field.getKey() + "=" + Client.scalar(value));
+                    }
+                });
+        return String.join("  ", words);
+    }
+}

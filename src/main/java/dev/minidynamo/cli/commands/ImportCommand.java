@@ -1,0 +1,192 @@
+package dev.minidynamo.cli.commands;
+
+import dev.minidynamo.server.config.StartRefused;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import tools.jackson.databind.JsonNode;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/** {@code import}: stores every {@link KeyLine} of a file that {@code export} wrote. */
+@Command(
+        name = "import",
+        description =
+                "Stores the keys of a file that export wrote, plain or gzipped. Without FILE, or"
+                    + " with \"-\", reads the standard input. If it stops at a line with an error,"
+                    + " all lines before it have been stored.")
+public final class ImportCommand extends ClientCommand {
+
+    @Mixin private final ClientOptions.OfKeys client = new ClientOptions.OfKeys();
+
+    @Option(names = "--missing", description = "Store only keys that do not exist yet.")
+    private boolean missing;
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "FILE",
+            description = "The file to import.")
+    private String file = "-";
+
+    /**
+     * The prefixes of the keys that keep siblings. Null if the cluster does not say which, for
+     * example because it requires a secret.
+     */
+    private @Nullable List<String> siblings;
+
+    private final Progress progress = Progress.onTerminal();
+
+    /** The result of the import for one key. */
+    private enum Outcome {
+        STORED,
+        EXPIRED,
+        ALREADY_THERE
+    }
+
+    private final Map<Outcome, Long> outcomes = new EnumMap<>(Outcome.class);
+    private long read;
+
+    @Override
+    int run() throws InterruptedException {
+        try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(Path.of(file));
+                InOrder<Outcome> writes = new InOrder<>(this::take)) {
+            store(new KeyLines(in), writes);
+        } catch (IOException e) {
+            String what = file.equals("-") ? "the standard input" : file;
+            throw new StartRefused(what + " cannot be read: " + StartRefused.cause(e) + ".");
+        }
+        progress.clear();
+        long stored = number(Outcome.STORED);
+        json(
+                Map.of(
+                        "stored",
+                        stored,
+                        "leftOut",
+                        read - stored,
+                        "expired",
+                        number(Outcome.EXPIRED),
+                        "alreadyThere",
+                        number(Outcome.ALREADY_THERE)));
+        tellLeftOut(Outcome.EXPIRED, "have expired");
+        tellLeftOut(Outcome.ALREADY_THERE, "already exist");
+        line(
+                "keys stored: "
+                        + stored
+                        + (stored == read ? "" : ", skipped: " + (read - stored))
+                        + ".");
+        return OK;
+    }
+
+    private long number(Outcome outcome) {
+        return outcomes.getOrDefault(outcome, 0L);
+    }
+
+    private void tellLeftOut(Outcome outcome, String why) {
+        if (number(outcome) > 0) {
+            line("keys that " + why + ": " + number(outcome) + ".");
+        }
+    }
+
+    private void store(KeyLines lines, InOrder<Outcome> writes)
+            throws IOException, InterruptedException {
+        Client nodes = client.client();
+        KeyLine first = next(lines, writes);
+        siblings = first == null ? null : siblings(lines.line());
+        for (KeyLine key = first; key != null; key = next(lines, writes)) {
+            KeyLine line = key;
+            int at = lines.line();
+            writes.begin(key.key() + "/" + key.keyEncoded(), () -> store(nodes, at, line));
+        }
+        writes.finish();
+    }
+
+    /**
+     * Reads the next key; returns null at the end of the file. If the key cannot be read, waits
+     * until all keys before it are stored, and then fails.
+     */
+    private static @Nullable KeyLine next(KeyLines lines, InOrder<Outcome> writes)
+            throws IOException, InterruptedException {
+        try {
+            return lines.next();
+        } catch (StartRefused mistake) {
+            writes.finish();
+            throw stopped(lines.line(), mistake);
+        } catch (IOException unreadable) {
+            writes.finish();
+            throw unreadable;
+        }
+    }
+
+    private static StartRefused stopped(int line, StartRefused why) {
+        return new StartRefused(
+                why.exitStatus(), "stopped at line " + line + ": " + why.sentence());
+    }
+
+    private Outcome store(Client nodes, int number, KeyLine line) throws InterruptedException {
+        try {
+            return store(nodes, line);
+        } catch (StartRefused refused) {
+            throw stopped(number, refused);
+        }
+    }
+
+    private Outcome store(Client nodes, KeyLine line) throws InterruptedException {
+        List<Client.Call> puts = line.puts(System.currentTimeMillis());
+        if (puts.isEmpty()) {
+            return Outcome.EXPIRED;
+        }
+        Client.Call head = Client.Call.of("HEAD", line.path());
+        Client.Call first = puts.getFirst();
+        if (missing || siblings == null || line.beginsWithAny(siblings)) {
+            Client.Answer present = nodes.sendPatiently(head);
+            if (missing && present.status() != Client.NOT_FOUND) {
+                return Outcome.ALREADY_THERE;
+            }
+            // If the key keeps siblings, the first write replaces the old values, because it has
+            // their context. The other writes have no context, so they add values.
+            first = first.replacing(present.header(Client.CONTEXT));
+        }
+        nodes.sendPatiently(first);
+        for (Client.Call put : puts.subList(1, puts.size())) {
+            nodes.sendPatiently(put);
+        }
+        if (puts.size() > 1 && nodes.sendPatiently(head).header(Client.CONTEXT) == null) {
+            throw new StartRefused(
+                    "this cluster keeps only the last of the key's "
+                            + puts.size()
+                            + " values; to keep all, add a prefix of the key to siblings in"
+                            + " nodes.json.");
+        }
+        return Outcome.STORED;
+    }
+
+    private @Nullable List<String> siblings(int line) {
+        Client.Answer ring;
+        try {
+            String secret = new ClientOptions.Secret().token();
+            ring = new Client(client.urls, client.timeout, secret).get("/admin/ring");
+        } catch (StartRefused unreachable) {
+            throw stopped(line, unreachable);
+        }
+        return ring.ok() && ring.json().path("siblings").isArray()
+                ? ring.json().path("siblings").valueStream().map(JsonNode::asString).toList()
+                : null;
+    }
+
+    private void take(Outcome outcome) {
+        outcomes.merge(outcome, 1L, Long::sum);
+        progress.keys(++read);
+    }
+}

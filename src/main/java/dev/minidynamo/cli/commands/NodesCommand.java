@@ -1,0 +1,42 @@
+package dev.minidynamo.cli.commands;
+
+import dev.minidynamo.client.MembersReport;
+
+import picocli.CommandLine.Command;
+
+import java.util.List;
+
+/** {@code nodes}: shows the members of the ring; its subcommands add and remove members. */
+@Command(
+        name = "nodes",
+        description =
+                "Shows the members of the cluster, the share of the keys that each has, and the"
+                        + " data that still has to move after a change.",
+        subcommands = {AddNodeCommand.class, RemoveNodeCommand.class})
+public final class NodesCommand extends RingCommand {
+
+    @Override
+    int run() {
+        Client.Answer answer = client().get(RING);
+        MembersReport ring = answer.as(MembersReport.class);
+        if (!answer.ok() || ring == null) {
+            return refused(answer);
+        }
+        json(answer.json());
+        String row =
+                columnOf(ring.nodes().stream().map(MembersReport.Node::id), 6)
+                        + columnOf(ring.nodes().stream().map(MembersReport.Node::addr), 28)
+                        + "%7s  %-10s %s";
+        line(row.formatted("node", "address", "share", "state", "left to move"));
+        for (MembersReport.Node node : ring.nodes()) {
+            line(
+                    row.formatted(
+                            node.id(),
+                            node.addr(),
+                            Math.round(node.ownership() * 100) + " %",
+                            !node.answers() ? "no answer" : node.leaving() ? "leaving" : "up",
+                            Left.of(List.of(node)).words()));
+        }
+        return OK;
+    }
+}

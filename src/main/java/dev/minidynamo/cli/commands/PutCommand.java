@@ -1,0 +1,81 @@
+package dev.minidynamo.cli.commands;
+
+import dev.minidynamo.server.config.StartRefused;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+
+/** {@code put KEY [VALUE|-]}: stores a value. */
+@Command(
+        name = "put",
+        description =
+                "Stores a value. Without VALUE, or with \"-\", reads the value from the standard"
+                        + " input.")
+public final class PutCommand extends KeyCommand {
+
+    /** The largest value, in bytes, that a node can be configured to accept. */
+    private static final int LONGEST = 7 << 20;
+
+    @Option(
+            names = "--w",
+            paramLabel = "W",
+            description = "The number of replicas that must store the value.")
+    private @Nullable String w;
+
+    @Option(
+            names = "--ttl",
+            paramLabel = "SECONDS",
+            description = "The time until the value expires (default: never).")
+    private @Nullable String ttl;
+
+    @Option(
+            names = "--content-type",
+            paramLabel = "TYPE",
+            defaultValue = "application/octet-stream",
+            description = "The media type of the value (default: ${DEFAULT-VALUE}).")
+    private String contentType = "";
+
+    @Option(
+            names = "--context",
+            paramLabel = "CONTEXT",
+            description =
+                    "The context that get printed. The write replaces exactly the values that were"
+                            + " read.")
+    private @Nullable String context;
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "VALUE", description = "The value.")
+    private @Nullable String value;
+
+    @Override
+    int run() {
+        String path = path(parameter("w", w) + parameter("ttl", ttl));
+        Client.Call call = Client.Call.put(path, body(), contentType, context);
+        return tell(send(call), "stored");
+    }
+
+    private byte[] body() {
+        if (value != null && !value.equals("-")) {
+            return value.getBytes(StandardCharsets.UTF_8);
+        }
+        try {
+            byte[] bytes = System.in.readNBytes(LONGEST + 1);
+            if (bytes.length <= LONGEST) {
+                return bytes;
+            }
+        } catch (IOException e) {
+            throw refused("cannot be read: " + e.getMessage());
+        }
+        throw refused(
+                "is longer than " + LONGEST + " bytes, the greatest size that a node accepts");
+    }
+
+    private static StartRefused refused(String why) {
+        return new StartRefused("the standard input " + why + ".");
+    }
+}

@@ -1,0 +1,99 @@
+package dev.minidynamo.cli.commands;
+
+import dev.minidynamo.dashboard.console.TypedKey;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import tools.jackson.databind.JsonNode;
+
+import java.util.Iterator;
+import java.util.List;
+
+/** {@code scenario NAME}: runs a scenario on the dashboard and shows each step when it ends. */
+@Command(
+        name = "scenario",
+        description =
+                "Runs a scenario on the cluster of a dashboard. The exit status is 0 if the"
+                        + " scenario passed.")
+public final class ScenarioCommand extends ClientCommand {
+
+    private static final long LOOK_AGAIN_MILLIS = 500;
+
+    /** The names of the scenarios, for help and completion; a newer dashboard may have others. */
+    public static final class Names implements Iterable<String> {
+
+        @Override
+        public Iterator<String> iterator() {
+            String all =
+                    "handoff tombstone cold-keys read-repair durability quorum-loss gray-failure"
+                            + " grow-and-shrink shopping-cart";
+            return List.of(all.split(" ")).iterator();
+        }
+    }
+
+    @Parameters(
+            index = "0",
+            paramLabel = "NAME",
+            completionCandidates = Names.class,
+            description = "The name of the scenario: ${COMPLETION-CANDIDATES}.")
+    private String name = "";
+
+    @Option(
+            names = "--url",
+            paramLabel = "URL",
+            defaultValue = "http://localhost:8080",
+            description = "The address of the dashboard (default: ${DEFAULT-VALUE}).")
+    private String url = "";
+
+    @Mixin private final ClientOptions.Secret secret = new ClientOptions.Secret();
+
+    @Override
+    int run() throws InterruptedException {
+        Client client = new Client(List.of(url), ClientOptions.TIMEOUT, secret.token());
+        String path = "/control/scenarios/" + TypedKey.encode(name);
+        Client.Answer started = client.send(Client.Call.of("POST", path));
+        if (!started.ok()) {
+            return refused(started);
+        }
+        Progress progress = Progress.onTerminal();
+        int shown = 0;
+        while (true) {
+            Client.Answer answer = client.get(path);
+            progress.clear();
+            JsonNode report = answer.json();
+            if (!answer.ok() || !report.isObject()) {
+                return refused(answer);
+            }
+            shown = show(report.path("steps"), shown);
+            String state = report.path("state").asString("");
+            if (!state.equals("running")) {
+                json(report);
+                line(state + ": " + report.path("verdict").asString(""));
+                return state.equals("passed") ? OK : FAILED;
+            }
+            String now = report.path("steps").path(shown).path("title").asString("...");
+            progress.text("running (%d done): %s".formatted(shown, now));
+            Thread.sleep(LOOK_AGAIN_MILLIS);
+        }
+    }
+
+    /**
+     * Prints the steps that have ended since the last call, and returns how many are printed now.
+     */
+    private int show(JsonNode steps, int shown) {
+        int next = shown;
+        while (!json
+                && next < steps.size()
+                && !steps.get(next).path("state").asString("").equals("RUNNING")) {
+            JsonNode step = steps.get(next);
+            String state = step.path("state").asString("");
+            line("%-7s %s".formatted(state, step.path("title").asString("")));
+            step.path("evidence").forEach(fact -> line("        " + fact.asString("")));
+            next++;
+        }
+        return next;
+    }
+}

@@ -1,0 +1,136 @@
+package dev.minidynamo.cli.commands;
+
+import dev.minidynamo.client.NodeReport;
+import dev.minidynamo.client.RingReport;
+import dev.minidynamo.dashboard.cluster.Condition;
+import dev.minidynamo.store.model.ClusterConfig.Member;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Command;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** {@code status}: shows the state of each node on one line. */
+@Command(
+        name = "status",
+        description =
+                "Shows the state of every node: whether it answers, its hints, the keys it has"
+                        + " pulled from other replicas, and the size of its log.")
+public final class StatusCommand extends RingCommand {
+
+    private static final int UNAUTHORIZED = 401;
+    private static final String NO_ANSWER = "no answer";
+
+    private boolean refused;
+
+    @Override
+    int run() {
+        Client http = client();
+        Map<String, String> nodes = nodes(http);
+        Map<String, NodeReport> told = new LinkedHashMap<>();
+        for (String url : nodes.keySet()) {
+            NodeReport report = report(answer(http, url, "/debug/status"));
+            if (report != null) {
+                told.put(url, report);
+            }
+        }
+        List<Map<String, @Nullable Object>> rows = new ArrayList<>();
+        nodes.forEach(
+                (url, id) -> rows.add(row(id, url, state(http, id, url, told), told.get(url))));
+        json(Map.of("nodes", rows));
+        table(rows);
+        if (refused) {
+            error(
+                    "a node answered 401: the figures require the secret; set DYNAMO_SECRET or"
+                            + " --token.");
+        }
+        if (rows.stream().allMatch(row -> NO_ANSWER.equals(row.get("state")))) {
+            return UNREACHABLE;
+        }
+        boolean well = rows.stream().allMatch(row -> Condition.UP.word().equals(row.get("state")));
+        return well && !refused ? OK : FAILED;
+    }
+
+    /**
+     * Returns the ids of all nodes by URL, as the first node that answers lists them. If no node
+     * answers, returns the given URLs with the id "-".
+     */
+    private Map<String, String> nodes(Client http) {
+        Map<String, String> nodes = new LinkedHashMap<>();
+        for (String url : http.urls()) {
+            Client.Answer ring = answer(http, url, "/debug/ring");
+            RingReport told = ring == null || !ring.ok() ? null : ring.as(RingReport.class);
+            if (told != null && told.nodes() != null) {
+                for (RingReport.Node node : told.nodes()) {
+                    Member is = node.member();
+                    nodes.put(Client.beside(url, is.address()), is.id().value());
+                }
+                return nodes;
+            }
+        }
+        http.urls().forEach(url -> nodes.put(url, "-"));
+        return nodes;
+    }
+
+    private static Map<String, @Nullable Object> row(
+            String id, String url, String state, @Nullable NodeReport told) {
+        Map<String, @Nullable Object> row = new LinkedHashMap<>();
+        row.put("id", id);
+        row.put("url", url);
+        row.put("state", state);
+        row.put("hints", told == null ? null : told.hints().count());
+        row.put("pulled", told == null ? null : told.antiEntropy().totalPulled());
+        row.put("logBytes", told == null ? null : told.store().log().bytes());
+        return row;
+    }
+
+    /**
+     * Returns the state of a node, as the dashboard shows it. If {@code told} has no report from
+     * the node, returns only whether the node answers.
+     */
+    private String state(Client http, String id, String url, Map<String, NodeReport> told) {
+        NodeReport own = told.get(url);
+        if (own != null) {
+            Map<String, NodeReport> others = new LinkedHashMap<>(told);
+            others.remove(url);
+            return Condition.of(id, own, others.values()).word();
+        }
+        Client.Answer answer = answer(http, url, "/health");
+        if (answer == null) {
+            return NO_ANSWER;
+        }
+        return answer.ok() ? Condition.UP.word() : "status " + answer.status();
+    }
+
+    private static @Nullable NodeReport report(Client.@Nullable Answer answer) {
+        NodeReport told = answer == null || !answer.ok() ? null : answer.as(NodeReport.class);
+        return told == null || told.peers() == null ? null : told;
+    }
+
+    private Client.@Nullable Answer answer(Client http, String url, String path) {
+        try {
+            Client.Answer answer = http.sendTo(url, Client.Call.of("GET", path));
+            refused |= answer.status() == UNAUTHORIZED;
+            return answer;
+        } catch (IOException e) {
+            return null;
+        }
+    }
+
+    private void table(List<Map<String, @Nullable Object>> rows) {
+        String format =
+                columnOf(rows.stream().map(row -> "" + row.get("id")), 6)
+                        + columnOf(rows.stream().map(row -> "" + row.get("url")), 28)
+                        + "%-12s %8s %12s %12s";
+        line(format.formatted("node", "address", "state", "hints", "pulled", "log bytes"));
+        for (Map<String, @Nullable Object> row : rows) {
+            Object[] cells = row.values().stream().map(cell -> cell == null ? "-" : cell).toArray();
+            line(format.formatted(cells));
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package dev.minidynamo.cli.launch;
+
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.server.gate.PageServer;
+
+import dev.minidynamo.dashboard.process.ControlGuard;
+import dev.minidynamo.dashboard.process.Fleet;
+import dev.minidynamo.server.config.Flags;
+import dev.minidynamo.server.config.HostPort;
+import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.server.config.StartRefused;
+import dev.minidynamo.server.config.Tls;
+
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.jetty.servlet.JettyServletWebServerFactory;
+import org.springframework.boot.thymeleaf.autoconfigure.ThymeleafAutoConfiguration;
+import org.springframework.boot.web.server.WebServerFactoryCustomizer;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.support.GenericApplicationContext;
+
+import picocli.CommandLine.Command;
+
+import java.util.Set;
+
+/** {@code agent --node=n1}: runs a node as a child process, which a dashboard can control. */
+@Command(
+        name = "agent",
+        description =
+                "Runs one node as a child process. A console can kill, pause and restart it through"
+                        + " the agent address in nodes.json.")
+final class AgentCommand extends ServerCommand {
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration(exclude = ThymeleafAutoConfiguration.class)
+    @Import({AgentController.class, PageServer.class})
+    static class Application {
+
+        /**
+         * Serves the agent at the root path, where dashboards expect it, even if {@code
+         * server.servlet.context-path} is set.
+         */
+        @Bean
+        WebServerFactoryCustomizer<JettyServletWebServerFactory> atTheRoot() {
+            return factory -> factory.setContextPath("");
+        }
+    }
+
+    @Override
+    void start(Flags flags) {
+        ServerSetup.run(
+                        Application.class,
+                        flags,
+                        (settings, beans) -> prepare(flags, settings, beans))
+                .getBean(NodeFleet.class)
+                .awaitUp();
+    }
+
+    private static void prepare(Flags flags, Settings settings, GenericApplicationContext context) {
+        Tls tls = Tls.read(settings, context);
+        Place place = Place.of("node", settings.node(), settings, tls, context.getEnvironment());
+        ClusterConfig.Member node = place.self();
+        boolean joins = !settings.seeds().isEmpty();
+        if (node.agent() == null) {
+            throw new StartRefused(
+                    (joins ? "--agent is missing for " : "nodes.json has no agent for ")
+                            + node.id()
+                            + "; it must be the address at which the agent listens, such as"
+                            + " 127.0.0.1:7001.");
+        }
+        HostPort listen = HostPort.parse(node.agent());
+        settings.requireFree(listen, "the agent of " + node.id());
+        WebAddress.set(context, listen, tls);
+        NodeFleet nodes = new NodeFleet(flags, settings, place.cluster());
+        nodes.add(
+                nodes.plan(
+                        node,
+                        settings.listenOr(node.address()),
+                        settings.dataOf(node.id()),
+                        joins ? "--join=" + settings.join() : "--config=" + settings.config(),
+                        Boolean.TRUE.equals(settings.faultInjection())));
+        Fleet fleet = nodes.start(tls.http(settings), null);
+        context.registerBean(NodeFleet.class, () -> nodes);
+        context.registerBean(Fleet.class, () -> fleet);
+        Set<String> hosts = settings.hostNames();
+        hosts.add(listen.host());
+        context.registerBean(
+                ControlGuard.class,
+                () -> new ControlGuard(ControlGuard.Guarded.AGENT, settings.secrets(), hosts));
+    }
+}

@@ -1,0 +1,42 @@
+package dev.minidynamo.cli.launch;
+
+import dev.minidynamo.store.model.NodeId;
+
+import org.springframework.http.ProblemDetail;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+import java.util.NoSuchElementException;
+import dev.minidynamo.dashboard.process.ControlException;
+import dev.minidynamo.dashboard.process.Fleet;
+import dev.minidynamo.dashboard.process.NodeControl;
+import dev.minidynamo.dashboard.process.NodeProcessView;
+
+/** Lets a dashboard on another machine control an agent's node over HTTP. */
+@RestController
+@RequestMapping("/agent/nodes/{id}")
+public record AgentController(Fleet fleet) {
+
+    @GetMapping
+    NodeProcessView look(@PathVariable String id) {
+        return fleet.node(new NodeId(id)).view();
+    }
+
+    @PostMapping("/{action:kill|restart|pause|resume}")
+    NodeProcessView act(@PathVariable String id, @PathVariable String action) {
+        return fleet.node(new NodeId(id)).act(NodeControl.Action.of(action));
+    }
+
+    @ExceptionHandler({
+        ControlException.class,
+        IllegalArgumentException.class,
+        NoSuchElementException.class
+    })
+    ProblemDetail refused(RuntimeException refusal) {
+        return ControlException.problem(refusal);
+    }
+}

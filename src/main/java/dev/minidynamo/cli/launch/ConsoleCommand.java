@@ -1,0 +1,102 @@
+package dev.minidynamo.cli.launch;
+
+import dev.minidynamo.client.NodeHttp;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.dashboard.process.ControlGuard;
+import dev.minidynamo.dashboard.process.Fleet;
+import dev.minidynamo.server.config.DefaultCluster;
+import dev.minidynamo.server.config.Flags;
+import dev.minidynamo.server.config.HostPort;
+import dev.minidynamo.server.config.NodesFile;
+import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.server.config.Tls;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ParentCommand;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+
+/** {@code console}: runs only a dashboard. It controls nodes through the agents in nodes.json. */
+@Command(
+        name = "console",
+        description =
+                "Runs the dashboard alone. It controls nodes through the agent addresses in"
+                        + " nodes.json.")
+final class ConsoleCommand extends ServerCommand {
+
+    @ParentCommand private @Nullable MainCommand main;
+
+    @Override
+    void start(Flags flags) {
+        ApplicationContext context =
+                ServerSetup.run(
+                        Objects.requireNonNull(main).dashboard, flags, ConsoleCommand::prepare);
+        System.out.println("Dashboard: " + url(context));
+    }
+
+    private static void prepare(Settings settings, GenericApplicationContext context) {
+        ClusterConfig cluster =
+                NodesFile.read(settings, DefaultCluster.SIZE, context.getEnvironment());
+        serve(
+                settings,
+                cluster,
+                context,
+                http -> {
+                    Fleet fleet = Fleet.ofAgents(cluster, http);
+                    fleet.start();
+                    return fleet;
+                });
+    }
+
+    /** Configures this application as a dashboard for the nodes that {@code start} returns. */
+    static void serve(
+            Settings settings,
+            ClusterConfig cluster,
+            GenericApplicationContext context,
+            Function<NodeHttp, Fleet> start) {
+        List<String> hosts = cluster.nodes().stream().map(ClusterConfig.Member::host).toList();
+        NodeHttp http = listen(settings, "the dashboard", hosts, context).http(settings);
+        Fleet fleet = start.apply(http);
+        context.registerBean(ClusterConfig.class, () -> cluster);
+        context.registerBean(NodeHttp.class, () -> http);
+        context.registerBean(Fleet.class, () -> fleet);
+    }
+
+    /**
+     * Configures this application as a web server for browsers. {@code names} are additional host
+     * names under which browsers may reach it.
+     */
+    static Tls listen(
+            Settings settings, String what, List<String> names, GenericApplicationContext context) {
+        HostPort listen =
+                WebAddress.orUsual(settings, context.getEnvironment(), settings.dashboard());
+        settings.requireFree(listen, what);
+        Tls tls = Tls.read(settings, context);
+        WebAddress.set(context, listen, tls.forPeople());
+        ControlGuard.Guarded guarded =
+                listen.loopback() || settings.insecure()
+                        ? ControlGuard.Guarded.OPEN_DASHBOARD
+                        : ControlGuard.Guarded.LOCKED_DASHBOARD;
+        Set<String> hosts = settings.hostNames();
+        hosts.addAll(names);
+        context.registerBean(
+                ControlGuard.class, () -> new ControlGuard(guarded, settings.secrets(), hosts));
+        return tls;
+    }
+
+    /** Returns the URL of this application's pages. */
+    static String url(ApplicationContext context) {
+        Settings settings = context.getBean(Settings.class);
+        HostPort listen = WebAddress.of(context.getEnvironment());
+        String path = context.getEnvironment().getProperty("server.servlet.context-path", "");
+        return settings.url(listen.loopback() ? "localhost:" + listen.port() : listen.toString())
+                + path;
+    }
+}

@@ -1,0 +1,195 @@
+package dev.minidynamo.cli.launch;
+
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.ClusterConfig.Member;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.dashboard.process.ControlException;
+import dev.minidynamo.dashboard.process.LaunchPlan;
+import dev.minidynamo.dashboard.process.NodePlanner;
+import dev.minidynamo.server.config.DefaultCluster;
+import dev.minidynamo.server.config.Flags;
+import dev.minidynamo.server.config.HostPort;
+import dev.minidynamo.server.config.NodesFile;
+import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.server.config.StartRefused;
+
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/**
+ * A whole cluster on this machine: one process per node, and the dashboard in this process. After a
+ * restart, the cluster has the same nodes as before. Users can add nodes on the dashboard.
+ */
+final class LocalCluster implements NodePlanner {
+
+    private final NodeFleet nodes;
+    private final Settings settings;
+    private final ClusterConfig file;
+    private final DataFolders folders;
+
+    LocalCluster(NodeFleet nodes, Settings settings, ClusterConfig file) {
+        this.nodes = nodes;
+        this.settings = settings;
+        this.file = file;
+        this.folders = folders(settings);
+    }
+
+    static void run(Class<?> dashboard, Flags flags) {
+        ApplicationContext context =
+                ServerSetup.run(
+                        dashboard, flags, (settings, beans) -> prepare(flags, settings, beans));
+        NodeFleet nodes = context.getBean(NodeFleet.class);
+        nodes.awaitUp();
+        announce(nodes, context);
+    }
+
+    private static void prepare(Flags flags, Settings settings, GenericApplicationContext context) {
+        if (!settings.join().isBlank()) {
+            throw new StartRefused(
+                    "--join is for a single node; also give its name, such as --id=n4.");
+        }
+        folders(settings).requireUnused();
+        ClusterConfig file = read(settings, context.getEnvironment());
+        ClusterConfig members = lastMembers(settings, file);
+        NodeFleet nodes = new NodeFleet(flags, settings, members);
+        context.registerBean(NodeFleet.class, () -> nodes);
+        ConsoleCommand.serve(
+                settings,
+                members,
+                context,
+                http -> {
+                    LocalCluster local = new LocalCluster(nodes, settings, file);
+                    local.planAll(members);
+                    folders(settings).update(members);
+                    return nodes.start(http, local);
+                });
+    }
+
+    private static void announce(NodeFleet nodes, ApplicationContext context) {
+        ClusterConfig cluster = context.getBean(ClusterConfig.class);
+        Settings settings = context.getBean(Settings.class);
+        String quorums = "N=%d, R=%d, W=%d".formatted(cluster.n(), cluster.r(), cluster.w());
+        int size = cluster.nodes().size();
+        nodes.tell(
+                "",
+                "Cluster \""
+                        + cluster.cluster()
+                        + "\" is up: "
+                        + size
+                        + " nodes, "
+                        + quorums
+                        + ".");
+        for (ClusterConfig.Member node : cluster.nodes()) {
+            nodes.tell("  " + node.id() + "  " + settings.url(node.address()));
+        }
+        nodes.tell("Dashboard: " + ConsoleCommand.url(context), "Ctrl-C stops everything.", "");
+        if (NodesFile.isDefault(settings.config())) {
+            nodes.tell(
+                    "Data folder: " + folders(settings).root().toAbsolutePath(),
+                    Failures.withMaven(
+                            "For another number of nodes, use --nodes=5. To configure more, run the"
+                                    + " command init and edit nodes.json."),
+                    "");
+        }
+    }
+
+    static DataFolders folders(Settings settings) {
+        return new DataFolders(Path.of(Objects.requireNonNullElse(settings.dataDir(), "data")));
+    }
+
+    /**
+     * Returns the cluster in nodes.json, or a default cluster if the file is missing. Changes of
+     * the members that users have made are not included; see {@link #lastMembers}. The default
+     * cluster has as many nodes as the flag {@code --nodes} says. Without the flag, it has as many
+     * as at the last start, or three if this is the first start or if users have changed the
+     * members.
+     */
+    static ClusterConfig read(Settings settings, ConfigurableEnvironment environment) {
+        Membership last = folders(settings).newestRing(DefaultCluster.NAME);
+        return NodesFile.read(
+                settings,
+                last != null && last.ofFiles() ? last.config().nodes().size() : DefaultCluster.SIZE,
+                environment);
+    }
+
+    /**
+     * Returns the cluster with the members that it had when it last ran: the nodes in nodes.json,
+     * unless users have added or removed members.
+     */
+    static ClusterConfig lastMembers(Settings settings, ClusterConfig file) {
+        Membership last = folders(settings).newestRing(file.cluster());
+        if (last == null) {
+            return file;
+        }
+        int nodes = last.config().nodes().size();
+        Integer asked = settings.clusterSize();
+        if (asked != null && (last.ofFiles() ? asked < nodes : asked != nodes)) {
+            throw new StartRefused(
+                    "the cluster in %s has %d nodes; start it without --nodes, then add or remove nodes on the dashboard, or create a new cluster with --data-dir."
+                            .formatted(folders(settings).root().toAbsolutePath(), nodes));
+        }
+        return last.ofFiles() ? file : folders(settings).members(last, file);
+    }
+
+    /**
+     * Plans the processes of the members that run on this machine: those in nodes.json, and others
+     * that have a data folder here. All other members are started elsewhere.
+     */
+    void planAll(ClusterConfig members) {
+        for (Member node : members.nodes()) {
+            if (file.ids().contains(node.id())) {
+                nodes.add(plan(node, NodesFile.flag(settings.config(), file)));
+            } else if (Files.exists(folders.of(node.id()))) {
+                nodes.add(plan(node, joining(members)));
+            }
+        }
+    }
+
+    /** Returns the flag by which a node that is not in nodes.json finds its cluster. */
+    private static String joining(ClusterConfig members) {
+        return members.nodes().stream()
+                .map(Member::address)
+                .collect(Collectors.joining(",", "--join=", ""));
+    }
+
+    private LaunchPlan plan(Member node, String cluster) {
+        return nodes.plan(
+                node,
+                HostPort.parse(node.address()),
+                folders.of(node.id()),
+                cluster,
+                !Boolean.FALSE.equals(settings.faultInjection()));
+    }
+
+    @Override
+    public LaunchPlan plan(ClusterConfig members, NodeId name) {
+        try {
+            folders.clear(name);
+        } catch (IOException e) {
+            throw new ControlException(folders.of(name) + " could not be deleted: " + e, e);
+        }
+        HostPort address = HostPort.freeBeside(members.nodes());
+        if (address == null) {
+            throw new ControlException("There is no free port above those of the cluster.");
+        }
+        return plan(new Member(name, address.toString(), "", null), joining(members));
+    }
+
+    @Override
+    public NodeId nextName(ClusterConfig members) {
+        for (int i = members.nodes().size() + 1; ; i++) {
+            NodeId name = new NodeId("n" + i);
+            if (!members.ids().contains(name) && folders.isFree(name)) {
+                return name;
+            }
+        }
+    }
+}

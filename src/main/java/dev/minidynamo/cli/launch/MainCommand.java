@@ -1,0 +1,199 @@
+package dev.minidynamo.cli.launch;
+
+import dev.minidynamo.cli.commands.BenchCommand;
+import dev.minidynamo.cli.commands.DeleteCommand;
+import dev.minidynamo.cli.commands.ExplainCommand;
+import dev.minidynamo.cli.commands.ExportCommand;
+import dev.minidynamo.cli.commands.GetCommand;
+import dev.minidynamo.cli.commands.ImportCommand;
+import dev.minidynamo.cli.commands.NodesCommand;
+import dev.minidynamo.cli.commands.PutCommand;
+import dev.minidynamo.cli.commands.ScenarioCommand;
+import dev.minidynamo.cli.commands.StatusCommand;
+import dev.minidynamo.dashboard.process.TerminalOutput;
+import dev.minidynamo.server.config.Durations;
+import dev.minidynamo.server.config.FlagTable;
+import dev.minidynamo.server.config.Flags;
+import dev.minidynamo.server.config.StartRefused;
+
+import picocli.AutoComplete;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IHelpSectionRenderer;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+
+import java.security.Security;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The command line. Without a command, runs one node if {@code --id} is given, or else a whole
+ * cluster.
+ */
+@Command(
+        name = "mini-dynamo",
+        description = {
+            "A replicated key-value store, modelled on Amazon's Dynamo.",
+            "",
+            "Without a command, runs a whole cluster on this machine: the nodes in nodes.json, or"
+                    + " three nodes if there is no such file. The dashboard is on"
+                    + " http://localhost:8080. With --id, runs a single node."
+        },
+        footer = {
+            "",
+            "Every option except --id can also be set in the environment (DYNAMO_DATA_DIR) or in"
+                + " application.yaml (dynamo.data-dir). Flags take precedence over the environment,"
+                + " and the environment over the file."
+        },
+        subcommands = {
+            AgentCommand.class,
+            ConsoleCommand.class,
+            InitCommand.class,
+            PutCommand.class,
+            GetCommand.class,
+            DeleteCommand.class,
+            ExplainCommand.class,
+            ExportCommand.class,
+            ImportCommand.class,
+            StatusCommand.class,
+            NodesCommand.class,
+            ScenarioCommand.class,
+            SimulateCommand.class,
+            BenchCommand.class,
+            AutoComplete.GenerateCompletion.class
+        }) public
+final class MainCommand extends ServerCommand {
+
+    /** The arguments that start a node or the lessons alone. */
+    private static final Pattern COMPUTES_MUCH =
+            Pattern.compile("--?(dynamo\\.)?id(=.*)?|simulate");
+
+    /** The Spring application of the dashboard. */
+    final Class<?> dashboard;
+
+    private MainCommand(Class<?> dashboard) {
+        this.dashboard = dashboard;
+    }
+
+    /** Runs a command, and then ends the process unless the command has started a server. */
+    public static void run(Class<?> dashboard, String... args) {
+        // The texts are English, so numbers must be formatted in English too.
+        Locale.setDefault(Locale.ENGLISH);
+        int status = execute(dashboard, args);
+        if (status != RUNNING) {
+            System.exit(status);
+        } else if (Boolean.getBoolean("ends-when-up")) {
+            // StartCache and the Dockerfile set this. At the exit, Java lists the loaded classes.
+            System.exit(0);
+        }
+    }
+
+    /** Runs a command and returns its exit status, or {@link #RUNNING} if it is a server. */
+    private static int execute(Class<?> dashboard, String... args) {
+        if (ServerLoader.startsServer(args)) {
+            TerminalOutput.install();
+            // Without this, Java calls a restarted container at its old address for 30 seconds.
+            Security.setProperty("networkaddress.cache.ttl", "1");
+            Security.setProperty("networkaddress.cache.negative.ttl", "1");
+            if (Stream.of(args).noneMatch(COMPUTES_MUCH.asMatchPredicate())) {
+                OptimisingCompiler.disable();
+            }
+        }
+        try {
+            return commandLine(dashboard).execute(Flags.normalise(PlainLocale.typed(args)));
+        } catch (StartRefused e) {
+            return Failures.tell(e, PlainLocale.writer(System.err));
+        }
+    }
+
+    @Override
+    void start(Flags flags) {
+        if (flags.has("id")) {
+            NodeApplication.run(flags);
+        } else {
+            LocalCluster.run(dashboard, flags);
+        }
+    }
+
+    /** Does nothing. Exists only for old scripts that call this command. */
+    @Command(
+            name = "start-cache",
+            hidden = true,
+            mixinStandardHelpOptions = true,
+            description = "Does nothing.")
+    int startCache() {
+        return 0;
+    }
+
+    /** Returns the Picocli command line with all commands and our error messages. */
+    static CommandLine commandLine(Class<?> dashboard) {
+        CommandLine line = new CommandLine(new MainCommand(dashboard));
+        new FlagTable(line.getCommandSpec()).ofCluster();
+        flags(line, "agent").ofAgent();
+        flags(line, "console").ofConsole();
+        flags(line, "simulate").ofLessons();
+        // Picocli passes this property of the servers, which accept Spring's flags, on to the
+        // others.
+        for (CommandLine command : line.getSubcommands().values()) {
+            boolean server = command.getCommand() instanceof ServerCommand;
+            command.setUnmatchedArgumentsAllowed(server);
+        }
+        Failures failures = new Failures();
+        line.setParameterExceptionHandler(failures);
+        line.setExecutionExceptionHandler(failures);
+        line.setExecutionStrategy(parsed -> {
+            refuseWordsBeforeCommands(parsed);
+            return new CommandLine.RunLast().execute(parsed);
+        });
+        line.setOut(PlainLocale.writer(System.out));
+        line.setErr(PlainLocale.writer(System.err));
+        line.setUsageHelpAutoWidth(true);
+        Map<String, IHelpSectionRenderer> help = line.getHelpSectionMap();
+        help.put(
+                UsageMessageSpec.SECTION_KEY_DESCRIPTION,
+                all -> all.description() + System.lineSeparator());
+        line.setHelpSectionMap(help);
+        line.registerConverter(Duration.class, Durations::parse);
+        line.setExpandAtFiles(false); // a key or a value may begin with an @
+        flags(line, "generate-completion")
+                .command()
+                .usageMessage()
+                .description("Print a completion script for bash and zsh.");
+        return line;
+    }
+
+    /** Only the last command of a line runs, so nothing would obey the words before its name. */
+    private static void refuseWordsBeforeCommands(ParseResult parsed) {
+        for (ParseResult before = parsed; before.hasSubcommand(); before = before.subcommand()) {
+            CommandSpec command = before.subcommand().commandSpec();
+            Optional<String> word =
+                    Stream.concat(
+                                    before.unmatched().stream(),
+                                    before.matchedOptions().stream()
+                                            .filter(option ->
+                                                    !option.usageHelp() && !option.versionHelp())
+                                            .map(option -> option.names()[0]))
+                            .findFirst();
+            if (word.isPresent()) {
+                String name = word.get().split("=", 2)[0];
+                throw new ParameterException(
+                        command.commandLine(),
+                        "%s stands before the command %s, but the command must come first"
+                                .formatted(name, command.name()));
+            }
+        }
+    }
+
+    private static FlagTable flags(CommandLine program, String command) {
+        CommandLine found = Objects.requireNonNull(program.getSubcommands().get(command));
+        return new FlagTable(found.getCommandSpec());
+    }
+}

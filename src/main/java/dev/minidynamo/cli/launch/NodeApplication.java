@@ -1,0 +1,205 @@
+package dev.minidynamo.cli.launch;
+
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.server.runtime.DataDirectoryInUseException;
+import dev.minidynamo.server.runtime.EventLoop;
+import dev.minidynamo.server.runtime.FileDisk;
+import dev.minidynamo.server.Joining;
+import dev.minidynamo.server.NodeAssemblyFactory;
+import dev.minidynamo.server.NodeConfiguration;
+import dev.minidynamo.teaching.node.Notes;
+import dev.minidynamo.teaching.node.NotesController;
+import dev.minidynamo.server.config.Flags;
+import dev.minidynamo.server.config.HostPort;
+import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.server.config.StartRefused;
+import dev.minidynamo.server.config.Tls;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.boot.context.TypeExcludeFilter;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.ComponentScan;
+import org.springframework.context.annotation.ComponentScan.Filter;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.FilterType;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.scheduling.annotation.EnableScheduling;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Runs one node in this process.
+ *
+ * <p>This Spring application finds its beans in the package {@code node}. These import only the
+ * autoconfigurations that a node needs, which makes it start faster.
+ */
+@Configuration(proxyBeanMethods = false)
+@ComponentScan(
+        basePackageClasses = NodeConfiguration.class,
+        excludeFilters = @Filter(type = FilterType.CUSTOM, classes = TypeExcludeFilter.class))
+@EnableScheduling
+@Import({Notes.class, NotesController.class})
+public final class NodeApplication {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeApplication.class);
+    private static final String HELD_PORT = "heldPort";
+    private static final Duration HALT_AFTER = Duration.ofSeconds(5);
+
+    private NodeApplication() {}
+
+    @Bean
+    static NodeAssemblyFactory nodeWithNotes(Notes notes) {
+        return notes::assembly;
+    }
+
+    /** Prepares an application that {@link #run} has not started, as in a Spring Boot test. */
+    @Bean
+    static BeanFactoryPostProcessor setupWithoutCommand(ConfigurableApplicationContext context) {
+        ServerSetup setup = NodeApplication::prepare;
+        return beans -> {
+            if (!beans.containsSingleton("settings")) {
+                setup.initialize(context);
+            }
+        };
+    }
+
+    static void run(Flags flags) {
+        ApplicationContext context =
+                ServerSetup.run(NodeApplication.class, flags, NodeApplication::prepare);
+        Settings settings = context.getBean(Settings.class);
+        Place place = context.getBean(Place.class);
+        if (!settings.supervised()) { // otherwise the parent process reports that the node is up
+            HostPort listen = WebAddress.of(context.getEnvironment());
+            LOG.info("Node {} is up: {}", settings.id(), settings.url(listen.toString()));
+        }
+        Node node = context.getBean(Node.class);
+        if (place.joins()) {
+            EventLoop loop = context.getBean(EventLoop.class);
+            loop.execute(new Joining(node, loop, place.self())::ask);
+        } else if (!node.rings().isMember() && !node.ring().members().ofFiles()) {
+            LOG.warn(
+                    "{} was removed from the ring and serves no keys. To join again, it needs an"
+                            + " empty data folder.",
+                    settings.id());
+        }
+    }
+
+    private static void prepare(Settings settings, GenericApplicationContext context) {
+        Tls tls = Tls.read(settings, context);
+        Place place = findPlace(settings, tls, context);
+        ClusterConfig cluster = place.cluster();
+        NodeId self = place.self().id();
+        if (settings.supervised()) {
+            Thread.ofPlatform().name("agent-watch").daemon().start(() -> endWith(System.in));
+        } else if (!cluster.quorumsOverlap()) {
+            LOG.warn(NodeFleet.overlapWarning(cluster));
+        }
+        HostPort listen =
+                WebAddress.orUsual(
+                        settings, context.getEnvironment(), HostPort.parse(place.self().address()));
+        if (!context.containsBean(HELD_PORT)) {
+            settings.requireFree(listen, "node " + self);
+        }
+        WebAddress.movedWarning(settings, listen, place.self()).ifPresent(LOG::warn);
+        tellOfOldData(settings, self);
+        warnOfTokenWithoutSecret(settings);
+        tls.register(context);
+        WebAddress.set(context, listen, tls);
+        FileDisk disk = open(settings.dataOf(self));
+        context.registerBean("disk", FileDisk.class, () -> disk);
+        context.registerBean("clusterConfig", ClusterConfig.class, () -> cluster);
+        context.registerBean(Place.class, () -> place);
+    }
+
+    private static void warnOfTokenWithoutSecret(Settings settings) {
+        String token = settings.apiToken();
+        if (token != null && !token.isEmpty() && settings.secrets().isEmpty()) {
+            LOG.warn(
+                    "The API token is set, but no secret. Without the token, values can still be"
+                            + " read and changed under /internal. Set DYNAMO_SECRET too.");
+        }
+    }
+
+    /** Finds the place of this node. Holds its port if the user has not chosen one. */
+    private static Place findPlace(
+            Settings settings, Tls tls, GenericApplicationContext application) {
+        ConfigurableEnvironment environment = application.getEnvironment();
+        while (true) {
+            Place place = Place.of("id", settings.id(), settings, tls, environment);
+            if (!place.joins() || Place.reachedAt(settings, environment) != null) {
+                return place;
+            }
+            try {
+                HeldPort port = new HeldPort(HostPort.parse(place.self().address()));
+                application.registerBean(HELD_PORT, HeldPort.class, () -> port);
+                return place;
+            } catch (IOException taken) {
+                // Another node has just chosen this port.
+            }
+        }
+    }
+
+    /**
+     * Warns about data files of the first Mini Dynamo, which kept the data of all nodes in one
+     * folder.
+     */
+    private static void tellOfOldData(Settings settings, NodeId self) {
+        Path data = settings.dataOf(self);
+        for (String name : List.of("kv_" + self + ".wal", "kv_" + self + ".snap.json")) {
+            for (Path file : List.of(data.resolve(name), data.resolveSibling(name))) {
+                if (Files.exists(file)) {
+                    LOG.warn("{} is a data file of the first Mini Dynamo; it is ignored.", file);
+                    return;
+                }
+            }
+        }
+    }
+
+    /** Opens the data directory before Spring creates beans, to report errors in one sentence. */
+    private static FileDisk open(Path dataDir) {
+        try {
+            return FileDisk.open(dataDir);
+        } catch (DataDirectoryInUseException e) {
+            throw new StartRefused(String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            throw new StartRefused(
+                    "data-dir is \"%s\", which cannot be used: %s."
+                            .formatted(dataDir, StartRefused.cause(e)));
+        }
+    }
+
+    /**
+     * Ends this process when the pipe from its parent process closes. The system closes the pipe
+     * even if the parent process is killed. If an orderly shutdown takes longer than {@link
+     * #HALT_AFTER}, halts the process; nodes recover from that.
+     */
+    private static void endWith(InputStream pipe) {
+        try {
+            pipe.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException e) {
+            // A broken pipe means the same as a closed one.
+        }
+        Thread ending =
+                Thread.ofPlatform().daemon().start(() -> System.exit(StartRefused.UNAVAILABLE));
+        try {
+            ending.join(HALT_AFTER);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        Runtime.getRuntime().halt(StartRefused.UNAVAILABLE);
+    }
+}

@@ -1,0 +1,51 @@
+package dev.minidynamo.cli.launch;
+
+import dev.minidynamo.dashboard.PageHeaders;
+import dev.minidynamo.server.gate.PageServer;
+import dev.minidynamo.server.config.Flags;
+
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.ComponentScan;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.servlet.config.annotation.ViewControllerRegistry;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+
+import picocli.CommandLine.Command;
+
+import java.util.List;
+
+/** {@code simulate}: serves the lessons, without a dashboard or nodes. */
+@Command(
+        name = "simulate",
+        description =
+                "Serves the lessons about the Dynamo paper. They show a simulated cluster, event by"
+                        + " event, forwards and backwards. Starts no nodes.")
+final class SimulateCommand extends ServerCommand {
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    @ComponentScan("dev.minidynamo.dashboard.simulate")
+    @Import({PageHeaders.class, PageServer.class})
+    static class Application implements WebMvcConfigurer {
+
+        @Override
+        public void addViewControllers(ViewControllerRegistry registry) {
+            registry.addRedirectViewController("/", "simulate").setStatusCode(HttpStatus.FOUND);
+        }
+    }
+
+    @Override
+    void start(Flags flags) {
+        ApplicationContext context =
+                ServerSetup.run(
+                        Application.class,
+                        flags,
+                        (settings, beans) ->
+                                ConsoleCommand.listen(
+                                        settings, "the time machine", List.of(), beans));
+        System.out.println("Lessons: " + ConsoleCommand.url(context) + "/simulate");
+    }
+}

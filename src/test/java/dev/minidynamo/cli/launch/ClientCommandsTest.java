@@ -1,0 +1,258 @@
+package dev.minidynamo.cli.launch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.cli.bench.KeyValueStub;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import tools.jackson.databind.json.JsonMapper;
+
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.util.List;
+
+/** The commands that talk to a node that runs already. */
+class ClientCommandsTest extends CommandLineFixture {
+
+    @Test
+    void aValueGoesThereAndBackAndAMissingKeyIsExitStatusOne() throws IOException {
+        try (KeyValueStub stub = new KeyValueStub(n -> 0)) {
+            String url = "--url=" + stub.uri();
+            assertThat(run("put", url, "a/b c", "v")).isZero();
+            assertThat(stub.values()).containsKey("/kv?key=a%2Fb%20c");
+            assertThat(run("get", url, "--json", "a/b c")).isZero();
+            assertThat(out.toString()).contains("\"valueBase64\" : \"dg==\"");
+            assertThat(run("delete", url, "a/b c")).isZero();
+            assertThat(run("get", url, "a/b c")).isEqualTo(1);
+            assertOneSentence("the key \"a/b c\" does not exist.");
+        }
+    }
+
+    @Test
+    void aNodeThatCannotBeReachedIsPassedOverForTheNext() throws IOException {
+        try (KeyValueStub stub = new KeyValueStub(n -> 0)) {
+            assertThat(run("put", "--url=http://127.0.0.1:1," + stub.uri(), "k", "v")).isZero();
+        }
+        assertThat(run("get", "--url=http://127.0.0.1:1", "k")).isEqualTo(3);
+        assertThat(err.toString()).contains("no node answered: http://127.0.0.1:1");
+    }
+
+    @Test
+    void aFailureIsJsonTooWhereJsonIsWanted() {
+        assertThat(run("get", "--json", "--url=http://127.0.0.1:1", "k")).isEqualTo(3);
+        assertThat(JsonMapper.shared().readTree(out.toString()).at("/problem/detail").asString())
+                .startsWith("no node answered: http://127.0.0.1:1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"handle @alice", "h2 @@x", "-- @h @", "n -5", "pattern *"})
+    void anArgumentIsTextWhateverItBeginsWith(String given) throws IOException {
+        String[] words = given.replace("-- ", "").split(" ");
+        try (KeyValueStub stub = new KeyValueStub(n -> 0)) {
+            assertThat(run(("put --url=" + stub.uri() + " " + given).split(" "))).isZero();
+            assertThat(stub.values())
+                    .hasSize(1)
+                    .hasEntrySatisfying(
+                            "/kv?key=" + words[0].replace("@", "%40"),
+                            value -> assertThat(value).asString().isEqualTo(words[1]));
+        }
+    }
+
+    /** A web server that says 404, or 200, to everything; it has no key to speak of. */
+    @ParameterizedTest
+    @ValueSource(ints = {200, 404, 502})
+    void aServerThatIsNoNodeIsToldApart(int status) throws IOException {
+        try (KeyValueStub stub = new KeyValueStub(n -> status)) {
+            stub.answerWith("<html>");
+            for (String command : List.of("get", "put", "delete", "explain")) {
+                assertThat(run(command, "--url=" + stub.uri(), "k")).as(command).isEqualTo(3);
+            }
+            assertThat(err.toString())
+                    .contains("(status " + status + ", but this is not a Mini Dynamo node)")
+                    .doesNotContain("does not exist");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--token=ключ", "--content-type=text/ключ"})
+    void whatNoHeaderCanCarryIsRefused(String flag) throws IOException {
+        try (KeyValueStub stub = new KeyValueStub(n -> 0)) {
+            assertThat(run("put", "--url=" + stub.uri(), flag, "k", "v")).isEqualTo(2);
+        }
+        assertThat(err.toString())
+                .contains("the given value is not valid in the header")
+                .doesNotContain("\tat ");
+    }
+
+    @Test
+    void anInputThatCannotBeReadIsOneSentence() {
+        InputStream before = System.in;
+        System.setIn(
+                new InputStream() {
+                    @Override
+                    public int read() throws IOException {
+                        throw new IOException("Is a directory");
+                    }
+                });
+        try {
+            assertThat(run("put", "--url=http://127.0.0.1:1", "k")).isEqualTo(2);
+        } finally {
+            System.setIn(before);
+        }
+        assertOneSentence("the standard input cannot be read: Is a directory.");
+    }
+
+    @Test
+    void anAnswerThatCannotBeWrittenIsAFailure() throws IOException {
+        PrintStream before = System.out;
+        try (KeyValueStub stub = new KeyValueStub(n -> 0);
+                PrintStream full = new PrintStream(new FileOutputStream("/dev/full"))) {
+            assertThat(run("put", "--url=" + stub.uri(), "k", "v")).isZero();
+            System.setOut(full);
+            assertThat(run("get", "--url=" + stub.uri(), "k")).isEqualTo(1);
+        } finally {
+            System.setOut(before);
+        }
+        assertOneSentence("the standard output could not be written.");
+    }
+
+    @Test
+    void aScenarioWithoutADashboardSaysSo() {
+        assertThat(run("scenario", "--url=http://127.0.0.1:1", "handoff")).isEqualTo(3);
+        assertThat(err.toString()).contains("the dashboard did not answer: http://127.0.0.1:1");
+    }
+
+    @Test
+    void aRefusalIsExitStatusOneWithItsReason() throws IOException {
+        try (KeyValueStub stub = new KeyValueStub(n -> 503)) {
+            assertThat(run("put", "--url=" + stub.uri(), "k", "v")).isEqualTo(1);
+            assertThat(err.toString()).contains("answered 503");
+            assertThat(run("put", "--json", "--url=" + stub.uri(), "k", "v")).isEqualTo(1);
+            assertThat(out.toString()).contains("\"status\" : 503");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {400, 413, 414})
+    void aWrongRequestIsExitStatusTwo(int status) throws IOException {
+        try (KeyValueStub stub = new KeyValueStub(n -> status)) {
+            assertThat(run("put", "--url=" + stub.uri(), "--w=abc", "k", "v")).isEqualTo(2);
+            assertThat(run("get", "--url=" + stub.uri(), "--r=0", "k")).isEqualTo(2);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {404, 503, 507})
+    void anExplanationIsShownWhateverCameOfTheRead(int status) throws IOException {
+        try (KeyValueStub stub = new KeyValueStub(n -> status)) {
+            stub.answerWith(
+                    "{\"outcome\":\"not found\",\"valueBase64\":\"%s\",\"replicas\":[{\"node\":\"n1\"}]}"
+                            .formatted("A".repeat(80_000)));
+            assertThat(run("explain", "--url=" + stub.uri(), "k")).isEqualTo(1);
+        }
+        assertThat(out.toString())
+                .contains("outcome: not found", "valueBase64: AAA", "AAA… (80000 characters)")
+                .contains("node=n1")
+                .doesNotContain("{")
+                .hasSizeLessThan(1_000);
+        assertThat(err.toString()).isEmpty();
+    }
+
+    @Test
+    void aNodeThatAnswersAndTakesNoWritesIsNotCalledUp() throws IOException {
+        try (KeyValueStub stub = new KeyValueStub(n -> 200)) {
+            stub.answerWith(
+                    """
+                    {"nodes": [{"id": "n1", "address": "%s"}], "peers": {"peers": []},
+                     "hints": {"count": 3}, "antiEntropy": {}, "store": {"log": {"spaceShort": true}}}
+                    """
+                            .formatted(stub.uri().getAuthority()));
+            assertThat(run("status", "--url=" + stub.uri())).isEqualTo(1);
+        }
+        assertThat(out.toString()).containsPattern("n1 .* disk full +3 +0 +0");
+    }
+
+    @Test
+    void aStatusThatNeedsTheSecretSaysSo() throws IOException {
+        try (KeyValueStub stub = new KeyValueStub(n -> 401)) {
+            assertThat(run("status", "--url=" + stub.uri())).isNotZero();
+        }
+        assertOneSentence(
+                "a node answered 401: the figures require the secret; set DYNAMO_SECRET or"
+                        + " --token.");
+    }
+
+    @Test
+    void aMeasurementEndsWhenTheKeysWillNeverBeStored() throws IOException {
+        try (KeyValueStub stub = new KeyValueStub(n -> 413)) {
+            assertThat(run("bench", "--url=" + stub.uri(), "--keys=50", "--connections=2"))
+                    .isEqualTo(1);
+            assertOneSentence(
+                    "the keys could not be stored: status 413 from "
+                            + stub.uri().getAuthority()
+                            + ".");
+        }
+    }
+
+    @Test
+    void aMeasurementAsksEachRequestForItsMode() throws IOException {
+        try (KeyValueStub stub = new KeyValueStub(n -> 0)) {
+            assertThat(
+                            run(
+                                    "bench",
+                                    "--url=" + stub.uri(),
+                                    "--mode=strict",
+                                    "--keys=50",
+                                    "--connections=2",
+                                    "--warm-up=0",
+                                    "--duration=200ms"))
+                    .isZero();
+            assertThat(stub.values().keySet())
+                    .hasSize(50)
+                    .allMatch(request -> request.endsWith("?mode=strict"));
+        }
+        assertThat(out.toString())
+                .contains("closed loop, strict")
+                .contains(" 0 reads of missing keys");
+        assertOneSentence(
+                "the keys stay for runs with --no-load; delete them with bench --remove.");
+    }
+
+    @Test
+    void theKeysOfMeasurementsAreRemovedAndNoOthers() throws IOException {
+        try (KeyValueStub stub = new KeyValueStub(n -> n == 1 ? 200 : 0)) {
+            String key = "user00000000000000000017";
+            stub.answerWith(
+                    "{\"keys\":[{\"keyEncoded\":\"%s\"},{\"keyEncoded\":\"user007\"}]}"
+                            .formatted(key));
+            assertThat(run("bench", "--remove", "--url=" + stub.uri())).isZero();
+            assertThat(stub.asked())
+                    .containsExactly(
+                            "GET /kv?limit=1000&prefix=user0&cursor=", "DELETE /kv?key=" + key);
+        }
+    }
+
+    @Test
+    void aMeasurementPrintsItsRatesAndRatios() throws IOException {
+        try (KeyValueStub ours = new KeyValueStub(n -> 0);
+                KeyValueStub peer = new KeyValueStub(n -> 0)) {
+            assertThat(
+                            run(
+                                    "bench",
+                                    "--url=" + ours.uri(),
+                                    "--peer=" + peer.uri(),
+                                    "--runs=1",
+                                    "--keys=50",
+                                    "--connections=2",
+                                    "--warm-up=0",
+                                    "--duration=200ms"))
+                    .isZero();
+        }
+        assertThat(out.toString()).contains("ours / peer: throughput ").contains("0 errors");
+    }
+}

@@ -1,0 +1,81 @@
+package dev.minidynamo.cli.launch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.server.config.Flags;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+
+import picocli.CommandLine;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import dev.minidynamo.MiniDynamoApplication;
+
+/** Calls the program: arguments in, exit status and words out. */
+abstract class CommandLineFixture {
+
+    final StringWriter out = new StringWriter();
+    final StringWriter err = new StringWriter();
+
+    @TempDir Path folder;
+
+    private final InputStream input = System.in;
+    private String jar;
+
+    /** The input of a test's process belongs to the build, which never ends it. */
+    @BeforeEach
+    void typeNothing() {
+        System.setIn(InputStream.nullInputStream());
+    }
+
+    @AfterEach
+    void giveTheInputBack() {
+        System.setIn(input);
+    }
+
+    /** The integration tests are told of their jar by a property that would be no setting. */
+    @BeforeEach
+    void hideTheJar() {
+        jar = System.clearProperty("dynamo.jar");
+    }
+
+    @AfterEach
+    void showTheJar() {
+        if (jar != null) {
+            System.setProperty("dynamo.jar", jar);
+        }
+    }
+
+    int run(String... arguments) {
+        CommandLine line = MainCommand.commandLine(MiniDynamoApplication.class);
+        line.setOut(new PrintWriter(out));
+        line.setErr(new PrintWriter(err));
+        return line.execute(Flags.normalise(arguments));
+    }
+
+    String cluster(String address) throws IOException {
+        return write("{\"id\":\"n1\",\"addr\":\"%s\"}".formatted(address));
+    }
+
+    String cluster(String address, String agent) throws IOException {
+        return write("{\"id\":\"n1\",\"addr\":\"%s\",\"agent\":\"%s\"}".formatted(address, agent));
+    }
+
+    String write(String node) throws IOException {
+        Path file = folder.resolve("nodes.json");
+        Files.writeString(
+                file, "{\"nodes\":[%s],\"vnodes\":1,\"n\":1,\"r\":1,\"w\":1}".formatted(node));
+        return "--config=" + file;
+    }
+
+    void assertOneSentence(String sentence) {
+        assertThat(err.toString()).isEqualTo("mini-dynamo: " + sentence + System.lineSeparator());
+    }
+}

@@ -1,0 +1,226 @@
+package dev.minidynamo.cli.launch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import com.sun.net.httpserver.HttpServer;
+
+import dev.minidynamo.cli.bench.KeyValueStub;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+
+/** What {@code import} says to lines that are wrong, and to a cluster that does not take them. */
+class ImportTest extends CommandLineFixture {
+
+    private static final String GOOD = "{\"key\":\"a\",\"value\":\"1\"}\n\n";
+
+    private int take(KeyValueStub stub, String lines) {
+        System.setIn(new ByteArrayInputStream(lines.getBytes(StandardCharsets.ISO_8859_1)));
+        return run("import", "--url=" + stub.uri());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "{\"key\":\"b\",\"value\":\"1\"|invalid JSON: Unexpected character ('{'"
+                        + " (code 123)).",
+                "{\"key\":\"b\",\"value\":\"\u00ff\"}|invalid JSON: Invalid UTF-8 start"
+                        + " byte 0xff.",
+                ",|Unexpected character (',' (code 44)); each line must be an object such as"
+                        + " {\"key\":\"a\",\"value\":\"1\"}, without a comma at the end.",
+                "key,value|Unrecognized token 'key'; each line must be an object such as"
+                        + " {\"key\":\"a\",\"value\":\"1\"}, without a comma at the end.",
+                "[\"b\",\"1\"]|each line must be an object such as {\"key\":\"a\",\"value\":\"1\"},"
+                        + " without a comma at the end.",
+                "{\"key\":\"b\",\"valu\":\"1\"}|the field \"valu\" is unknown.",
+                "{\"key\":\"b\",\"value\":{}}|\"value\" is not a text.",
+                "{\"key\":\"b\",\"valueBase64\":\"?\"}|\"valueBase64\" is not Base64.",
+                "{\"key\":\"b\",\"value\":\"1\",\"expiresAtMillis\":9000000000000}|"
+                        + "\"expiresAtMillis\" is more than ten years from now.",
+                "{\"key\":\"b\"}|a line needs a \"value\", a \"valueBase64\" or \"values\".",
+                "{\"value\":\"1\"}|a line needs a \"key\", or a \"keyEncoded\" that is"
+                        + " percent-encoded.",
+                "{\"keyEncoded\":\"b&w=1\",\"value\":\"1\"}|a line needs a \"key\", or a"
+                        + " \"keyEncoded\" that is percent-encoded.",
+                "{\"key\":\"b\",\"value\":\"\\ud83d\"}|a text contains an unpaired surrogate, such"
+                        + " as \\ud83d.",
+            })
+    void aBadLineIsNamedAndAllBeforeItAreStored(String line, String why) throws IOException {
+        try (KeyValueStub stub = new KeyValueStub(n -> 0)) {
+            assertThat(take(stub, GOOD + line + "\n" + GOOD)).isEqualTo(2);
+            assertThat(stub.values()).containsOnlyKeys("/kv?key=a");
+        }
+        assertOneSentence("stopped at line 3: " + why);
+    }
+
+    static Stream<Arguments> files() throws IOException {
+        String lines =
+                "{\"key\":\"a\",\"value\":\"é\"}\r\n{\"key\":\"b\",\"valueBase64\":\"-_8\"}\r\n";
+        String array = "[" + lines.replaceFirst("\r\n", ",") + "]";
+        ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+        try (OutputStream gzip = new GZIPOutputStream(compressed)) {
+            gzip.write(lines.getBytes(StandardCharsets.UTF_8));
+        }
+        return Stream.of(
+                arguments("PowerShell", ("\uFEFF" + lines).getBytes(StandardCharsets.UTF_16LE)),
+                arguments("Notepad", ("\uFEFF" + lines).getBytes(StandardCharsets.UTF_8)),
+                arguments("gzip", compressed.toByteArray()),
+                arguments("jq -s", array.getBytes(StandardCharsets.UTF_8)),
+                arguments("jq", lines.replace(",", ",\n  ").getBytes(StandardCharsets.UTF_8)));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("files")
+    void whatOtherProgramsHaveMadeOfTheFileIsReadToo(String program, byte[] file)
+            throws IOException {
+        try (KeyValueStub stub = new KeyValueStub(n -> 0)) {
+            System.setIn(new ByteArrayInputStream(file));
+            assertThat(run("import", "--url=" + stub.uri())).as("%s: %s", program, err).isZero();
+            assertThat(stub.values().get("/kv?key=a")).asString().isEqualTo("é");
+            assertThat(stub.values().get("/kv?key=b")).containsExactly(0xfb, 0xff);
+        }
+    }
+
+    @Test
+    void aMistakeInTheFirstLineIsNamedToo() {
+        System.setIn(new ByteArrayInputStream("key;value".getBytes(StandardCharsets.UTF_8)));
+        assertThat(run("import")).isEqualTo(2);
+        assertThat(err.toString())
+                .startsWith(
+                        "mini-dynamo: stopped at line 1: Unrecognized token 'key'; each line must"
+                                + " be");
+    }
+
+    @Test
+    void aCompressedFileThatWasCutOffIsNamedAndWhatItHasIsStored() throws IOException {
+        ByteArrayOutputStream whole = new ByteArrayOutputStream();
+        try (OutputStream gzip = new GZIPOutputStream(whole)) {
+            gzip.write(GOOD.getBytes(StandardCharsets.UTF_8));
+        }
+        byte[] file = whole.toByteArray();
+        System.setIn(new ByteArrayInputStream(file, 0, file.length - 5));
+        try (KeyValueStub stub = new KeyValueStub(n -> 0)) {
+            assertThat(run("import", "--url=" + stub.uri())).isEqualTo(2);
+            assertThat(stub.values()).containsOnlyKeys("/kv?key=a");
+        }
+        assertOneSentence("the standard input cannot be read: it is truncated.");
+    }
+
+    @Test
+    void aZipArchiveIsNamed() {
+        System.setIn(new ByteArrayInputStream("PK\u0003\u0004".getBytes(StandardCharsets.UTF_8)));
+        assertThat(run("import")).isEqualTo(2);
+        assertOneSentence(
+                "the standard input cannot be read: it is a zip archive; unpack it first.");
+    }
+
+    @Test
+    void whatANodeRefusesStopsItAtThatLine() throws IOException {
+        try (KeyValueStub stub = new KeyValueStub(n -> n == 5 ? 413 : 0)) {
+            assertThat(take(stub, GOOD + GOOD)).isEqualTo(2);
+            assertOneSentence(
+                    "stopped at line 3: " + stub.uri() + " answered 413: as the test says");
+        }
+    }
+
+    @Test
+    void aClusterThatIsBusyIsAskedAgain() throws IOException {
+        try (KeyValueStub stub = new KeyValueStub(n -> n == 3 ? 503 : 0)) {
+            assertThat(take(stub, GOOD)).isZero();
+            assertThat(stub.asked())
+                    .containsExactly(
+                            "GET /admin/ring",
+                            "HEAD /kv?key=a",
+                            "PUT /kv?key=a 1",
+                            "PUT /kv?key=a 1");
+        }
+    }
+
+    @Test
+    void aKeyNeedsOneRequestIfTheClusterSaysThatItKeepsNoSiblings() throws IOException {
+        try (KeyValueStub stub = new KeyValueStub(n -> n == 1 ? 200 : 0)) {
+            stub.answerWith("{\"siblings\":[\"cart/\"]}");
+            assertThat(take(stub, GOOD + GOOD.replace("\"a\"", "\"cart/a\""))).isZero();
+            assertThat(stub.asked())
+                    .containsExactlyInAnyOrder(
+                            "GET /admin/ring",
+                            "PUT /kv?key=a 1",
+                            "HEAD /kv?key=cart%2Fa",
+                            "PUT /kv?key=cart%2Fa 1");
+        }
+    }
+
+    @Test
+    void theLongestBinaryKeyIsStored() throws IOException {
+        String key = "%FF".repeat(1024);
+        try (KeyValueStub stub = new KeyValueStub(n -> 0)) {
+            assertThat(take(stub, "{\"keyEncoded\":\"" + key + "\",\"value\":\"1\"}")).isZero();
+            assertThat(stub.values()).containsOnlyKeys("/kv?key=" + key);
+        }
+    }
+
+    /** Otherwise the key would keep a second value: that of the first attempt. */
+    @Test
+    void everyRepetitionOfAWriteHasTheContextOfTheFailedOne() throws IOException {
+        List<String> contexts = new CopyOnWriteArrayList<>();
+        HttpServer server =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext(
+                "/",
+                exchange -> {
+                    exchange.getResponseHeaders().set("Dynamo-Replicas", "n1=ack");
+                    int status = exchange.getRequestMethod().equals("PUT") ? 503 : 404;
+                    if (status == 503) {
+                        contexts.add(exchange.getRequestHeaders().getFirst("Dynamo-Context") + "");
+                        if (contexts.size() == 1) {
+                            exchange.getResponseHeaders().set("Dynamo-Context", "first");
+                        }
+                        status = contexts.size() == 3 ? 204 : 503;
+                    }
+                    exchange.sendResponseHeaders(status, -1);
+                    exchange.close();
+                });
+        server.start();
+        try {
+            System.setIn(new ByteArrayInputStream(GOOD.getBytes(StandardCharsets.UTF_8)));
+            assertThat(run("import", "--url=" + server.getAddress().getPort())).isZero();
+        } finally {
+            server.stop(0);
+        }
+        assertThat(contexts).containsExactly("null", "first", "first");
+    }
+
+    @Test
+    void theLastOfTwoLinesForOneKeyHolds() throws IOException {
+        try (KeyValueStub stub = new KeyValueStub(n -> 0)) {
+            assertThat(take(stub, GOOD.repeat(50) + GOOD.replace("1", "last"))).isZero();
+            assertThat(stub.values().get("/kv?key=a")).asString().isEqualTo("last");
+        }
+    }
+
+    @Test
+    void withoutANodeNothingIsDone() {
+        System.setIn(new ByteArrayInputStream(GOOD.getBytes(StandardCharsets.UTF_8)));
+        assertThat(run("import", "--url=http://127.0.0.1:1")).isEqualTo(3);
+        assertThat(run("export", "--url=http://127.0.0.1:1")).isEqualTo(3);
+        assertThat(err.toString()).contains("no node answered: http://127.0.0.1:1");
+    }
+}

@@ -1,0 +1,157 @@
+package dev.minidynamo.cli.launch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.ExternalProgram;
+import dev.minidynamo.it.RealFolder;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Starts the packaged jar on a Java that is too old, where this machine has one. What the launcher
+ * passes on is seen through a fallback for the newer Java, a shell script.
+ */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the fake installations are shell scripts")
+class LauncherIT {
+
+    private static final int OLDEST_THAT_CAN_TELL = 17;
+
+    @TempDir private Path folder;
+
+    private Path oldJava;
+    private Process launcher;
+
+    @BeforeEach
+    void findAnOldJava() {
+        Optional<Path> old =
+                Launcher.installations()
+                        .filter(home -> Launcher.version(home) >= OLDEST_THAT_CAN_TELL)
+                        .filter(home -> Launcher.version(home) < Launcher.NEEDED_JAVA)
+                        .findFirst();
+        oldJava =
+                old.orElseGet(() -> ExternalProgram.missing("a second Java, from 17 to 24"))
+                        .resolve("bin/java");
+    }
+
+    @AfterEach
+    void endTheLauncher() {
+        if (launcher != null) {
+            launcher.destroyForcibly();
+        }
+    }
+
+    @Test
+    void theProgramRunsOnTheJavaThatItFinds() throws Exception {
+        launch(Path.of(System.getProperty("java.home")), "--help");
+
+        assertThat(output()).contains("Usage");
+        assertThat(exitStatus()).isZero();
+    }
+
+    /** There a jar's URL cannot tell its name from what is in it. */
+    @Test
+    void theFolderOfTheJarMayEndInAnExclamationMark() throws Exception {
+        Path jar = Files.createDirectory(folder.resolve("wow!")).resolve("mini-dynamo.jar");
+        Files.copy(Path.of(System.getProperty("dynamo.jar")), jar);
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        launcher =
+                new ProcessBuilder(
+                                java,
+                                "-Dends-when-up=true",
+                                "-jar",
+                                jar.toString(),
+                                "--id=n1",
+                                "--server.port=" + RealFolder.freePorts(1).getFirst())
+                        .directory(folder.toFile())
+                        .redirectErrorStream(true)
+                        .start();
+
+        assertThat(output()).contains("Node n1 is up");
+        assertThat(exitStatus()).isZero();
+    }
+
+    @Test
+    void withoutAFileThereIsAClusterOfThreeNodes() throws Exception {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        launcher =
+                new ProcessBuilder(java, "-jar", System.getProperty("dynamo.jar"), "--id=n9")
+                        .directory(folder.toFile())
+                        .redirectErrorStream(true)
+                        .start();
+
+        assertThat(output()).contains("it must be one of the nodes in nodes.json, [n1, n2, n3]");
+        assertThat(exitStatus()).isEqualTo(2);
+    }
+
+    @Test
+    void theExitStatusAndTheArgumentsArePassedOn() throws Exception {
+        launch(fallback("printf '<%s>' \"$@\"; exit 7"), "put", "a key", "");
+
+        assertThat(output())
+                .startsWith("<-Dgreeting=good day>")
+                .endsWith("<-jar><" + System.getProperty("dynamo.jar") + "><put><a key><>");
+        assertThat(exitStatus()).isEqualTo(7);
+    }
+
+    @Test
+    void aSignalToTheLauncherEndsTheProgramInItsOwnTime() throws Exception {
+        Path ended = folder.resolve("ended");
+        launch(
+                fallback(
+                        "trap 'sleep 1; touch %s; exit 0' TERM; echo ready; while :; do sleep 0.1; done"
+                                .formatted(ended)));
+        assertThat(launcher.inputReader().readLine()).isEqualTo("ready");
+
+        launcher.destroy();
+
+        exitStatus();
+        assertThat(ended).exists();
+    }
+
+    private void launch(Path javaHome, String... arguments) throws IOException {
+        List<String> command =
+                new ArrayList<>(
+                        List.of(
+                                oldJava.toString(),
+                                "-Dgreeting=good day",
+                                "-jar",
+                                System.getProperty("dynamo.jar")));
+        command.addAll(List.of(arguments));
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().keySet().removeAll(List.of("JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS"));
+        builder.environment().putAll(Map.of("JAVA_HOME", javaHome.toString()));
+        launcher = builder.start();
+    }
+
+    private String output() throws IOException {
+        return new String(launcher.getInputStream().readAllBytes());
+    }
+
+    private int exitStatus() throws InterruptedException {
+        assertThat(launcher.waitFor(60, TimeUnit.SECONDS)).isTrue();
+        return launcher.exitValue();
+    }
+
+    private Path fallback(String script) throws IOException {
+        Path bin = Files.createDirectories(folder.resolve("jdk/bin"));
+        Path java = Files.writeString(bin.resolve("java"), "#!/bin/sh\n" + script + "\n");
+        Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Files.writeString(folder.resolve("jdk/release"), "JAVA_VERSION=\"25.0.3\"\n");
+        return folder.resolve("jdk");
+    }
+}
