@@ -2,11 +2,11 @@ package dev.minidynamo.figures;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.chaos.ChaosClient;
-import dev.minidynamo.chaos.ChaosHistory;
+import dev.minidynamo.system.chaos.ChaosClient;
+import dev.minidynamo.system.chaos.ChaosHistory;
 import dev.minidynamo.cli.bench.BenchResult;
 import dev.minidynamo.cli.bench.Workload;
-import dev.minidynamo.it.RealCluster;
+import dev.minidynamo.system.support.RealCluster;
 import dev.minidynamo.store.storage.StoreFilling;
 
 import org.junit.jupiter.api.Tag;

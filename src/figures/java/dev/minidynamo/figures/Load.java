@@ -4,8 +4,8 @@ import dev.minidynamo.cli.bench.BenchOptions;
 import dev.minidynamo.cli.bench.BenchResult;
 import dev.minidynamo.cli.bench.LoadRun;
 import dev.minidynamo.cli.bench.Workload;
-import dev.minidynamo.it.ClusterPlan;
-import dev.minidynamo.it.RealCluster;
+import dev.minidynamo.system.support.ClusterPlan;
+import dev.minidynamo.system.support.RealCluster;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

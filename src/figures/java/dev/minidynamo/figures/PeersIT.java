@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 import dev.minidynamo.ExternalProgram;
 import dev.minidynamo.cli.bench.Ratios;
 import dev.minidynamo.figures.PeerLoad.Speed;
-import dev.minidynamo.it.RealFolder;
-import dev.minidynamo.it.RealProcess;
+import dev.minidynamo.system.support.RealFolder;
+import dev.minidynamo.system.support.RealProcess;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

@@ -1,7 +1,7 @@
 package dev.minidynamo.figures;
 
 import dev.minidynamo.cli.bench.Workload;
-import dev.minidynamo.it.RealCluster;
+import dev.minidynamo.system.support.RealCluster;
 import dev.minidynamo.store.storage.StoreFilling;
 
 import org.junit.jupiter.api.Tag;

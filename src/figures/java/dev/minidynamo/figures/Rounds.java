@@ -2,7 +2,7 @@ package dev.minidynamo.figures;
 
 import dev.minidynamo.cli.bench.BenchResult;
 import dev.minidynamo.cli.bench.Ratios;
-import dev.minidynamo.it.RealCluster;
+import dev.minidynamo.system.support.RealCluster;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

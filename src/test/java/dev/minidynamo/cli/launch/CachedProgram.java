@@ -1,6 +1,6 @@
 package dev.minidynamo.cli.launch;
 
-import dev.minidynamo.it.RealProcess;
+import dev.minidynamo.system.support.RealProcess;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.minidynamo.cli.launch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.minidynamo.it.RealCluster;
+import dev.minidynamo.system.support.RealCluster;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -3,7 +3,7 @@ package dev.minidynamo.cli.launch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.ExternalProgram;
-import dev.minidynamo.it.RealFolder;
+import dev.minidynamo.system.support.RealFolder;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

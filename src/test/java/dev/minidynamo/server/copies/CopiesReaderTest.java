@@ -24,7 +24,7 @@ import dev.minidynamo.server.http.OnLoop;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
 import dev.minidynamo.teaching.simulator.Shape;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.simulator.sim.checks.SimScript;
+import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.storage.wal.LogLayout;
 
 import org.junit.jupiter.api.BeforeEach;

@@ -6,7 +6,7 @@ import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.teaching.simulator.Shape;
 import dev.minidynamo.teaching.simulator.SimDisk;
-import dev.minidynamo.simulator.sim.checks.SimScript;
+import dev.minidynamo.simulation.support.SimScript;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

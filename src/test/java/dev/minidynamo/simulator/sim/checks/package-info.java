@@ -3,22 +3,22 @@
  * Each class states its rules exactly.
  *
  * <ul>
- *   <li>I1, acknowledged writes are not lost: {@link Ledger}, {@link FinalCheck}, {@link Deletes}.
- *   <li>I2, only what was written is read: {@link History}, {@link Deletes}.
+ *   <li>I1, acknowledged writes are not lost: {@link Ledger}, {@link FinalCheck}, {@code Deletes}.
+ *   <li>I2, only what was written is read: {@link History}, {@code Deletes}.
  *   <li>I3, the owners converge: {@link FinalCheck}, {@link Ledger}.
  *   <li>I4, hints are delivered or reported as lost: {@link Ledger}, {@link FinalCheck}.
- *   <li>I5, deleted values stay deleted: {@link StoreHistory}, {@link History}.
+ *   <li>I5, deleted values stay deleted: {@code StoreHistory}, {@link History}.
  *   <li>I6, strict requests see one copy: {@link StrictHistory}.
- *   <li>I7, the version in a store never decreases: {@link StoreHistory}.
- *   <li>I8, one version has one content: {@link Versions}.
- *   <li>I9, rejected writes never appear: {@link History}, {@link Deletes}.
+ *   <li>I7, the version in a store never decreases: {@code StoreHistory}.
+ *   <li>I8, one version has one content: {@code Versions}.
+ *   <li>I9, rejected writes never appear: {@link History}, {@code Deletes}.
  *   <li>I10, only owners hold a key in the end: {@link FinalCheck}.
  *   <li>I11, requests end in time and queues stay within their limits: {@link History}, {@link
  *       Upkeep}.
- *   <li>I12, what is shown or acknowledged is durable: {@link Durability}.
+ *   <li>I12, what is shown or acknowledged is durable: {@code Durability}.
  *   <li>P3, healthy nodes serve requests: {@link Simulation}, {@link History}.
- *   <li>P7, tombstones are removed, but not too early: {@link StoreHistory}, {@link FinalCheck}.
- *   <li>P8, versions rise and are not from the future: {@link Stamps}, {@link History}.
+ *   <li>P7, tombstones are removed, but not too early: {@code StoreHistory}, {@link FinalCheck}.
+ *   <li>P8, versions rise and are not from the future: {@code Stamps}, {@link History}.
  *   <li>P9, a full disk stops no node: {@link Watch}.
  * </ul>
  *
@@ -26,8 +26,18 @@
  * SiblingHistory}, {@link SiblingBounds}) replace all rules except I3 and I11.
  *
  * <p>With {@code sync=interval(T)}, a power loss takes a node back to what it must have synced
- * ({@link Unsynced}). I1, I4, I7 and I12 then excuse only what the node lost before it had to be
+ * ({@code Unsynced}). I1, I4, I7 and I12 then excuse only what the node lost before it had to be
  * synced. For I5 and P7, all owners hold a delete when all have synced it. I6 leaves out the
  * answers after the first power loss.
  */
 package dev.minidynamo.simulator.sim.checks;
+
+import dev.minidynamo.simulation.invariants.FinalCheck;
+import dev.minidynamo.simulation.invariants.History;
+import dev.minidynamo.simulation.invariants.Ledger;
+import dev.minidynamo.simulation.invariants.SiblingBounds;
+import dev.minidynamo.simulation.invariants.SiblingHistory;
+import dev.minidynamo.simulation.invariants.StrictHistory;
+import dev.minidynamo.simulation.invariants.Upkeep;
+import dev.minidynamo.simulation.invariants.Watch;
+import dev.minidynamo.simulation.support.Simulation;

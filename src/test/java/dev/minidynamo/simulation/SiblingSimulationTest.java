@@ -1,0 +1,136 @@
+package dev.minidynamo.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.FaultKind;
+import dev.minidynamo.teaching.simulator.Scenario;
+import dev.minidynamo.teaching.simulator.Scenarios;
+import dev.minidynamo.teaching.simulator.Step;
+import dev.minidynamo.simulation.mutants.SiblingMutants;
+import dev.minidynamo.teaching.simulator.generator.ScenarioGenerator;
+
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
+import dev.minidynamo.simulation.support.SiblingSimulation;
+
+/** Siblings under random faults. */
+@Execution(ExecutionMode.CONCURRENT) public
+class SiblingSimulationTest {
+
+    private static final long SEEDS =
+            Long.getLong("dynamo.siblings.seeds", Long.getLong("thorough.siblings.seeds", 30));
+    private static final long FIRST = Long.getLong("dynamo.siblings.first", 1);
+
+    /** Whatever does not take away more copies than a write is sure to have. */
+    static final Set<FaultKind> FAULTS = faults();
+
+    private static Set<FaultKind> faults() {
+        EnumSet<FaultKind> faults = EnumSet.allOf(FaultKind.class);
+        faults.remove(FaultKind.OTHER_RING);
+        return faults;
+    }
+
+    /**
+     * Generates a scenario for keys that keep siblings. In every second one, disks and links have
+     * different speeds. In every tenth one, a key gets more values than it may have.
+     */
+    public static Scenario scenario(long seed) {
+        Scenario drawn = seed % 2 == 0 ? withSpeeds(seed) : ScenarioGenerator.of(seed, FAULTS);
+        return seed % 10 == 3 ? filled(drawn) : drawn;
+    }
+
+    /** With all faults but OTHER_RING, and so with changes of the ring. */
+    private static Scenario withSpeeds(long seed) {
+        long odd = ScenarioGenerator.SPEEDS + seed + 1; // every eighth seed syncs late
+        Scenario all = ScenarioGenerator.of(odd);
+        return new Scenario(
+                odd,
+                all.shape(),
+                all.steps().stream()
+                        .filter(step ->
+                                !(step instanceof Step.Fault fault)
+                                        || FAULTS.contains(fault.kind()))
+                        .toList());
+    }
+
+    /** Adds many writes to one key by clients that have not read it. */
+    private static Scenario filled(Scenario scenario) {
+        List<Step> steps = new ArrayList<>(scenario.steps());
+        int nodes = scenario.shape().nodes();
+        for (int i = 0; i < 300; i++) {
+            int id = 300_000 + 3 * i; // SiblingHistory writes these without a read
+            long at = 300 + 10L * i;
+            steps.add(new Step.Request(at, id, Step.Verb.PUT, i % nodes, 0, false, 0, 12, 0, 0));
+        }
+        return new Scenario(scenario.seed(), scenario.shape(), steps);
+    }
+
+    @Test
+    @DisplayName("no acknowledged value is lost, and none comes back that was replaced")
+    void siblingsSurviveRandomFaults() {
+        List<String> failures = new ArrayList<>();
+        AtomicInteger siblings = new AtomicInteger();
+        LongStream.range(FIRST, FIRST + SEEDS)
+                .parallel()
+                .mapToObj(
+                        seed -> SiblingSimulation.run(scenario(seed), Blueprint.PRODUCTION, false))
+                .forEach(verdict -> {
+                    siblings.addAndGet(verdict.siblings());
+                    if (verdict.violation() != null) {
+                        synchronized (failures) {
+                            failures.add(verdict.scenario().seed() + ": " + verdict.violation());
+                        }
+                    }
+                });
+        assertThat(failures).isEmpty();
+        assertThat(siblings.get()).as("reads that found siblings").isPositive();
+    }
+
+    @Test
+    @DisplayName("P3: a node that holds an old write of a cart becomes ready beside a newer cart")
+    void anOldHintBesideANewerCartKeepsNoNodeFromAnswering() {
+        Scenario scenario = scenario(243);
+        assertThat(SiblingSimulation.run(scenario, Blueprint.PRODUCTION, false).violation())
+                .isNull();
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "dynamo.siblings.seed", matches = "\\d+")
+    void oneSeedIsReplayed() {
+        Scenario scenario = scenario(Long.getLong("dynamo.siblings.seed"));
+        SiblingSimulation.Verdict verdict =
+                SiblingSimulation.run(scenario, Blueprint.PRODUCTION, true);
+        System.out.println(Scenarios.describe(scenario));
+        verdict.lines().forEach(System.out::println);
+        assertThat(verdict.violation()).isNull();
+    }
+
+    @ParameterizedTest
+    @Tag("thorough")
+    @MethodSource("dev.minidynamo.simulation.mutants.SiblingMutants#all")
+    void isCaught(SiblingMutants.Mutant mutant) {
+        assertThat(
+                        LongStream.rangeClosed(1, 500)
+                                .parallel()
+                                .mapToObj(seed ->
+                                        SiblingSimulation.run(
+                                                scenario(seed), mutant.blueprint(), false))
+                                .anyMatch(verdict -> verdict.violation() != null))
+                .as(mutant.name())
+                .isTrue();
+    }
+}

@@ -1,0 +1,110 @@
+package dev.minidynamo.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.Scenario;
+import dev.minidynamo.simulation.mutants.SiblingMutants;
+import dev.minidynamo.teaching.simulator.generator.ScenarioGenerator;
+import dev.minidynamo.teaching.simulator.generator.TightScenarios;
+
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import dev.minidynamo.simulation.invariants.Violation;
+import dev.minidynamo.simulation.support.SiblingSimulation;
+import dev.minidynamo.simulation.support.Simulation;
+
+/**
+ * Runs the {@link TightScenarios}, each with ordinary keys and with keys that keep siblings. {@code
+ * -Ddynamo.tight.seeds=N} runs N seeds.
+ */
+@DisplayName("Copying takes long, and carts reach their limits")
+@Execution(ExecutionMode.CONCURRENT)
+class TightSimulationTest {
+
+    /** Three seeds have one scenario of each theme. */
+    private static final int SEEDS = Integer.getInteger("dynamo.tight.seeds", 3);
+
+    private static final int THOROUGH_SEEDS = 30;
+
+    /** Within how many seeds a planted bug must be caught. */
+    private static final int MAX_SEEDS_TO_CATCH = 60;
+
+    private static Stream<Scenario> scenarios(int from, int to) {
+        return LongStream.range(from, to)
+                .mapToObj(i -> ScenarioGenerator.of(TightScenarios.FIRST_SEED + i));
+    }
+
+    private static Violation withOrdinaryKeys(Scenario scenario, Blueprint nodes) {
+        return Simulation.run(scenario, nodes, false).violation();
+    }
+
+    private static Violation withSiblings(Scenario scenario, Blueprint nodes) {
+        return SiblingSimulation.run(scenario, nodes, false).violation();
+    }
+
+    private static void allPass(Stream<Scenario> scenarios) {
+        Stream<String> failures =
+                scenarios
+                        .parallel()
+                        .flatMap(one ->
+                                Stream.of(
+                                                withOrdinaryKeys(one, Blueprint.PRODUCTION),
+                                                withSiblings(one, Blueprint.PRODUCTION))
+                                        .filter(Objects::nonNull)
+                                        .map(violation ->
+                                                one.seed() + ": " + violation.getMessage()));
+        assertThat(failures).isEmpty();
+    }
+
+    @Test
+    void allPromisesHold() {
+        allPass(scenarios(0, SEEDS));
+    }
+
+    @Test
+    @Tag("thorough")
+    void allPromisesHoldInMoreScenarios() {
+        allPass(scenarios(SEEDS, THOROUGH_SEEDS));
+    }
+
+    @ParameterizedTest
+    @Tag("thorough")
+    @MethodSource("dev.minidynamo.simulation.mutants.SizeMutants#ofAllKeys")
+    void aBugThatNeedsSlowCopiesIsCaught(SiblingMutants.Mutant mutant) {
+        assertThat(firstViolation(mutant, TightSimulationTest::withOrdinaryKeys).invariant())
+                .isIn("I1", "I2", "I6");
+    }
+
+    @ParameterizedTest
+    @Tag("thorough")
+    @MethodSource("dev.minidynamo.simulation.mutants.SizeMutants#ofSiblings")
+    void aCartThatOutgrowsItsBoundsIsCaught(SiblingMutants.Mutant mutant) {
+        assertThat(firstViolation(mutant, TightSimulationTest::withSiblings).invariant())
+                .isEqualTo("S5");
+    }
+
+    private static Violation firstViolation(
+            SiblingMutants.Mutant mutant, BiFunction<Scenario, Blueprint, Violation> run) {
+        for (Scenario scenario : scenarios(0, MAX_SEEDS_TO_CATCH).toList()) {
+            Violation found = run.apply(scenario, mutant.blueprint());
+            if (found != null) {
+                System.out.println(
+                        scenario.seed() + " catches \"" + mutant + "\": " + found.getMessage());
+                assertThat(run.apply(scenario, Blueprint.PRODUCTION)).isNull();
+                return found;
+            }
+        }
+        throw new AssertionError(mutant + " survived " + MAX_SEEDS_TO_CATCH + " seeds");
+    }
+}

@@ -1,0 +1,93 @@
+package dev.minidynamo.simulation.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.replica.MayAnswer;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.teaching.simulator.ClusterObserver;
+import dev.minidynamo.teaching.simulator.FaultInjector;
+import dev.minidynamo.teaching.simulator.FaultKind;
+import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.Step;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import dev.minidynamo.simulation.support.SimScript;
+
+@DisplayName("A node starts while it reaches none of its peers (P5, P13)")
+class CutOffStartTest {
+
+    private static final Key KEY = Shape.key(0);
+
+    private final SimScript script = new SimScript(3, 3, 2, 2, Shape.Comparison.ALWAYS);
+
+    @BeforeEach
+    void observeNothing() {
+        script.cluster.observe(new ClusterObserver() {});
+    }
+
+    private MayAnswer mayAnswer(int node) {
+        return script.node(node).node().antiEntropy().mayAnswer();
+    }
+
+    private void write() {
+        assertThat(script.put(0, KEY, 2, Mode.STRICT)).isInstanceOf(WriteOutcome.Written.class);
+    }
+
+    @Test
+    @DisplayName("An old backup does not count until it was compared")
+    void anOldBackupDoesNotCountUntilItWasCompared() {
+        script.run(1_000);
+        new FaultInjector(script.cluster)
+                .inject(new Step.Fault(0, FaultKind.OLD_BACKUP, 0, 0, 5_000, 0));
+        script.run(100);
+        List.of(0, 1).forEach(other -> script.cut(2, other));
+        write();
+        script.run(4_500);
+        script.cut(0, 1); // so that n1 starts alone
+        script.run(6_000);
+        script.join(0, 2); // n2, which knows better, is still cut off
+        for (int i = 0; i < 30; i++) {
+            script.run(200);
+            assertThat(script.get(0, KEY, 2, Mode.STRICT))
+                    .isInstanceOf(ReadOutcome.Unavailable.class);
+        }
+        script.join(0, 1);
+        script.join(1, 2);
+        assertThat(script.runUntil(() -> mayAnswer(0) == MayAnswer.YES, 5_000)).isTrue();
+        assertThat(script.get(0, KEY, 2, Mode.STRICT)).isInstanceOf(ReadOutcome.Value.class);
+    }
+
+    @Test
+    @DisplayName("P3: the only node that is left answers sloppy reads after its restart")
+    void theOnlyNodeThatIsLeftAnswersSloppyReads() {
+        write();
+        script.run(1_000);
+        List.of(1, 2).forEach(node -> script.node(node).endFor(SimNode.End.KILL, 100_000));
+        script.node(0).endFor(SimNode.End.KILL, 100);
+        script.run(5_000);
+        assertThat(mayAnswer(0)).isEqualTo(MayAnswer.CUT_OFF);
+        assertThat(script.get(0, KEY, 1, Mode.SLOPPY)).isInstanceOf(ReadOutcome.Value.class);
+    }
+
+    @Test
+    @DisplayName("P3: nodes that start one after the other do not wait for one that is dead")
+    void nodesThatStartInTurnDoNotWaitForOneThatIsDead() {
+        write();
+        script.run(1_000);
+        script.node(2).endFor(SimNode.End.KILL, 1_000_000);
+        script.node(1).endFor(SimNode.End.KILL, 10_000);
+        script.node(0).endFor(SimNode.End.KILL, 100);
+        script.run(9_000);
+        assertThat(mayAnswer(0)).isEqualTo(MayAnswer.CUT_OFF);
+        script.run(6_000);
+        assertThat(script.get(0, KEY, 2, Mode.STRICT)).isInstanceOf(ReadOutcome.Value.class);
+    }
+}

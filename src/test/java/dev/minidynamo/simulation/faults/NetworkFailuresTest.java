@@ -1,0 +1,149 @@
+package dev.minidynamo.simulation.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.teaching.simulator.ClusterObserver;
+import dev.minidynamo.teaching.simulator.Shape;
+
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.util.List;
+import dev.minidynamo.simulation.support.FailingCluster;
+
+/** What {@code docs/failures.md} says that clients see when the network splits or slows down. */
+@DisplayName("What happens when the network fails")
+@Execution(ExecutionMode.CONCURRENT)
+class NetworkFailuresTest extends FailingCluster {
+
+    private void split(List<Integer> here, List<Integer> there, boolean cut) {
+        for (int one : here) {
+            for (int other : there) {
+                if (cut) {
+                    cluster.cut(nodes.get(one), nodes.get(other));
+                } else {
+                    cluster.join(nodes.get(one), nodes.get(other));
+                }
+            }
+        }
+        cluster.run(5_000);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @DisplayName("The network splits, three nodes: the one that is alone refuses, the others go on")
+    void threeNodesSplit(Mode mode) {
+        start(3);
+        write(0, "soup", mode);
+        cluster.run(100);
+        split(List.of(0), List.of(1, 2), true);
+        assertThat(write(0, "cake", mode)).isEqualTo(REFUSED);
+        assertThat(write(1, "fish", mode)).isEqualTo("fish");
+        assertThat(read(0, mode)).isEqualTo(REFUSED);
+        assertThat(read(0, 1, Mode.SLOPPY)).isEqualTo("soup");
+        assertThat(read(2, mode)).isEqualTo("fish");
+        split(List.of(0), List.of(1, 2), false);
+        assertThat(comesToHold(0, "fish")).isTrue();
+    }
+
+    @Test
+    @DisplayName("The network has just split: the answer is indeterminate, and the write appears")
+    void theNetworkHasJustSplit() {
+        start(3);
+        cluster.cut(nodes.get(0), nodes.get(1));
+        cluster.cut(nodes.get(0), nodes.get(2));
+        assertThat(write(0, "soup", Mode.SLOPPY)).isEqualTo(UNCERTAIN);
+        split(List.of(0), List.of(1, 2), false);
+        assertThat(comesToHold(2, "soup")).isTrue();
+    }
+
+    @Test
+    @DisplayName(
+            "The network splits, four nodes: both sides take sloppy writes, the later one wins")
+    void fourNodesSplit() {
+        start(4);
+        write(0, "soup", Mode.SLOPPY);
+        cluster.run(100);
+        split(List.of(0, 1), List.of(2, 3), true);
+        assertThat(read(2, Mode.SLOPPY)).isEqualTo("soup");
+        assertThat(write(0, "fish", Mode.SLOPPY)).isEqualTo("fish");
+        assertThat(write(3, "cake", Mode.SLOPPY)).isEqualTo("cake");
+        assertThat(read(1, Mode.SLOPPY)).isEqualTo("fish");
+        assertThat(read(2, Mode.SLOPPY)).isEqualTo("cake");
+        split(List.of(0, 1), List.of(2, 3), false);
+        for (int place = 0; place < 3; place++) {
+            assertThat(comesToHold(place, "cake")).isTrue();
+        }
+    }
+
+    @Test
+    @DisplayName("The network splits, four nodes: a cart keeps the values of both sides")
+    void fourNodesSplitWithACart() {
+        start(4);
+        cluster.cluster.observe(new ClusterObserver() {}); // Watch knows no siblings
+        Key cart = Key.utf8(Shape.SIBLINGS + "ann");
+        split(List.of(0, 1), List.of(2, 3), true);
+        assertThat(cluster.write(nodes.get(0), cart, "milk", null))
+                .isInstanceOf(WriteOutcome.Written.class);
+        assertThat(cluster.write(nodes.get(3), cart, "bread", null))
+                .isInstanceOf(WriteOutcome.Written.class);
+        split(List.of(0, 1), List.of(2, 3), false);
+        assertThat(cluster.get(nodes.get(1), cart, 2, Mode.SLOPPY))
+                .isInstanceOfSatisfying(
+                        ReadOutcome.Several.class, both -> assertThat(both.alive()).hasSize(2));
+    }
+
+    @Test
+    @DisplayName("The network splits, four nodes: one owner cannot tell that there is no value")
+    void fourNodesSplitWithoutAValue() {
+        start(4);
+        split(List.of(0, 1), List.of(2, 3), true);
+        assertThat(read(0, Mode.SLOPPY)).isEqualTo("nothing");
+        assertThat(read(2, Mode.SLOPPY)).isEqualTo(REFUSED);
+    }
+
+    @Test
+    @DisplayName("The network splits, four nodes: only the side with two owners serves strictly")
+    void fourNodesSplitStrictly() {
+        start(4);
+        write(0, "soup", Mode.STRICT);
+        split(List.of(0, 1), List.of(2, 3), true);
+        assertThat(write(0, "fish", Mode.STRICT)).isEqualTo("fish");
+        assertThat(read(1, Mode.STRICT)).isEqualTo("fish");
+        assertThat(write(3, "cake", Mode.STRICT)).isEqualTo(REFUSED);
+        assertThat(read(2, Mode.STRICT)).isEqualTo(REFUSED);
+        split(List.of(0, 1), List.of(2, 3), false);
+        assertThat(read(3, Mode.STRICT)).isEqualTo("fish");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @DisplayName("A link is slow: requests wait for it only if their node has no other")
+    void aLinkIsSlow(Mode mode) {
+        start(3);
+        slow(0, 1);
+        assertThat(millisOfWrite("soup", mode)).isLessThan(10);
+        slow(0, 2);
+        assertThat(millisOfWrite("fish", mode)).isBetween(200L, mode == Mode.STRICT ? 410L : 210L);
+        assertThat(comesToHold(1, "fish")).isTrue();
+    }
+
+    private long millisOfWrite(String value, Mode mode) {
+        long before = cluster.cluster.loop.nowMillis();
+        assertThat(write(0, value, mode)).isEqualTo(value);
+        return cluster.cluster.loop.nowMillis() - before;
+    }
+
+    private void slow(int one, int other) {
+        cluster.cluster.network.links().slow(nodes.get(one), nodes.get(other), 100);
+        cluster.cluster.network.links().slow(nodes.get(other), nodes.get(one), 100);
+    }
+}

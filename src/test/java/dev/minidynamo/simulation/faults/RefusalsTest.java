@@ -1,0 +1,91 @@
+package dev.minidynamo.simulation.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.store.NodeAssembly;
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Reply.Reason;
+import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.generator.ScenarioGenerator;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.function.LongConsumer;
+import dev.minidynamo.simulation.SiblingSimulationTest;
+import dev.minidynamo.simulation.support.SiblingSimulation;
+import dev.minidynamo.simulation.support.Simulation;
+
+/** A simulation can only find mistakes in the handling of answers that nodes get in it. */
+@Execution(ExecutionMode.CONCURRENT)
+class RefusalsTest {
+
+    /** The number of seeds of each kind that every build runs. */
+    private static final long SEEDS = 15;
+
+    /** A seed of {@code sim/seeds.txt} with reasons that few other seeds have. */
+    private static final long RARE = ScenarioGenerator.SPEEDS + 30;
+
+    /** Has its place in the messages, but no version gives it. */
+    private static final Set<Reason> UNUSED = EnumSet.of(Reason.STORAGE_FAILED);
+
+    private final Set<Reason> missing =
+            Collections.synchronizedSet(EnumSet.complementOf(EnumSet.copyOf(UNUSED)));
+
+    /** Builds nodes as in production, and notes why other nodes refuse their requests. */
+    private NodeAssembly listening(NodeOptions options, NodePorts p) {
+        return new Blueprint.Production(
+                options,
+                Blueprint.withRemote(
+                        p,
+                        (to, request, priority, timeoutMillis, onReply) ->
+                                p.remote()
+                                        .send(
+                                                to,
+                                                request,
+                                                priority,
+                                                timeoutMillis,
+                                                reply -> {
+                                                    note(reply);
+                                                    onReply.accept(reply);
+                                                })));
+    }
+
+    private void note(Reply reply) {
+        if (reply instanceof Reply.Refused(Reason reason, String _)) {
+            missing.remove(reason);
+        }
+    }
+
+    @Test
+    void nodesGetEveryReasonForARefusalInTheSeedsThatAlwaysRun() {
+        simulate(RARE);
+        run(seed -> simulate(ScenarioGenerator.SPEEDS + seed));
+        run(seed ->
+                SiblingSimulation.run(
+                        SiblingSimulationTest.scenario(seed), this::listening, false));
+        run(this::simulate);
+        run(seed -> simulate(ScenarioGenerator.MEMBERS + seed));
+        assertThat(missing)
+                .as("reasons that no seed gives, of " + Arrays.toString(Reason.values()))
+                .isEmpty();
+    }
+
+    /** Runs seeds until nodes have got all reasons. */
+    private void run(LongConsumer simulation) {
+        for (long seed = 1; seed <= SEEDS && !missing.isEmpty(); seed++) {
+            simulation.accept(seed);
+        }
+    }
+
+    private void simulate(long seed) {
+        Simulation.run(ScenarioGenerator.of(seed), this::listening, false);
+    }
+}

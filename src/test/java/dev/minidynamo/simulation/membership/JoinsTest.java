@@ -1,0 +1,191 @@
+package dev.minidynamo.simulation.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.Value;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.teaching.simulator.ClusterObserver;
+import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimRandom;
+import dev.minidynamo.store.storage.wal.SyncMode;
+
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import dev.minidynamo.simulation.invariants.History;
+import dev.minidynamo.simulation.support.SimScript;
+
+/**
+ * A node joins a cluster without any fault, while strict clients write and read. Disks take 1 to 30
+ * ms for a sync, and messages up to 60 ms.
+ */
+@Execution(ExecutionMode.CONCURRENT)
+class JoinsTest {
+
+    private static final int JOINS = Math.min(200, Integer.getInteger("thorough.seeds", 30));
+    private static final int NEWCOMER = 3;
+
+    /** How long clients write and read after the first node has the new ring. */
+    private static final int MILLIS_WITH_NEW_RING = 250;
+
+    /** The members agree to the new ring within this time, also with slow disks and links. */
+    private static final int MOST_MILLIS = 2_000;
+
+    @Test
+    @DisplayName("P5: strict reads never go back in time while a node joins")
+    void strictReadsNeverGoBackWhileANodeJoins() {
+        List<String> stale =
+                IntStream.range(0, JOINS)
+                        .parallel()
+                        .mapToObj(Join::new)
+                        .flatMap(join -> join.staleReads().stream())
+                        .toList();
+        assertThat(stale).isEmpty();
+    }
+
+    /** One join, and what was wrong with it. */
+    private static final class Join {
+
+        private final int number;
+        private final SimRandom random;
+        private final SimScript script =
+                new SimScript(4, 1, 3, 2, 2, Shape.Comparison.ALWAYS, SyncMode.ALWAYS);
+        private final List<Key> keys = new ArrayList<>();
+        private final Map<Key, Version> acknowledged = new HashMap<>();
+        private final List<String> stale = new ArrayList<>();
+        private int values;
+
+        Join(int number) {
+            this.number = number;
+            this.random = new SimRandom(number);
+            script.cluster.observe(new ClusterObserver() {});
+        }
+
+        List<String> staleReads() {
+            chooseKeys();
+            keys.forEach(key -> script.put(0, key, 2, Mode.STRICT));
+            script.node(NEWCOMER).bootAsNewcomer();
+            script.run(2_000 + number);
+            drawSpeeds();
+            script.run(500);
+            join();
+            int left = MILLIS_WITH_NEW_RING;
+            for (int milli = 0; left > 0 && milli < MOST_MILLIS; milli++) {
+                for (int key = 0; key < keys.size(); key++) {
+                    request(milli, key);
+                }
+                script.run(1);
+                left -= hasNewRing(0) || hasNewRing(NEWCOMER) ? 1 : 0;
+            }
+            script.run(1_500);
+            assertThat(values).as("values that join %s has read", number).isPositive();
+            return stale;
+        }
+
+        /** Chooses keys that the new node will own. */
+        private void chooseKeys() {
+            Ring next = SimCluster.ring(script.cluster.shape.config(0b1111));
+            for (int i = 0; keys.size() < 6; i++) {
+                if (Shape.order(next, Shape.key(i)).subList(0, 3).contains(NEWCOMER)) {
+                    keys.add(Shape.key(i));
+                }
+            }
+        }
+
+        private void drawSpeeds() {
+            for (int node = 0; node < 4; node++) {
+                script.node(node).disk().setSyncMillis(1 + random.nextInt(30));
+                for (int other = 0; other < node; other++) {
+                    int millis = random.nextInt(3) == 0 ? random.nextInt(60) : 0;
+                    script.cluster.network.links().slow(node, other, millis);
+                    script.cluster.network.links().slow(other, node, millis);
+                }
+            }
+        }
+
+        private void join() {
+            Node asked = Objects.requireNonNull(script.node(0).node());
+            script.cluster.loop.at(
+                    script.cluster.loop.nowNanos(),
+                    script.node(0).life(),
+                    () ->
+                            asked.rings()
+                                    .changes()
+                                    .change(
+                                            asked.ring().members().with(Shape.member(NEWCOMER)),
+                                            objection -> {}));
+        }
+
+        /** Each key is written every six milliseconds, and read by nodes that have the new ring. */
+        private void request(int milli, int number) {
+            Key key = keys.get(number);
+            if ((milli + number) % 6 == 0) {
+                write(1 + milli / 6 % 2, key);
+            }
+            int reader = milli % 2 == 0 ? 0 : NEWCOMER;
+            if (hasNewRing(reader)) {
+                read(reader, key);
+            }
+        }
+
+        private boolean hasNewRing(int node) {
+            return script.node(node).node().ring().members().epoch() == 1;
+        }
+
+        private void write(int at, Key key) {
+            Value value = new Value(new byte[9], Cell.DEFAULT_CONTENT_TYPE, 0);
+            OperationOptions how = new OperationOptions(2, Mode.STRICT, 1_000);
+            script.call(
+                    at,
+                    coordinator ->
+                            coordinator.put(
+                                    key,
+                                    value,
+                                    how,
+                                    outcome -> {
+                                        if (outcome instanceof WriteOutcome.Written written) {
+                                            acknowledged.merge(
+                                                    key, written.version(), History::higher);
+                                        }
+                                    }));
+        }
+
+        private void read(int at, Key key) {
+            OperationOptions how = new OperationOptions(2, Mode.STRICT, 1_000);
+            script.call(
+                    at,
+                    coordinator -> {
+                        Version least = acknowledged.get(key);
+                        coordinator.get(key, how, outcome -> check(key, least, outcome));
+                    });
+        }
+
+        private void check(Key key, Version least, ReadOutcome outcome) {
+            if (outcome instanceof ReadOutcome.Value(Cell.Live found, var _)) {
+                values++;
+                if (least != null && least.isNewerThan(found.version())) {
+                    stale.add(
+                            "join %d: %s of %s was read after %s had been acknowledged"
+                                    .formatted(number, found.version(), key, least));
+                }
+            }
+        }
+    }
+}

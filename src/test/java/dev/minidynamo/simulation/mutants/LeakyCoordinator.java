@@ -1,0 +1,56 @@
+package dev.minidynamo.simulation.mutants;
+
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.Value;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.Transport.Priority;
+
+import java.util.function.Consumer;
+
+/** A coordinator that rejects a put and sends it to a replica all the same. */
+final class LeakyCoordinator extends PassingCoordinator {
+
+    LeakyCoordinator(QuorumCoordinator real, Parts parts) {
+        super(real, parts);
+    }
+
+    @Override
+    public void put(Key key, Value value, OperationOptions how, Consumer<WriteOutcome> done) {
+        real.put(
+                key,
+                value,
+                how,
+                outcome -> {
+                    if (outcome instanceof WriteOutcome.Rejected) {
+                        send(key, value);
+                    }
+                    done.accept(outcome);
+                });
+    }
+
+    private void send(Key key, Value value) {
+        Version version = parts.world().stamps().next();
+        if (version == null) {
+            return;
+        }
+        Cell cell = new Cell.Live(version, value.bytes(), value.contentType(), Cell.NEVER);
+        for (NodeId node : parts.ring().preferenceList(key).primaries()) {
+            if (!node.equals(parts.options().self())) {
+                parts.ports()
+                        .remote()
+                        .send(
+                                node,
+                                new Request.Write(key, cell, Request.Cause.CLIENT, null),
+                                Priority.CLIENT,
+                                1_000,
+                                reply -> {});
+            }
+        }
+    }
+}

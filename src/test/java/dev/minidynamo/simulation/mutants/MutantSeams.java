@@ -1,0 +1,235 @@
+package dev.minidynamo.simulation.mutants;
+
+import dev.minidynamo.store.merkle.AntiEntropyOptions;
+import dev.minidynamo.store.coordinator.CoordinatorOptions;
+import dev.minidynamo.store.coordinator.CoordinatorPorts;
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.hints.HintManager;
+import dev.minidynamo.store.NodeAssembly;
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Disk;
+import dev.minidynamo.store.ports.DiskFile;
+import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.PassingDisk;
+import dev.minidynamo.store.protocol.DataMark;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.RequestHandler;
+import dev.minidynamo.store.protocol.Transport;
+import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.store.storage.StoreOptions;
+import dev.minidynamo.store.storage.WalStore;
+
+import java.io.IOException;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/**
+ * Where a bug can be planted from outside: the ports of a node, and the parts that its assembly
+ * makes. Production code knows nothing of it.
+ */
+final class MutantSeams {
+
+    private MutantSeams() {}
+
+    /** A node whose ports are tampered with. */
+    static Blueprint ports(UnaryOperator<NodePorts> change) {
+        return (options, ports) -> new Blueprint.Production(options, change.apply(ports));
+    }
+
+    /** A node with other options. */
+    static Blueprint options(UnaryOperator<NodeOptions> change) {
+        return (options, ports) -> new Blueprint.Production(change.apply(options), ports);
+    }
+
+    /** The same options but for these parts'. */
+    static NodeOptions with(
+            NodeOptions o,
+            StoreOptions store,
+            AntiEntropyOptions antiEntropy,
+            CoordinatorOptions coordinator) {
+        return new NodeOptions(o.self(), o.cluster(), store, o.hints(), antiEntropy, coordinator);
+    }
+
+    /** What becomes of a request on its way to another node. */
+    interface Sending {
+        void send(
+                Transport real,
+                NodeId to,
+                Request request,
+                Transport.Priority priority,
+                long timeoutMillis,
+                Consumer<Reply> onReply);
+    }
+
+    static Blueprint sending(Sending change) {
+        return ports(p ->
+                Blueprint.withRemote(
+                        p,
+                        (to, request, priority, timeout, onReply) ->
+                                change.send(p.remote(), to, request, priority, timeout, onReply)));
+    }
+
+    /** Replies to some requests are changed on their way back. */
+    interface Rewriting {
+        Reply rewrite(Request request, Reply reply);
+    }
+
+    /** A reply that does not tell how far the asker's data reached. */
+    static Reply withoutMark(Request request, Reply reply) {
+        return reply instanceof Reply.Pong pong
+                ? new Reply.Pong(
+                        pong.wallMillis(),
+                        pong.synchronised(),
+                        pong.blankMillisAgo(),
+                        DataMark.NONE)
+                : reply;
+    }
+
+    static Blueprint replies(Rewriting change) {
+        return sending((real, to, request, priority, timeout, onReply) ->
+                real.send(
+                        to,
+                        request,
+                        priority,
+                        timeout,
+                        reply -> onReply.accept(change.rewrite(request, reply))));
+    }
+
+    /** Requests are changed on their way out. */
+    static Blueprint requests(UnaryOperator<Request> change) {
+        return sending((real, to, request, priority, timeout, onReply) ->
+                real.send(to, change.apply(request), priority, timeout, onReply));
+    }
+
+    static Blueprint disk(UnaryOperator<Disk> change) {
+        return ports(p -> withDisk(p, change.apply(p.disk())));
+    }
+
+    /** The same ports with another disk. */
+    static NodePorts withDisk(NodePorts p, Disk disk) {
+        return new NodePorts(
+                p.clock(),
+                p.scheduler(),
+                disk,
+                p.logWorker(),
+                p.hintWorker(),
+                p.backgroundWorker(),
+                p.readWorker(),
+                p.random(),
+                p.remote(),
+                p.fatal(),
+                p.progress());
+    }
+
+    /** What a replica does with a request; {@code real} is what it should do. */
+    interface Replicating {
+        void handle(Parts parts, NodeId from, Request request, Consumer<Reply> onReply);
+    }
+
+    /** The parts that a tampered replica can reach. */
+    record Parts(Real real, WalStore store, HintManager hints, Ring ring, NodeOptions options) {}
+
+    /** What the shipped replica does. */
+    interface Real {
+        void handle(NodeId from, Request request, Consumer<Reply> onReply);
+    }
+
+    static Blueprint replica(Replicating change) {
+        return (options, ports) -> new TamperedReplica(options, ports, change);
+    }
+
+    /** A replica that acknowledges such requests before they are durable. */
+    static Blueprint acknowledgingAtOnce(Predicate<Request> which) {
+        return replica((parts, from, request, onReply) -> {
+            if (which.test(request)) {
+                parts.real().handle(from, request, reply -> {});
+                onReply.accept(new Reply.Written());
+            } else {
+                parts.real().handle(from, request, onReply);
+            }
+        });
+    }
+
+    private static final class TamperedReplica extends Blueprint.Production {
+
+        private final NodeOptions options;
+        private final Replicating change;
+
+        TamperedReplica(NodeOptions options, NodePorts ports, Replicating change) {
+            super(options, ports);
+            this.options = options;
+            this.change = change;
+        }
+
+        @Override
+        protected RequestHandler handler(RequestHandler real, WalStore store, HintManager hints) {
+            Parts parts =
+                    new Parts(
+                            real::handle,
+                            store,
+                            hints,
+                            SimCluster.ring(options.cluster()),
+                            options);
+            return (from, request, onReply) -> {
+                if (isForReplica(request)) {
+                    change.handle(parts, from, request, onReply);
+                } else {
+                    real.handle(from, request, onReply);
+                }
+            };
+        }
+
+        private static boolean isForReplica(Request request) {
+            return request instanceof Request.Write
+                    || request instanceof Request.Update
+                    || request instanceof Request.Read
+                    || request instanceof Request.Scan
+                    || request instanceof Request.Inspect;
+        }
+    }
+
+    /** What becomes of the shipped coordinator. */
+    interface Coordinating {
+        QuorumCoordinator wrap(QuorumCoordinator real, PassingCoordinator.Parts parts);
+    }
+
+    /** A node whose coordinator does something wrong. */
+    static Blueprint coordinatedBy(Coordinating change) {
+        return (options, ports) ->
+                new Blueprint.Production(options, ports) {
+                    @Override
+                    protected QuorumCoordinator coordinator(
+                            QuorumCoordinator real, CoordinatorPorts world) {
+                        return change.wrap(
+                                real,
+                                new PassingCoordinator.Parts(
+                                        options, ports, SimCluster.ring(options.cluster()), world));
+                    }
+                };
+    }
+
+    /** An assembly whose factory methods a mutant overrides. */
+    interface Assembling {
+        NodeAssembly make(NodeOptions options, NodePorts ports);
+    }
+
+    static Blueprint assembly(Assembling make) {
+        return make::make;
+    }
+
+    /** A disk whose files are wrapped. */
+    static Blueprint files(UnaryOperator<DiskFile> wrap) {
+        return disk(real ->
+                new PassingDisk(real) {
+                    @Override
+                    public DiskFile open(String path) throws IOException {
+                        return wrap.apply(super.open(path));
+                    }
+                });
+    }
+}

@@ -1,0 +1,142 @@
+package dev.minidynamo.simulation.mutants;
+
+import static dev.minidynamo.simulation.mutants.MutantSeams.assembly;
+import static dev.minidynamo.simulation.mutants.MutantSeams.coordinatedBy;
+import static dev.minidynamo.simulation.mutants.MutantSeams.sending;
+import static dev.minidynamo.simulation.mutants.Mutants.onReplySoon;
+
+import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.Value;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.NodeAssembly;
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.replica.MayAnswer;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.ports.DiskFile;
+import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.Transport.Priority;
+import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.FaultKind;
+import dev.minidynamo.teaching.simulator.Scenario;
+import dev.minidynamo.teaching.simulator.Scenarios;
+import dev.minidynamo.simulation.mutants.Mutants.Mutant;
+import dev.minidynamo.store.storage.RingFile;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Bugs that show when nodes restart with another {@code nodes.json}, or while they are cut off. */
+final class RestartMutants {
+
+    private RestartMutants() {}
+
+    static void addTo(List<Mutant> all) {
+        all.add(
+                new Mutant(
+                        "r and w that change in nodes.json have no effect",
+                        RestartMutants::withOldQuorums,
+                        Scenarios::changesCopies));
+        all.add(
+                new Mutant(
+                        "nodes.json says whether a write is strict, whatever the ring's n",
+                        coordinatedBy(JudgingByTheFile::new),
+                        Scenarios::changesCopies));
+        all.add(
+                new Mutant(
+                        "new owners of a partition do not wait for its former ones",
+                        sending((real, to, request, priority, timeout, onReply) -> {
+                            if (priority == Priority.ANTI_ENTROPY
+                                    && request instanceof Request.ShareRing(Membership now)) {
+                                Reply nothingLeft = new Reply.SharedRing(now, 0, 0, 0);
+                                onReplySoon(real, to, _ -> onReply.accept(nothingLeft));
+                            } else {
+                                real.send(
+                                        to,
+                                        request,
+                                        priority,
+                                        timeout,
+                                        reply -> onReply.accept(withoutFormerCopies(reply)));
+                            }
+                        }),
+                        Scenarios::changesCopies));
+        all.add(
+                new Mutant(
+                        "a node that reaches nobody when it starts counts from then on",
+                        assembly(CountingWhenCutOff::new),
+                        RestartMutants::startsCutOff));
+    }
+
+    /** A former owner marks its leaves with entries without a hash. Only these are left. */
+    private static Reply withoutFormerCopies(Reply reply) {
+        if (reply instanceof Reply.LeafEntries(var entries)) {
+            var marks = entries.stream().filter(entry -> entry.hash() == 0).toList();
+            return marks.isEmpty() ? reply : new Reply.LeafEntries(marks);
+        }
+        return reply;
+    }
+
+    private static boolean startsCutOff(Scenario scenario) {
+        return Scenarios.has(scenario, FaultKind.OLD_BACKUP)
+                && Scenarios.has(scenario, FaultKind.ISOLATE);
+    }
+
+    /** A node that takes r and w from its file {@code ring}, if it has one. */
+    private static NodeAssembly withOldQuorums(NodeOptions o, NodePorts ports) {
+        Membership known = ring(ports);
+        ClusterConfig cluster =
+                known == null ? o.cluster() : o.cluster().withQuorumsOf(known.config());
+        return new Blueprint.Production(
+                new NodeOptions(
+                        o.self(), cluster, o.store(), o.hints(), o.antiEntropy(), o.coordinator()),
+                ports);
+    }
+
+    private static Membership ring(NodePorts ports) {
+        try (DiskFile file = ports.disk().open(RingFile.NAME)) {
+            ByteBuffer bytes = ByteBuffer.allocate((int) file.size());
+            file.read(0, bytes);
+            return RingFile.decode(bytes.array());
+        } catch (IOException none) {
+            return null;
+        }
+    }
+
+    private static final class JudgingByTheFile extends PassingCoordinator {
+
+        JudgingByTheFile(QuorumCoordinator real, Parts parts) {
+            super(real, parts);
+        }
+
+        @Override
+        public void put(Key key, Value value, OperationOptions how, Consumer<WriteOutcome> done) {
+            boolean strict = WriteMutants.isStrict(how, parts.options().cluster());
+            real.put(key, value, how, outcome -> done.accept(WriteMutants.called(strict, outcome)));
+        }
+    }
+
+    private static final class CountingWhenCutOff extends Blueprint.Production {
+
+        private boolean counts;
+
+        CountingWhenCutOff(NodeOptions options, NodePorts ports) {
+            super(options, ports);
+        }
+
+        @Override
+        protected Function<Key, MayAnswer> mayAnswer(AntiEntropyScheduler antiEntropy) {
+            return key -> {
+                counts |= antiEntropy.mayAnswer() == MayAnswer.CUT_OFF;
+                return counts ? MayAnswer.YES : antiEntropy.mayAnswer(key);
+            };
+        }
+    }
+}

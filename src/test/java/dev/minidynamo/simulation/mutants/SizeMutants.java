@@ -1,0 +1,212 @@
+package dev.minidynamo.simulation.mutants;
+
+import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
+import dev.minidynamo.store.merkle.OwnNode;
+import dev.minidynamo.store.coordinator.CoordinatorOptions;
+import dev.minidynamo.store.coordinator.CoordinatorPorts;
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.hints.HintManager;
+import dev.minidynamo.store.NodeAssembly;
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.SiblingLimits;
+import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Reply.Reason;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.Transport;
+import dev.minidynamo.store.protocol.Transport.Priority;
+import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.Scenarios;
+import dev.minidynamo.teaching.simulator.SimOptions;
+import dev.minidynamo.simulation.mutants.SiblingMutants.Mutant;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/** Bugs that show only if copying takes long, or if a limit is reached. */
+public final class SizeMutants {
+
+    private static final int UNLIMITED = 1 << 24;
+
+    private SizeMutants() {}
+
+    /** Returns the bugs that lose or hide values of any key. */
+    public static List<Mutant> ofAllKeys() {
+        return List.of(
+                new Mutant(
+                        "after ten seconds, a refusal counts as evidence of a delete",
+                        MutantSeams.ports(p -> p.withRemote(new BelievingRefusals(p)))),
+                new Mutant(
+                        "nodes join while the previous change of the ring is unfinished",
+                        JoiningAtAnyTime::new));
+    }
+
+    /** Returns the bugs that let a key with siblings outgrow a limit. */
+    public static List<Mutant> ofSiblings() {
+        return List.of(
+                new Mutant(
+                        "a context has all entries of the vector",
+                        limits(l ->
+                                new SiblingLimits(
+                                        l.maxValues(),
+                                        l.maxBytes(),
+                                        l.maxVectorEntries(),
+                                        UNLIMITED,
+                                        l.maxCachedChains()))),
+                new Mutant(
+                        "the vector of a key that never rests grows for ever",
+                        SizeMutants::neverShortening),
+                new Mutant(
+                        "hints do not wait for an owner to accept the write", HintingAtOnce::new));
+    }
+
+    private static Blueprint limits(UnaryOperator<SiblingLimits> change) {
+        return MutantSeams.options(
+                o -> Scenarios.withLimits(o, change.apply(o.coordinator().siblingLimits())));
+    }
+
+    /** Has no limit for vectors. Pruning gets no answers while a key has been written lately. */
+    private static NodeAssembly neverShortening(NodeOptions options, NodePorts ports) {
+        UnaryOperator<Reply> unlessBusy =
+                reply -> {
+                    long rested = ports.clock().wallMillis() - SimOptions.GRACE_MILLIS;
+                    boolean busy =
+                            reply instanceof Reply.Found(Cell cell)
+                                    && cell.version().wallMillis() > rested;
+                    return busy ? new Reply.Refused(Reason.OVERLOADED, "") : reply;
+                };
+        Transport real = ports.remote();
+        Transport pruningFails =
+                (to, request, priority, timeout, onReply) -> {
+                    Consumer<Reply> heard =
+                            reply ->
+                                    onReply.accept(
+                                            priority == Priority.CLIENT
+                                                    ? reply
+                                                    : unlessBusy.apply(reply));
+                    real.send(to, request, priority, timeout, heard);
+                };
+        return limits(l ->
+                        new SiblingLimits(
+                                l.maxValues(),
+                                l.maxBytes(),
+                                UNLIMITED,
+                                l.maxContextChars(),
+                                l.maxCachedChains()))
+                .assembly(options, ports.withRemote(pruningFails));
+    }
+
+    /** Asks whether a node holds a key by reading it, and takes lasting refusals for "no". */
+    private static final class BelievingRefusals implements Transport {
+
+        private static final long PATIENCE_NANOS = 10_000_000_000L;
+        private static final Reply NOTHING = new Reply.Inspected(null, false, List.of());
+
+        private final NodePorts ports;
+        private Long firstNanos;
+
+        BelievingRefusals(NodePorts ports) {
+            this.ports = ports;
+        }
+
+        @Override
+        public void send(
+                NodeId to,
+                Request request,
+                Priority priority,
+                long timeout,
+                Consumer<Reply> onReply) {
+            Runnable asUsual = () -> ports.remote().send(to, request, priority, timeout, onReply);
+            if (!(request instanceof Request.Inspect(Key key))) {
+                asUsual.run();
+                return;
+            }
+            long now = ports.clock().monotonicNanos();
+            firstNanos = firstNanos == null ? now : firstNanos;
+            Consumer<Reply> read =
+                    reply -> {
+                        if (reply.isRefusal(Reason.NOT_SYNCHRONISED)) {
+                            onReply.accept(now - firstNanos < PATIENCE_NANOS ? reply : NOTHING);
+                        } else {
+                            asUsual.run();
+                        }
+                    };
+            ports.remote().send(to, new Request.Read(key, null, false), priority, timeout, read);
+        }
+    }
+
+    private static final class JoiningAtAnyTime extends Blueprint.Production {
+
+        JoiningAtAnyTime(NodeOptions options, NodePorts ports) {
+            super(options, ports);
+        }
+
+        @Override
+        protected AntiEntropyScheduler antiEntropy(OwnNode own, HintManager hints) {
+            return new AntiEntropyScheduler(own, hints::all) {
+                @Override
+                public boolean isRingChanging() {
+                    return false;
+                }
+            };
+        }
+    }
+
+    /** Its coordinator takes a silent owner for a dead one, and sends any number of hints. */
+    private static final class HintingAtOnce extends Blueprint.Production {
+
+        private final CoordinatorOptions unlimited;
+        private OwnNode own;
+
+        HintingAtOnce(NodeOptions options, NodePorts ports) {
+            super(options, ports);
+            SiblingLimits none =
+                    new SiblingLimits(UNLIMITED, UNLIMITED, UNLIMITED, UNLIMITED, UNLIMITED);
+            unlimited = Scenarios.withLimits(options, none).coordinator();
+        }
+
+        @Override
+        protected AntiEntropyScheduler antiEntropy(OwnNode node, HintManager hints) {
+            own = node;
+            return super.antiEntropy(node, hints);
+        }
+
+        @Override
+        protected QuorumCoordinator coordinator(QuorumCoordinator real, CoordinatorPorts p) {
+            CoordinatorPorts impatient =
+                    new CoordinatorPorts(
+                            p.clock(),
+                            p.scheduler(),
+                            this::send,
+                            p.failureDetector(),
+                            p.stamps(),
+                            p.random());
+            return new QuorumCoordinator(own.self(), own.ring(), impatient, unlimited);
+        }
+
+        private void send(
+                NodeId to,
+                Request request,
+                Priority priority,
+                long timeout,
+                Consumer<Reply> onReply) {
+            boolean toOwner = Mutants.isClientWrite(request);
+            Reply dead = new Reply.Failed(Reply.Failure.UNREACHABLE, "");
+            own.transport()
+                    .send(
+                            to,
+                            request,
+                            priority,
+                            toOwner ? Math.min(timeout, unlimited.fallbackAfterMillis()) : timeout,
+                            reply ->
+                                    onReply.accept(
+                                            toOwner && reply instanceof Reply.Failed
+                                                    ? dead
+                                                    : reply));
+        }
+    }
+}

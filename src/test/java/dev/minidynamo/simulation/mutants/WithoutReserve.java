@@ -1,0 +1,45 @@
+package dev.minidynamo.simulation.mutants;
+
+import dev.minidynamo.store.ports.Disk;
+import dev.minidynamo.store.ports.DiskFile;
+import dev.minidynamo.store.ports.DiskFullException;
+import dev.minidynamo.store.ports.PassingDisk;
+import dev.minidynamo.store.ports.PassingFile;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+/** A disk that has no space for some files from when the reserve is given up until it is back. */
+final class WithoutReserve extends PassingDisk {
+
+    private final String files;
+
+    /**
+     * @param files how the paths of these files begin
+     */
+    WithoutReserve(Disk real, String files) {
+        super(real);
+        this.files = files;
+    }
+
+    @Override
+    public DiskFile open(String path) throws IOException {
+        DiskFile file = super.open(path);
+        return path.startsWith(files) ? new Limited(file) : file;
+    }
+
+    private final class Limited extends PassingFile {
+
+        Limited(DiskFile file) {
+            super(file);
+        }
+
+        @Override
+        public void write(long at, ByteBuffer from) throws IOException {
+            if (exists("kv") && !exists("kv/reserve")) {
+                throw new DiskFullException("planted");
+            }
+            super.write(at, from);
+        }
+    }
+}

@@ -1,0 +1,213 @@
+package dev.minidynamo.simulation.support;
+
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.replica.MayAnswer;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.FaultInjector;
+import dev.minidynamo.teaching.simulator.Scenario;
+import dev.minidynamo.teaching.simulator.Scenarios;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimCrash;
+import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimOptions;
+import dev.minidynamo.teaching.simulator.Step;
+
+import java.util.ArrayList;
+import java.util.List;
+import dev.minidynamo.simulation.invariants.SiblingBounds;
+import dev.minidynamo.simulation.invariants.SiblingHistory;
+import dev.minidynamo.simulation.invariants.Upkeep;
+import dev.minidynamo.simulation.invariants.Violation;
+
+/** One run of one scenario in which clients use keys that keep siblings. */
+public final class SiblingSimulation {
+
+    private static final long QUIET_MILLIS = 90_000;
+    private static final long STEP_MILLIS = 500;
+    private static final long LONGEST_MILLIS = 3_000;
+
+    /** The size of the largest cart that the scenarios can produce. */
+    private static final long CART_BYTES = 64 << 10;
+
+    /** Every so many seeds go on until deletes are forgotten, which takes most of the time. */
+    private static final int FORGETTING = 5;
+
+    /** How a run ended; {@code violation} is null if all was well. */
+    public record Verdict(
+            Scenario scenario,
+            Violation violation,
+            int written,
+            int siblings,
+            List<String> lines) {}
+
+    private final Scenario scenario;
+    final SimCluster cluster;
+    private final SiblingHistory history;
+    private final TraceHash trace;
+    private final FaultInjector injector;
+    private final Upkeep upkeep;
+    private final SiblingBounds bounds;
+
+    SiblingSimulation(Scenario scenario, Blueprint blueprint, boolean verbose) {
+        this.scenario = scenario;
+        this.cluster = new SimCluster(scenario, blueprint);
+        this.trace = new TraceHash(cluster.loop, verbose);
+        cluster.trace = trace;
+        this.history = new SiblingHistory(cluster);
+        this.bounds = new SiblingBounds(cluster, keys());
+        cluster.observe(bounds);
+        this.injector = new FaultInjector(cluster);
+        this.upkeep = new Upkeep(cluster);
+    }
+
+    public static Verdict run(Scenario scenario, Blueprint blueprint, boolean verbose) {
+        return new SiblingSimulation(scenario, blueprint, verbose).run();
+    }
+
+    Verdict run() {
+        Violation violation = null;
+        try {
+            live();
+        } catch (Violation found) {
+            violation = found;
+        } catch (RuntimeException | SimCrash thrown) {
+            StackTraceElement[] at = thrown.getStackTrace();
+            violation = new Violation("exception", thrown + (at.length > 0 ? " at " + at[0] : ""));
+        }
+        return new Verdict(
+                scenario, violation, history.acknowledged(), history.siblings(), trace.lines());
+    }
+
+    private void live() {
+        cluster.nodes.forEach(SimNode::boot);
+        runFor(200);
+        for (Step step : scenario.steps()) {
+            cluster.after(step.atMillis(), () -> take(step));
+        }
+        long over = cluster.loop.nowMillis() + scenario.activeMillis() + 1;
+        while (cluster.loop.nowMillis() < over) {
+            runFor(Math.min(STEP_MILLIS, over - cluster.loop.nowMillis()));
+            checkBounds();
+        }
+        injector.heal();
+        runFor(LONGEST_MILLIS);
+        converge();
+        history.answers().checkAllEnded();
+        upkeep.checkNothingInFlight();
+        upkeep.compactAll();
+        check();
+        if (scenario.seed() % FORGETTING == 0) {
+            runFor(SimOptions.graceMillis(scenario.shape().comparison()));
+            converge();
+            check();
+            forgets();
+        }
+    }
+
+    private void checkBounds() {
+        long copies = Scenarios.highestN(scenario);
+        upkeep.checkBounds(
+                CART_BYTES, node -> copies * history.answers().openAt(node) * CART_BYTES);
+    }
+
+    private void take(Step step) {
+        switch (step) {
+            case Step.Request request -> history.invoke(request);
+            case Step.Fault fault -> injector.inject(fault);
+            case Step.NewRing change -> cluster.restartWith(change);
+            case Step.Members wish -> cluster.operator.wish(wish.members());
+        }
+    }
+
+    private void converge() {
+        long end = cluster.loop.nowMillis() + QUIET_MILLIS * Scenarios.slowness(scenario);
+        for (String left = pending(); !left.isEmpty(); left = pending()) {
+            String pending = left;
+            Violation.check(
+                    cluster.loop.nowMillis() < end, "I3", () -> "after healing: " + pending);
+            runFor(STEP_MILLIS);
+        }
+    }
+
+    /** What still keeps the owners from holding the same; empty if nothing does. */
+    private String pending() {
+        if (!cluster.hasWishedRing()) {
+            return "the ring is not yet as wished";
+        }
+        for (SimNode member : cluster.members()) {
+            Node node = member.node();
+            if (node == null || node.antiEntropy().mayAnswer() != MayAnswer.YES) {
+                return member.id + " is not there yet";
+            }
+            node.antiEntropy().setEnabled(true);
+            if (node.hints().status().count() > 0) {
+                return member.id + " holds hints";
+            }
+            if (node.antiEntropy().status().strays() > 0) {
+                return member.id + " has yet to hand over copies";
+            }
+        }
+        for (Key key : keys()) {
+            List<Reply> copies = copies(key);
+            if (copies.stream().distinct().count() > 1) {
+                return "owners of " + key + " hold " + copies;
+            }
+        }
+        return "";
+    }
+
+    private List<Key> keys() {
+        List<Key> keys = new ArrayList<>();
+        for (int i = 0; i < scenario.shape().keys(); i++) {
+            keys.add(SiblingHistory.key(i));
+        }
+        return keys;
+    }
+
+    private List<Reply> copies(Key key) {
+        return cluster.owners(cluster.newestRing(), key).stream()
+                .map(owner -> owner.node().store().read(key))
+                .toList();
+    }
+
+    private void check() {
+        for (Key key : keys()) {
+            Siblings nothing = new Siblings(Siblings.NOTHING, List.of(), List.of());
+            history.checkEnd(
+                    key,
+                    copies(key).getFirst() instanceof Reply.Found(Cell cell)
+                            ? Siblings.of(cell)
+                            : nothing);
+        }
+    }
+
+    /** Deletes are forgotten, and so is who wrote what is left. */
+    private void forgets() {
+        long end = cluster.loop.nowMillis() + QUIET_MILLIS * Scenarios.slowness(scenario);
+        for (Key key : keys()) {
+            while (copies(key).stream().anyMatch(SiblingSimulation::remembers)) {
+                Violation.check(
+                        cluster.loop.nowMillis() < end, "P7", () -> key + ": " + copies(key));
+                runFor(STEP_MILLIS);
+            }
+        }
+        check();
+    }
+
+    private static boolean remembers(Reply copy) {
+        return copy instanceof Reply.Found(Cell cell)
+                && (!cell.hasValue()
+                        || cell instanceof Siblings siblings && !siblings.seen().isEmpty());
+    }
+
+    private void runFor(long millis) {
+        long end = cluster.loop.nowNanos() + millis * 1_000_000;
+        while (cluster.loop.runNextUntil(end)) {
+            bounds.afterEvent();
+        }
+    }
+}

@@ -1,0 +1,320 @@
+package dev.minidynamo.simulation.support;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.Value;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.NodeAssembly;
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.replica.MayAnswer;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.SiblingLimits;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.Transport;
+import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.FaultKind;
+import dev.minidynamo.teaching.simulator.Scenario;
+import dev.minidynamo.teaching.simulator.Scenarios;
+import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNetwork;
+import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.Step;
+import dev.minidynamo.store.storage.wal.SyncMode;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import dev.minidynamo.simulation.invariants.Watch;
+
+/** A simulated cluster that a test takes through one story, step by step. */
+public final class SimScript {
+
+    public final SimCluster cluster;
+    private final RingOfNextStart rings = new RingOfNextStart();
+
+    /** The shipped node, with the ring that holds when it starts. */
+    private static final class RingOfNextStart implements Blueprint {
+        private ClusterConfig config;
+        private NodeId only;
+        private NodeId older;
+        private SiblingLimits limits;
+
+        private NodePorts talkingToOlder(NodePorts ports) {
+            Transport real = ports.remote();
+            return Blueprint.withRemote(
+                    ports,
+                    (to, request, priority, timeout, onReply) -> {
+                        boolean unknown =
+                                to.equals(older) && request instanceof Request.PrepareChange;
+                        Reply no = new Reply.Failed(Reply.Failure.UNKNOWN_REQUEST, "");
+                        real.send(
+                                to,
+                                request,
+                                priority,
+                                timeout,
+                                reply -> onReply.accept(unknown ? no : reply));
+                    });
+        }
+
+        @Override
+        public NodeAssembly assembly(NodeOptions given, NodePorts real) {
+            NodeOptions o = limits == null ? given : Scenarios.withLimits(given, limits);
+            NodePorts ports = talkingToOlder(real);
+            if (config == null || (only != null && !only.equals(o.self()))) {
+                return new Production(o, ports);
+            }
+            NodeOptions changed =
+                    new NodeOptions(
+                            o.self(),
+                            config,
+                            o.store(),
+                            o.hints(),
+                            o.antiEntropy(),
+                            o.coordinator());
+            return new Production(changed, ports);
+        }
+    }
+
+    /** From now on, this node seems not to know the latest request. */
+    public void pretendToBeOlder(NodeId node) {
+        rings.older = node;
+    }
+
+    /** Starts the nodes and waits until they know each other. */
+    public SimScript(int nodes, int n, int r, int w, Shape.Comparison comparison) {
+        this(nodes, n, r, w, comparison, SyncMode.ALWAYS);
+    }
+
+    public SimScript(int nodes, int n, int r, int w, Shape.Comparison comparison, SyncMode sync) {
+        this(nodes, 0, n, r, w, comparison, sync);
+    }
+
+    /** The last {@code spares} nodes are not started. */
+    public SimScript(
+            int nodes,
+            int spares,
+            int n,
+            int r,
+            int w,
+            Shape.Comparison comparison,
+            SyncMode sync) {
+        this(shape(nodes, spares, n, r, w, comparison, sync), List.of());
+        cluster.nodes.forEach(SimNode::boot);
+        run(6_000);
+    }
+
+    private SimScript(Shape shape, List<Step> faults) {
+        cluster = new SimCluster(new Scenario(1, shape, faults), rings);
+        cluster.observe(new Watch(cluster));
+    }
+
+    private static Shape shape(
+            int nodes,
+            int spares,
+            int n,
+            int r,
+            int w,
+            Shape.Comparison comparison,
+            SyncMode sync) {
+        return new Shape(
+                nodes,
+                spares,
+                n,
+                r,
+                w,
+                Shape.Traffic.MIXED,
+                4,
+                1_000,
+                new SimNetwork.Rates(0, 0, 0, 100, 300),
+                comparison,
+                sync,
+                Shape.USUAL_VNODES,
+                false);
+    }
+
+    /** Nodes whose clocks are all to be ahead for a time; none is started. */
+    public static SimScript withClocksAhead(int nodes, int n, int r, int w, long millis) {
+        List<Step> faults = new ArrayList<>();
+        for (int i = 0; i < nodes; i++) {
+            faults.add(new Step.Fault(0, FaultKind.CLOCK_JUMP, i, 0, 0, millis));
+        }
+        SimScript script =
+                new SimScript(
+                        shape(nodes, 0, n, r, w, Shape.Comparison.ALWAYS, SyncMode.ALWAYS), faults);
+        script.cluster.nodes.forEach(node -> node.clock.jump(millis));
+        return script;
+    }
+
+    public void run(long millis) {
+        runUntil(() -> false, millis);
+    }
+
+    /** Runs until the condition holds, at most for so long; whether it does. */
+    public boolean runUntil(BooleanSupplier condition, long millis) {
+        long end = cluster.loop.nowNanos() + millis * 1_000_000;
+        while (!condition.getAsBoolean()) {
+            if (!cluster.loop.runNextUntil(end)) {
+                return condition.getAsBoolean();
+            }
+        }
+        return true;
+    }
+
+    public SimNode node(int index) {
+        return cluster.nodes.get(index);
+    }
+
+    /** The nodes in the order of the key's preference list. */
+    public List<Integer> order(int key) {
+        return cluster.shape.byOwnership(key);
+    }
+
+    public void cut(int a, int b) {
+        cluster.network.links().cut(a, b, 1);
+        cluster.network.links().cut(b, a, 1);
+    }
+
+    public void join(int a, int b) {
+        cluster.network.links().cut(a, b, -1);
+        cluster.network.links().cut(b, a, -1);
+    }
+
+    /** Restarts these nodes with a ring of them alone. */
+    public void restartAlone(List<Integer> members, int n, int r, int w) {
+        restart(members, members, n, r, w);
+    }
+
+    /** Restarts all nodes with other limits for carts, and waits until they know each other. */
+    public void restartWithLimits(SiblingLimits limits) {
+        rings.limits = limits;
+        cluster.nodes.forEach(node -> node.endFor(SimNode.End.KILL, 100));
+        run(6_000);
+    }
+
+    /** Gives one node a file with another r and w, from its next start on. */
+    public void giveOtherQuorums(int node, int r, int w) {
+        ClusterConfig all = cluster.shape.config();
+        rings.config =
+                new ClusterConfig(
+                        all.cluster(), all.nodes(), all.vnodes(), all.n(), r, w, all.siblings());
+        rings.only = Shape.id(node);
+    }
+
+    /** Restarts nodes with a ring of these members; others that start later get it too. */
+    public void restart(List<Integer> nodes, List<Integer> members, int n, int r, int w) {
+        rings.only = null;
+        List<ClusterConfig.Member> left =
+                cluster.shape.config().nodes().stream()
+                        .filter(member -> members.contains(Shape.index(member.id())))
+                        .toList();
+        rings.config = new ClusterConfig("sim", left, 8, n, r, w);
+        nodes.forEach(i -> node(i).endFor(SimNode.End.KILL, 200));
+    }
+
+    /** Asks one node for a change of the ring; what it answers. */
+    public String change(int at, UnaryOperator<Membership> change) {
+        Node running = node(at).node();
+        String[] answer = {null};
+        cluster.loop.at(
+                cluster.loop.nowNanos(),
+                node(at).life(),
+                () ->
+                        running.rings()
+                                .changes()
+                                .change(
+                                        change.apply(running.ring().members()),
+                                        a -> answer[0] = a));
+        assertThat(runUntil(() -> answer[0] != null, 10_000)).isTrue();
+        return answer[0];
+    }
+
+    /** Whether these nodes have the same ring and nothing left to move. */
+    public boolean isSettled(int... nodes) {
+        Node first = node(nodes[0]).node();
+        for (int i : nodes) {
+            Node node = node(i).node();
+            if (node == null
+                    || first == null
+                    || node.ring().fingerprint() != first.ring().fingerprint()
+                    || node.antiEntropy().mayAnswer() != MayAnswer.YES
+                    || node.antiEntropy().status().partitionsToSynchronise() > 0
+                    || node.antiEntropy().status().strays() > 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Begins a put; the outcome is in the first place once there is one. */
+    public WriteOutcome[] beginPut(int at, Key key, int w, Mode mode, byte[] value) {
+        return begin(at, key, value, new OperationOptions(w, mode, 1_000));
+    }
+
+    private WriteOutcome[] begin(int at, Key key, byte[] value, OperationOptions how) {
+        WriteOutcome[] outcome = {null};
+        Value put = new Value(value, Cell.DEFAULT_CONTENT_TYPE, 0);
+        call(at, coordinator -> coordinator.put(key, put, how, o -> outcome[0] = o));
+        return outcome;
+    }
+
+    /** Writes what replaces all that its context tells of, or is kept beside it if that is null. */
+    public WriteOutcome write(int at, Key key, String text, Siblings context) {
+        OperationOptions how = new OperationOptions(2, Mode.SLOPPY, 1_000, context);
+        WriteOutcome[] outcome = begin(at, key, text.getBytes(StandardCharsets.UTF_8), how);
+        assertThat(runUntil(() -> outcome[0] != null, 3_000)).isTrue();
+        return outcome[0];
+    }
+
+    public WriteOutcome put(int at, Key key, int w, Mode mode) {
+        WriteOutcome[] outcome = beginPut(at, key, w, mode, new byte[20]);
+        assertThat(runUntil(() -> outcome[0] != null, 3_000)).isTrue();
+        return outcome[0];
+    }
+
+    public WriteOutcome delete(int at, Key key, int w) {
+        WriteOutcome[] outcome = {null};
+        call(
+                at,
+                coordinator ->
+                        coordinator.delete(
+                                key,
+                                new OperationOptions(w, Mode.SLOPPY, 1_000),
+                                o -> outcome[0] = o));
+        assertThat(runUntil(() -> outcome[0] != null, 3_000)).isTrue();
+        return outcome[0];
+    }
+
+    public ReadOutcome get(int at, Key key, int r, Mode mode) {
+        ReadOutcome[] outcome = {null};
+        call(
+                at,
+                coordinator ->
+                        coordinator.get(
+                                key, new OperationOptions(r, mode, 1_000), o -> outcome[0] = o));
+        assertThat(runUntil(() -> outcome[0] != null, 3_000)).isTrue();
+        return outcome[0];
+    }
+
+    /** Lets a node's coordinator do something. */
+    public void call(int at, Consumer<QuorumCoordinator> call) {
+        SimNode node = node(at);
+        QuorumCoordinator coordinator = node.node().coordinator();
+        cluster.loop.at(cluster.loop.nowNanos(), node.life(), () -> call.accept(coordinator));
+    }
+}

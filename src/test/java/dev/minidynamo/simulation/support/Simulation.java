@@ -1,0 +1,234 @@
+package dev.minidynamo.simulation.support;
+
+import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.FaultInjector;
+import dev.minidynamo.teaching.simulator.FaultKind;
+import dev.minidynamo.teaching.simulator.Scenario;
+import dev.minidynamo.teaching.simulator.Scenarios;
+import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.SimClock;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimCrash;
+import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimOptions;
+import dev.minidynamo.teaching.simulator.Step;
+
+import java.util.List;
+import dev.minidynamo.simulation.invariants.FinalCheck;
+import dev.minidynamo.simulation.invariants.History;
+import dev.minidynamo.simulation.invariants.Upkeep;
+import dev.minidynamo.simulation.invariants.Violation;
+import dev.minidynamo.simulation.invariants.Watch;
+
+/**
+ * One run of one scenario: the active phase with faults and requests, then healing, then the wait
+ * for convergence, then the last checks.
+ *
+ * <p>Safety is checked after every event, liveness after the heal (as TigerBeetle's simulator
+ * does).
+ */
+public final class Simulation {
+
+    private static final long QUIET_MILLIS = 60_000;
+    private static final long STEP_MILLIS = 500;
+    private static final long REAPED_MILLIS = 12_000;
+    private static final int LAST_IDS = 2 * Step.Request.SERVED;
+
+    /** How long nodes that have just come back may take to know each other. */
+    private static final long MEETING_MILLIS = 3_500;
+
+    /**
+     * How a run ended.
+     *
+     * @param violation the promise that was broken, or null
+     * @param traceHash over everything that happened
+     * @param lines the last events as text, if they were asked for
+     */
+    public record Verdict(
+            Scenario scenario,
+            Violation violation,
+            long traceHash,
+            long events,
+            int written,
+            int values,
+            long virtualMillis,
+            List<String> lines) {
+
+        boolean passed() {
+            return violation == null;
+        }
+    }
+
+    private final Scenario scenario;
+    private final SimCluster cluster;
+    private final Watch watch;
+    private final TraceHash trace;
+    private final FaultInjector injector;
+    private final FinalCheck finalCheck;
+
+    private Simulation(Scenario scenario, Blueprint blueprint, boolean verbose) {
+        this.scenario = scenario;
+        this.cluster = new SimCluster(scenario, blueprint);
+        this.trace = new TraceHash(cluster.loop, verbose);
+        cluster.trace = trace;
+        this.watch = new Watch(cluster);
+        cluster.observe(watch);
+        this.injector = new FaultInjector(cluster);
+        this.finalCheck = new FinalCheck(cluster, watch);
+    }
+
+    public static Verdict run(Scenario scenario, Blueprint blueprint, boolean verbose) {
+        return new Simulation(scenario, blueprint, verbose).run();
+    }
+
+    public static Verdict run(Scenario scenario) {
+        return run(scenario, Blueprint.PRODUCTION, false);
+    }
+
+    private Verdict run() {
+        Violation violation = null;
+        try {
+            live();
+        } catch (Violation found) {
+            violation = found;
+        } catch (RuntimeException | SimCrash thrown) {
+            violation = new Violation("exception", describe(thrown));
+        }
+        History history = watch.history();
+        return new Verdict(
+                scenario,
+                violation,
+                trace.hash(),
+                trace.events(),
+                history.written(),
+                history.values(),
+                cluster.loop.nowMillis(),
+                trace.lines());
+    }
+
+    private static String describe(Throwable thrown) {
+        StringBuilder out = new StringBuilder(thrown.toString());
+        for (StackTraceElement at : thrown.getStackTrace()) {
+            if (at.getClassName().startsWith("dev.minidynamo")) {
+                out.append("\n      at ").append(at);
+            }
+        }
+        return out.toString();
+    }
+
+    private void live() {
+        cluster.nodes.forEach(SimNode::boot);
+        runFor(200);
+        for (Step step : scenario.steps()) {
+            cluster.after(step.atMillis(), () -> take(step));
+        }
+        long over = cluster.loop.nowMillis() + scenario.activeMillis() + 1;
+        while (cluster.loop.nowMillis() < over) {
+            runFor(Math.min(STEP_MILLIS, over - cluster.loop.nowMillis()));
+            finalCheck.checkBounds();
+            watch.ledger().checkHints();
+        }
+        watch.clients().giveUp();
+        watch.history().checkServed();
+        watch.history().strict().check();
+        injector.heal();
+        runFor(History.LONGEST_MILLIS);
+        converge();
+        outlastHeldMessages();
+        outlastTheDead();
+        converge(); // a value that has expired since may be gone at some of its owners only
+        finalCheck.check();
+        serveAgain();
+        converge();
+        finalCheck.check();
+        new Upkeep(cluster).compactAll();
+    }
+
+    /** P3: once all is well, every node writes and reads. */
+    private void serveAgain() {
+        runFor(MEETING_MILLIS);
+        History history = watch.history();
+        Shape shape = scenario.shape();
+        List<SimNode> members = cluster.members();
+        for (int i = 0; i < members.size(); i++) {
+            int key = i % shape.keys();
+            int node = members.get(i).index;
+            history.invoke(request(LAST_IDS + 2 * i, Step.Verb.PUT, node, key));
+            runFor(STEP_MILLIS);
+            int other = members.get((i + 1) % members.size()).index;
+            history.invoke(request(LAST_IDS + 2 * i + 1, Step.Verb.GET, other, key));
+            runFor(STEP_MILLIS);
+        }
+        history.checkServed();
+        history.strict().check();
+    }
+
+    private static Step.Request request(int id, Step.Verb verb, int node, int key) {
+        return new Step.Request(0, id, verb, node, key, true, 0, 20, 0, 0);
+    }
+
+    private void take(Step step) {
+        switch (step) {
+            case Step.Request request -> watch.clients().take(request);
+            case Step.Fault fault -> injector.inject(fault);
+            case Step.NewRing change -> cluster.restartWith(change);
+            case Step.Members wish -> cluster.operator.wish(wish.members());
+        }
+    }
+
+    private void converge() {
+        long end = cluster.loop.nowMillis() + QUIET_MILLIS * Scenarios.slowness(scenario);
+        String pending = "not looked yet";
+        while (!pending.isEmpty()) {
+            mayStillBe(pending, end);
+            runFor(STEP_MILLIS);
+            watch.ledger().checkHints();
+            pending = finalCheck.pending();
+        }
+    }
+
+    private void mayStillBe(String pending, long endMillis) {
+        Violation.check(
+                cluster.loop.nowMillis() < endMillis,
+                invariantOf(pending),
+                () -> "after healing: " + pending);
+    }
+
+    private static String invariantOf(String pending) {
+        return pending.contains("hints") ? "I4" : pending.contains("own it") ? "I10" : "I3";
+    }
+
+    /** What the network held back arrives now, long after it was sent. */
+    private void outlastHeldMessages() {
+        if (Scenarios.has(scenario, FaultKind.HOLD)) {
+            runFor(SimOptions.GRACE_MILLIS + 12_000);
+            converge();
+        }
+    }
+
+    /** P7: nothing keeps a tombstone any more once its grace is over, nor an expired cell. */
+    private void outlastTheDead() {
+        long dead = SimClock.START_MILLIS + cluster.loop.nowMillis();
+        long end =
+                cluster.loop.nowMillis()
+                        + SimOptions.graceMillis(scenario.shape().comparison())
+                        + REAPED_MILLIS;
+        String left = finalCheck.unreaped(dead);
+        while (!left.isEmpty()) {
+            String unreaped = left;
+            Violation.check(
+                    cluster.loop.nowMillis() < end,
+                    "P7",
+                    () -> "after the grace and the heal, " + unreaped);
+            runFor(STEP_MILLIS);
+            left = finalCheck.unreaped(dead);
+        }
+    }
+
+    private void runFor(long millis) {
+        long end = cluster.loop.nowNanos() + millis * 1_000_000;
+        while (cluster.loop.runNextUntil(end)) {
+            watch.afterEvent();
+        }
+    }
+}

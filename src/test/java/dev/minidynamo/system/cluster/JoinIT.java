@@ -1,0 +1,71 @@
+package dev.minidynamo.system.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import dev.minidynamo.system.support.RealCluster;
+
+/** Nodes come and go while the cluster runs, as a user lets them. */
+@Tag("thorough")
+class JoinIT {
+
+    private static final int KEYS = 40;
+
+    @Test
+    void aNodeJoinsByItselfOutlivesItsRestartAndLeaves() {
+        try (RealCluster cluster = RealCluster.of(3).environment("DYNAMO_SECRET", "hush").start()) {
+            for (int i = 0; i < KEYS; i++) {
+                assertThat(cluster.put("n1", "key-" + i, "value-" + i)).isEqualTo(204);
+            }
+            cluster.kill("n3"); // nobody is let in while a member is missing
+            cluster.beginToJoin("n4");
+            cluster.await("n4 waits", () -> cluster.log("n4").contains("n4 is waiting to join"));
+            String readiness = cluster.url("n4") + "/actuator/health/readiness";
+            assertThat(cluster.send("GET", readiness, null).statusCode()).isEqualTo(503);
+            cluster.restart("n3");
+            cluster.awaitReady("n4");
+            awaitSettled(cluster, 4);
+            assertThat(ring(cluster).at("/nodes/3/ownership").asDouble()).isBetween(0.15, 0.35);
+            allAreThere(cluster, "n4");
+
+            cluster.kill("n1"); // whom its --join names
+            cluster.restart("n4");
+            allAreThere(cluster, "n4");
+
+            cluster.restart("n1");
+            awaitSettled(cluster, 4);
+            String members = cluster.url("n2") + "/admin/ring/nodes/";
+            assertThat(cluster.send("DELETE", members + "n3,n4?dead=true", null).body())
+                    .contains("n3 and n4 cannot go: each key has 3 replicas");
+            cluster.send("DELETE", members + "n4", null);
+            assertThat(cluster.process("n4").exitStatus()).isZero();
+            assertThat(cluster.log("n4")).contains("has left the ring");
+            awaitSettled(cluster, 3);
+            allAreThere(cluster, "n1");
+        }
+    }
+
+    private static JsonNode ring(RealCluster cluster) {
+        String url = cluster.url("n2") + "/admin/ring";
+        return JsonMapper.shared().readTree(cluster.send("GET", url, null).body());
+    }
+
+    private static void awaitSettled(RealCluster cluster, int nodes) {
+        cluster.await(
+                nodes + " nodes have nothing left to move",
+                () -> {
+                    JsonNode ring = ring(cluster);
+                    return ring.path("settled").asBoolean() && ring.path("nodes").size() == nodes;
+                });
+    }
+
+    private static void allAreThere(RealCluster cluster, String node) {
+        for (int i = 0; i < KEYS; i++) {
+            assertThat(cluster.get(node, "key-" + i)).isEqualTo("value-" + i);
+        }
+    }
+}

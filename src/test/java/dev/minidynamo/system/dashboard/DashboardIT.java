@@ -1,0 +1,25 @@
+package dev.minidynamo.system.dashboard;
+
+import org.junit.jupiter.api.ClassOrderer;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.TestClassOrder;
+
+/** The dashboard in a real browser. Its groups of tests share one cluster of real nodes. */
+@TestClassOrder(ClassOrderer.OrderAnnotation.class)
+class DashboardIT extends DashboardCluster {
+
+    /** Runs first, because it begins with an empty cluster. */
+    @Nested
+    @Order(1)
+    class Use extends DashboardUse {}
+
+    @Nested
+    class Table extends DashboardTable {}
+
+    @Nested
+    class Access extends DashboardAccess {}
+
+    @Nested
+    class Newcomers extends FirstSteps {}
+}

@@ -1,0 +1,79 @@
+package dev.minidynamo.system.dashboard;
+
+import static dev.minidynamo.system.support.Chromium.seen;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.assertions.LocatorAssertions;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import dev.minidynamo.system.support.Chromium;
+import dev.minidynamo.system.support.RealCluster;
+
+/** A cluster with more nodes than replicas, where other nodes stand in. */
+@Tag("thorough")
+class DashboardOfFiveIT {
+
+    /** Nodes are started three times in a scenario, and a busy machine takes long for each. */
+    private static final LocatorAssertions.HasAttributeOptions LONG =
+            new LocatorAssertions.HasAttributeOptions().setTimeout(150_000);
+
+    private static RealCluster cluster;
+    private static Chromium chromium;
+
+    @BeforeAll
+    static void start() {
+        cluster = RealCluster.of(5).flags("--ae-interval=1s").startWithDashboard();
+        chromium = new Chromium();
+    }
+
+    @AfterAll
+    static void end() {
+        chromium.close();
+        cluster.close();
+    }
+
+    private static DashboardPage live() {
+        return DashboardPage.live(
+                chromium, cluster.dashboardUrl(), new Browser.NewContextOptions());
+    }
+
+    @Test
+    void theHintsOfTheScenarioWaitOnTheFallback() {
+        DashboardPage page = live();
+        page.find("[data-nav=scenarios]").click();
+        page.labelled("Run Sloppy quorum and hinted handoff").click();
+        Locator report = page.find(".report");
+        seen(report).hasAttribute("data-state", "running");
+        seen(report).hasAttribute("data-state", "passed", LONG);
+        seen(report).containsText("is next on the ring and stands in for n2");
+    }
+
+    @Test
+    void withThreeOfFiveDeadThePageSaysThatSomeKeysCannotBeRead() {
+        DashboardPage page = live();
+        seen(page.find(".sentence")).containsText("5 of 5 nodes up");
+        seen(page.find(".sentence")).containsText("can lose 2");
+        for (int i = 0; i < 40; i++) {
+            assertThat(cluster.put("n1", "five-" + i, "value")).isEqualTo(204);
+        }
+        for (String id : cluster.ids().subList(2, 5)) {
+            cluster.kill(id);
+        }
+        seen(page.find(".sentence")).containsText("writes OK (W=2) · some keys cannot be read");
+        cluster.awaitDown("n1", "n5");
+        long unread = 0;
+        for (int i = 0; i < 40; i++) {
+            String url = cluster.url("n1") + "/kv/five-" + i;
+            unread += cluster.send("GET", url, null).statusCode() == 503 ? 1 : 0;
+        }
+        assertThat(unread).isPositive();
+        page.find("#heal").click();
+        seen(page.find(".sentence")).containsText("can lose 2");
+    }
+}

@@ -1,0 +1,80 @@
+package dev.minidynamo.system.dashboard;
+
+import static dev.minidynamo.system.support.Chromium.seen;
+import static dev.minidynamo.system.support.Chromium.violations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import com.microsoft.playwright.assertions.LocatorAssertions;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The ring grows and shrinks under the eyes of somebody who has the page open. */
+@Tag("thorough")
+class DashboardRingIT extends DashboardCluster {
+
+    private static final int KEYS = 100;
+
+    /** A process starts meanwhile, and a busy machine takes long for that. */
+    private static final LocatorAssertions.ContainsTextOptions LONG =
+            new LocatorAssertions.ContainsTextOptions().setTimeout(120_000);
+
+    @Test
+    void aNodeJoinsGetsItsShareAndLeavesAgain() {
+        post("/control/samples");
+        DashboardPage page = live();
+        page.press("a");
+        seen(page.find("#plan")).containsText("n4 will take about 25 % of all copies: ");
+        seen(page.find("#plan")).containsText("it would change for 75 %.");
+        seen(page.find("#plan")).isFocused();
+        assertThat(page.find("#plan-mark").getAttribute("stroke-dasharray")).hasSizeGreaterThan(64);
+        assertThat(violations(page.page())).isEmpty();
+
+        page.page()
+                .route(
+                        cluster.dashboardUrl() + "/",
+                        Route::abort, // once, when the page fetches the new node's card
+                        new Page.RouteOptions().setTimes(1));
+        page.find("#plan").getByText("Add n4").click();
+        seen(page.find(".node")).hasCount(4);
+        seen(page.find("#toasts")).containsText("n4 has joined the ring", LONG);
+        seen(page.find(".sentence")).containsText("4 of 4 nodes up");
+        seen(page.find(".sentence")).containsText("can lose 2");
+        seen(page.find("#plan")).hasCount(0);
+        seen(page.find(".arcs")).hasCount(4);
+        seen(page.find("#console-node option")).hasCount(4);
+        seen(page.find("[data-figure='n4.keys']")).not().hasText("0");
+        assertThat(violations(page.page())).isEmpty();
+
+        page.labelled("Remove n4").click();
+        seen(page.find("#plan")).containsText("n4 will hand over about 25 % of all copies: ");
+        page.find("#plan").getByText("Remove n4").click();
+        seen(page.find(".node")).hasCount(3);
+        seen(page.find(".sentence")).containsText("3 of 3 nodes up");
+        seen(page.find(".sentence")).containsText("can lose 1");
+        for (int i = 0; i < KEYS; i++) {
+            assertThat(cluster.get("n1", "sample:%03d".formatted(i))).isNotNull();
+        }
+
+        page.labelled("Remove n3").click();
+        seen(page.find("#plan-result .problem")).containsText("add another one first");
+
+        page.find("#add-node").click();
+        seen(page.find("#plan")).isVisible();
+        page.find("#five-nodes").click();
+        seen(page.find("#toasts")).containsText("The cluster has 5 nodes now", LONG);
+        seen(page.find(".sentence")).containsText("5 of 5 nodes up");
+        seen(page.find("#five-nodes")).hasCount(0);
+        seen(page.find("#plan")).hasCount(0); // it was for the ring before
+
+        page.labelled("Kill n5").click();
+        page.isIn("n5", "down");
+        page.labelled("Remove n5").click();
+        seen(page.find("#plan")).containsText("n5 is down and cannot hand over its data");
+        page.find("#plan").getByText("Remove n5 for good").click();
+        seen(page.find(".node")).hasCount(4);
+    }
+}

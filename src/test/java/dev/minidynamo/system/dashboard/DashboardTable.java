@@ -1,0 +1,198 @@
+package dev.minidynamo.system.dashboard;
+
+import static dev.minidynamo.system.support.Chromium.seen;
+import static dev.minidynamo.system.support.Chromium.violations;
+import static dev.minidynamo.system.dashboard.DashboardCluster.chromium;
+import static dev.minidynamo.system.dashboard.DashboardCluster.cluster;
+import static dev.minidynamo.system.dashboard.DashboardCluster.post;
+import static dev.minidynamo.system.dashboard.DashboardCluster.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.assertions.LocatorAssertions;
+
+import dev.minidynamo.store.model.Version;
+
+import org.junit.jupiter.api.Test;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The table "What each node has", on the first screen, without "All controls". */
+abstract class DashboardTable {
+
+    private static DashboardPage open(String key, boolean scripts) {
+        return new DashboardPage(
+                chromium.open(
+                        cluster.dashboardUrl() + "/?key=" + key,
+                        new Browser.NewContextOptions()
+                                .setViewportSize(1400, 900)
+                                .setJavaScriptEnabled(scripts)));
+    }
+
+    private static void onFirstScreen(Locator part, String text) {
+        seen(part).containsText(text);
+        seen(part).isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
+    }
+
+    private static JsonNode debug(String node, String path) {
+        String url = cluster.url(node) + "/debug/" + path;
+        return JsonMapper.shared().readTree(cluster.send("GET", url, null).body());
+    }
+
+    @Test
+    void aKilledNodeHasAnOldCopyUntilAHintRepairsIt() {
+        cluster.put("n1", "lunch", "soup");
+        DashboardPage page = open("lunch", true);
+        Locator copy = page.cell("lunch", "n2");
+        Locator disk = page.find(".disks [data-node=n2]");
+        onFirstScreen(copy, "soup");
+        page.labelled("Snapshot now on n2").click();
+        seen(disk).containsText("A restart loads the snapshot and replays 0 records.");
+        cluster.send("PUT", cluster.url("n1") + "/kv/supper?w=3", "toast");
+
+        page.labelled("Kill n2").click();
+        cluster.awaitDown("n1", "n2");
+        page.succeed("put", "lunch", "fish");
+
+        onFirstScreen(copy, "soup old");
+        onFirstScreen(page.cell("lunch", "n1"), "fish hint for n2: fish");
+        onFirstScreen(page.find(".hints [data-node=n2]"), "1 waits for it on n1");
+        onFirstScreen(
+                disk,
+                "still on its disk. A restart loads the snapshot and replays at least 1 record.");
+        onFirstScreen(page.find(".held[data-node=n1] .tag"), "for n2: fish");
+        seen(page.find("#headline"))
+                .hasText("n2 is down, but writes go on; n1 keeps 1 hint for n2.");
+        seen(page.find("[data-figure='n1.divergence']")).hasText("at least 1");
+        seen(open("lunch", false).cell("lunch", "n2")).hasText("soup old");
+        page.find(".hints [data-node=n1] button").click();
+        seen(page.find("#hint-list tbody tr")).containsText("lunch fish");
+        assertThat(violations(page.page())).isEmpty();
+        page.find("#hint-list").getByText("Close").click();
+        seen(page.find("#hint-list")).hasCount(0);
+        page.page().evaluate("scrollTo(0, 0)");
+
+        page.labelled("Restart n2").click();
+
+        onFirstScreen(copy, "fish by a");
+        onFirstScreen(disk.locator(".start"), " and replayed 1 record, in ");
+        onFirstScreen(page.find(".hints [data-node=n2]"), "received 1 since its start");
+        seen(page.cell("lunch", "n1")).hasText("fish");
+        assertThat(debug("n2", "persist").at("/start/recovery/records").asInt()).isOne();
+    }
+
+    @Test
+    void compactRemovesTheDeadRecords() {
+        cluster.send("PUT", cluster.url("n1") + "/kv/twice?w=3", "first");
+        cluster.send("PUT", cluster.url("n1") + "/kv/twice?w=3", "second");
+        DashboardPage page = open("twice", true);
+        Locator disk = page.find(".disks [data-node=n3]");
+        seen(disk).not().containsText("none dead");
+
+        page.labelled("Compact the log of n3").click();
+
+        seen(disk).containsText("none dead");
+        assertThat(debug("n3", "persist").get("dead_bytes").asLong()).isZero();
+    }
+
+    @Test
+    void aWriteOfAnyClientAppearsAndMovesOverTheRing() {
+        DashboardPage page = open("cart/bob", true);
+        seen(page.find("#stream")).hasAttribute("data-state", "live");
+        page.page()
+                .evaluate(
+                        "new MutationObserver(() => document.body.dataset.moved +="
+                                + " requests.textContent).observe(requests, {childList: true})");
+
+        cluster.put("n3", "cart/bob", "milk");
+        seen(page.find("body[data-moved*=milk]")).hasCount(1);
+        cluster.put("n2", "cart/bob", "eggs");
+        cluster.send("DELETE", cluster.url("n1") + "/kv/never-chosen", null);
+
+        seen(page.cell("cart/bob", "n1").locator(".copy")).hasText(new String[] {"milk", "eggs"});
+        seen(page.cell("never-chosen", "n2").locator("[data-described]")).hasText("deleted");
+    }
+
+    @Test
+    void afterAMergeTheConsoleShowsWhatTheStoreHas() {
+        cluster.put("n1", "cart/eve", "milk");
+        DashboardPage page = open("cart/eve", true);
+        page.succeed("put", "cart/eve", "bread");
+        page.succeed("get", "cart/eve", "bread");
+
+        page.find(".merge [value=put]").click();
+
+        seen(page.result().locator(".fork")).hasCount(0);
+        seen(page.result().locator(".value")).hasText("milk, bread");
+        seen(page.find("#console-value")).hasValue("milk, bread");
+        assertThat(cluster.get("n2", "cart/eve")).isEqualTo("milk, bread");
+    }
+
+    @Test
+    void watchingRepairsNothing() {
+        // A node that has just restarted compares its copies, even without anti-entropy.
+        cluster.await(
+                "all nodes have caught up", () -> state().contains("\"n1.divergence\":\"0\""));
+        for (String node : cluster.ids()) {
+            order(node, "anti-entropy", "{\"enabled\":false,\"seconds\":120}");
+        }
+        long now = Version.timestampOf(System.currentTimeMillis());
+        String write = "{\"key\":\"watched\",\"value\":\"%s\",\"ts\":%d}";
+        cluster.send("POST", cluster.url("n2") + "/internal/put", write.formatted("b2xk", now - 1));
+        cluster.send("POST", cluster.url("n1") + "/internal/put", write.formatted("bmV3", now));
+        List<String> before = repairs();
+
+        DashboardPage page = open("watched", true);
+        page.press("m");
+        for (int second = 0; second < 3; second++) {
+            page.page().waitForResponse("**/parts/live?*", () -> {});
+        }
+
+        seen(page.cell("watched", "n2").locator(".note")).hasText("old");
+        seen(page.cell("watched", "n3")).hasText("missing");
+        assertThat(repairs()).isEqualTo(before);
+        assertThat(state()).contains("\"n3.divergence\":\"at least 1\"");
+        post("/control/heal");
+        seen(page.cell("watched", "n3")).hasText("new by anti-entropy");
+    }
+
+    private static void order(String node, String what, String json) {
+        String url = cluster.url(node) + "/admin/" + what;
+        assertThat(cluster.send("POST", url, json, "Content-Type", "application/json").statusCode())
+                .isEqualTo(200);
+    }
+
+    /** Returns what each node holds of the watched key, and its counters of repairs. */
+    private static List<String> repairs() {
+        return cluster.ids().stream()
+                .flatMap(node ->
+                        Stream.of(
+                                debug(node, "explain/watched").findValues("version"),
+                                debug(node, "status").required("coordinator").required("repairs"),
+                                debug(node, "status")
+                                        .required("antiEntropy")
+                                        .required("totalPulled")))
+                .map(Object::toString)
+                .toList();
+    }
+
+    @Test
+    void aNodeRefusesABadRequestForItsCopies() {
+        String url = cluster.url("n1") + "/copies";
+        String tooMany = "{\"keys\":[" + "\"aw==\",".repeat(64) + "\"aw==\"]}";
+        for (String body : List.of(tooMany, "{}", "{\"keys\":[null]}", "{\"keys\":[\"\"]}", "[")) {
+            var answer = cluster.send("POST", url, body, "Content-Type", "application/json");
+            assertThat(answer.statusCode()).as(body).isEqualTo(400);
+        }
+        for (String query : List.of("", "?target=%20", "?target=n2&cursor=-1")) {
+            assertThat(cluster.send("GET", url + "/hints" + query, null).statusCode())
+                    .isEqualTo(400);
+        }
+    }
+}

@@ -1,0 +1,250 @@
+package dev.minidynamo.system.dashboard;
+
+import static dev.minidynamo.system.support.Chromium.seen;
+import static dev.minidynamo.system.support.Chromium.violations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ReducedMotion;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import dev.minidynamo.system.support.Replays;
+
+/** "What happened?": the replay of real nodes, after a node was killed during a write. */
+class ReplayIT extends DashboardCluster {
+
+    private static final Pattern KILLED = Pattern.compile("n2 is killed\\.");
+    private static final Pattern KEPT =
+            Pattern.compile("n2 has not stored lunch = pizza, so n[13] keeps it as a hint for n2.");
+    private static final Pattern DELIVERED =
+            Pattern.compile("n[13] delivers its hint to n2, which \\w+ has lunch = pizza.");
+
+    /** Writes soup and then, while n2 is being killed, pizza; waits until n2 is back and has it. */
+    private static void killDuringAWrite() {
+        cluster.put("n1", "lunch", "soup");
+        Thread kill = Thread.ofPlatform().start(() -> cluster.kill("n2"));
+        while (kill.isAlive()) {
+            cluster.put("n1", "lunch", "pizza");
+        }
+        cluster.put("n1", "lunch", "pizza");
+        cluster.restart("n2");
+        cluster.await(
+                "the hint is delivered",
+                () -> cluster.metric("dynamo_hints", List.of("n1", "n3")) == 0);
+    }
+
+    private static List<String> steps(String query) {
+        return Replays.steps(cluster, query);
+    }
+
+    @Test
+    void theReplayNamesTheDeadNodeTheHintAndItsDeliveryInThisOrder() {
+        killDuringAWrite();
+        List<String> steps = steps("?key=lunch");
+        assertThat(String.join("\n", steps))
+                .containsSubsequence(
+                        "n2 is killed.",
+                        "keeps it as a hint for n2.",
+                        "n2 starts again.",
+                        "delivers its hint to n2");
+        assertThat(steps)
+                .anyMatch(KILLED.asPredicate())
+                .anyMatch(KEPT.asPredicate())
+                .anyMatch(DELIVERED.asPredicate());
+    }
+
+    @Test
+    @Tag("thorough")
+    void aNodeThatIsKilledFromOutsideCrashes() {
+        cluster.put("n1", "fruit", "plum");
+        cluster.processOf("n3").orElseThrow().destroyForcibly();
+        cluster.awaitDown("n1", "n3");
+        cluster.put("n1", "fruit", "mango");
+        cluster.restart("n3");
+        cluster.await("n3 has its hint", () -> cluster.metric("dynamo_hints") == 0);
+        assertThat(String.join("\n", steps("?key=fruit")))
+                .containsSubsequence(
+                        "A client writes fruit = plum through n1.",
+                        "n3 crashes.",
+                        "A client writes fruit = mango through n1.",
+                        "keeps it as a hint for n3.",
+                        "delivers its hint to n3");
+    }
+
+    private static void control(String path) {
+        assertThat(post("/control/" + path).statusCode()).isLessThan(400);
+    }
+
+    @Test
+    @Tag("thorough")
+    void aWriteBehindASlowLinkArrivesLate() {
+        // Otherwise, anti-entropy could bring the value from n2 first.
+        control("links?a=n2&b=n3&kind=slow&delayMillis=700&seconds=60");
+        control("links?a=n1&b=n3&kind=slow&delayMillis=700&seconds=60");
+        assertThat(cluster.put("n1", "tea?w=3&timeout=5000", "green")).isEqualTo(204);
+        control("heal");
+        assertThat(String.join("\n", steps("?key=tea")))
+                .containsSubsequence(
+                        "The link between n1 and n3 is slow by 700 ms.",
+                        "A client writes tea = green through n1.",
+                        "The message of n1 reaches n3 late. Now it has tea = green.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "read-repair, This is called read repair.",
+        "cold-keys, This is called anti-entropy."
+    })
+    @Tag("thorough")
+    void aFinishedScenarioLeadsToItsReplay(String scenario, String sentence) {
+        control("scenarios/" + scenario);
+        Pattern link = Pattern.compile("href=\"replay(\\?from=\\d+)&amp;(to=\\d+)");
+        Matcher[] found = {null};
+        cluster.await(
+                "the scenario has ended",
+                () -> {
+                    String part = cluster.dashboardUrl() + "/parts/scenario/" + scenario;
+                    found[0] = link.matcher(cluster.send("GET", part, null).body());
+                    return found[0].find();
+                });
+        assertThat(steps(found[0].group(1) + "&" + found[0].group(2)))
+                .anyMatch(step -> step.contains(sentence));
+    }
+
+    @Test
+    void aPersonFindsTheHintWithTheKeyboardAlone() {
+        killDuringAWrite();
+        DashboardPage dashboard =
+                live(
+                        new Browser.NewContextOptions()
+                                .setViewportSize(1024, 768)
+                                .setReducedMotion(ReducedMotion.REDUCE));
+        Page page = dashboard.page();
+        for (int i = 0; i < 30 && page.locator("#replay:focus").count() == 0; i++) {
+            page.keyboard().press("Tab");
+        }
+        seen(page.locator("#replay")).isFocused();
+        page.keyboard().press("Enter");
+        seen(page.locator("#title")).hasText("What happened?");
+        seen(page.locator("#sentence")).hasText(KILLED);
+        assertThat(violations(page)).isEmpty();
+        for (Pattern wanted : List.of(KILLED, KEPT, DELIVERED)) {
+            stepTo(page, wanted);
+            if (wanted == KEPT) {
+                seen(page.locator(".stage .hint")).containsText("for n2: pizza");
+            }
+        }
+        seen(page.locator("#clock")).hasText(Pattern.compile("\\d\\d:\\d\\d:\\d\\d\\.\\d{3}"));
+    }
+
+    /** Presses the key for the next step until the sentence is the wanted one. */
+    private static void stepTo(Page page, Pattern wanted) {
+        Locator sentence = page.locator("#sentence");
+        seen(page.locator("#count")).containsText(" of ");
+        for (int i = 0; i < 100 && !wanted.matcher(sentence.textContent()).find(); i++) {
+            page.keyboard().press("ArrowRight");
+        }
+        seen(sentence).hasText(wanted);
+    }
+
+    @Test
+    void aReplayIsSavedAndOpenedAgainAndADamagedOneIsRefused() throws Exception {
+        cluster.put("n1", "snack", "<b>");
+        Page page = live().page();
+        page.locator("#replay").click();
+        seen(page.locator("#count")).containsText(" of ");
+        Path file = Files.createTempFile(cluster.folder(), "replay", ".json");
+        page.waitForDownload(() -> page.locator("#save-replay").click()).saveAs(file);
+
+        page.locator("nav [data-nav=lessons]").click();
+        seen(page.locator("#saved-replay")).isEnabled();
+        page.locator("#saved-replay").setInputFiles(file);
+        seen(page.locator("#title")).hasText("What happened?");
+        stepTo(page, Pattern.compile("A client writes snack = <b> through n1\\."));
+
+        page.locator("nav [data-nav=lessons]").click();
+        seen(page.locator("#saved-replay")).isEnabled();
+        Files.writeString(
+                file, Files.readString(file).replace("\"arcs\":[{", "\"arcs\":[{\"end\":\"x\"},{"));
+        page.locator("#saved-replay").setInputFiles(file);
+        seen(page.locator("#saved-problem")).hasText("This replay is damaged (end).");
+        Files.writeString(file, "{\"name\": \"something else\"}");
+        page.locator("#saved-replay").setInputFiles(file);
+        seen(page.locator("#saved-problem")).hasText("This file is not a replay of Mini Dynamo.");
+    }
+
+    @Test
+    void aReplayThatAnEarlierReleaseHasSavedOpens() {
+        Page page = live().page();
+        page.locator("nav [data-nav=lessons]").click();
+        seen(page.locator("#saved-replay")).isEnabled();
+        page.locator("#saved-replay")
+                .setInputFiles(Path.of("src/test/resources/lessons/replay-f78f614b.json"));
+        seen(page.locator("#count")).containsText("1 of");
+        stepTo(page, Pattern.compile("answers: lunch is soup"));
+        page.locator("#moment").press("End");
+        seen(page.locator("#verdict")).containsText("although lunch was already");
+    }
+
+    @Test
+    void thirtyViewersCanEachSaveAndContinueTheirReplay() {
+        String url = cluster.dashboardUrl();
+        List<String> numbers =
+                Stream.generate(() -> Replays.make(cluster, "?key=class")).limit(30).toList();
+        for (String number : numbers) {
+            assertThat(Replays.make(cluster, "?again=" + number)).isNotEqualTo(number);
+            assertThat(cluster.send("GET", url + "/simulate/replay?replay=" + number, null).body())
+                    .contains("mini-dynamo-replay-1");
+        }
+    }
+
+    @Test
+    void theEndOfACartWithManyWritesShowsItsLastValues() {
+        String url = cluster.url("n1") + "/kv/cart/many";
+        cluster.put("n1", "cart/many", "item 0");
+        for (int i = 1; i <= 40; i++) {
+            String context =
+                    cluster.send("GET", url, null)
+                            .headers()
+                            .firstValue("Dynamo-Context")
+                            .orElseThrow();
+            cluster.send("PUT", url, "item " + i, "Dynamo-Context", context);
+            LockSupport.parkNanos(40_000_000); // a busy node would note only some keys
+        }
+        Page page = live().page();
+        page.navigate(cluster.dashboardUrl() + "/replay?key=cart/many");
+        seen(page.locator("#count")).containsText(" of ");
+        page.locator("#moment").press("End");
+        seen(page.locator(".history .value"))
+                .hasText(new String[] {"item 37", "item 38", "item 39", "item 40"});
+        seen(page.locator("#told")).isHidden();
+    }
+
+    @Test
+    void eachAnswerLeadsToItsRequestAndWithoutJavaScriptThereIsNoButton() {
+        DashboardPage dashboard = live();
+        dashboard.succeed("put", "dinner", "fish");
+        dashboard.succeed("put", "supper", "soup");
+        dashboard.result().getByText("What happened?").click();
+        seen(dashboard.find("#sentence")).containsText("A client writes supper = soup through n1.");
+        Page still =
+                chromium.open(
+                        cluster.dashboardUrl() + "/",
+                        new Browser.NewContextOptions().setJavaScriptEnabled(false));
+        seen(still.locator("#replay")).isHidden();
+    }
+}

@@ -1,0 +1,70 @@
+package dev.minidynamo.system.deployment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import dev.minidynamo.system.support.RealFolder;
+import dev.minidynamo.system.support.RealProcess;
+import dev.minidynamo.system.support.Requests;
+
+/** The buttons of the dashboard work while nobody reads what the program prints. */
+@Tag("thorough")
+class FrozenTerminalIT {
+
+    /** Fills the pipe that the program prints into, and keeps it full. */
+    private static final String FILL = "exec cat /dev/zero >/proc/%d/fd/1";
+
+    @Test
+    void aNodeIsKilledAndRestartedWhileTheOutputStandsStill() throws IOException {
+        RealFolder folder = RealFolder.create();
+        int port = RealFolder.freePorts(1).getFirst();
+        Process program =
+                new ProcessBuilder(
+                                RealProcess.java(),
+                                "-XX:TieredStopAtLevel=1",
+                                "-jar",
+                                RealProcess.jar().toString(),
+                                "--nodes=1",
+                                "--port=" + port,
+                                "--data-dir=" + folder.path())
+                        .redirectErrorStream(true)
+                        .start();
+        try (Requests requests = new Requests(null)) {
+            readUntilItIsUp(program.inputReader());
+            Path output = Path.of("/proc", String.valueOf(program.pid()), "fd/1");
+            assumeTrue(Files.exists(output), "only Linux lets another process fill the pipe");
+            Process filler = new ProcessBuilder("sh", "-c", FILL.formatted(program.pid())).start();
+            try {
+                String page = "http://127.0.0.1:" + port;
+                for (String action : List.of("kill", "restart", "kill", "restart")) {
+                    String url = page + "/control/nodes/n1/" + action;
+                    assertThat(requests.send("POST", url, "", "Origin", page).statusCode())
+                            .as(action)
+                            .isEqualTo(200);
+                }
+            } finally {
+                filler.destroyForcibly();
+            }
+        } finally {
+            program.destroy();
+            program.onExit().join();
+            folder.remove();
+        }
+    }
+
+    private static void readUntilItIsUp(BufferedReader lines) throws IOException {
+        String line = lines.readLine();
+        while (line != null && !line.startsWith("Ctrl-C")) {
+            line = lines.readLine();
+        }
+        assertThat(line).as("the program is up").isNotNull();
+    }
+}

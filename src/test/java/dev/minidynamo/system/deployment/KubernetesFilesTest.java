@@ -1,0 +1,47 @@
+package dev.minidynamo.system.deployment;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.introspect.Annotated;
+import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import tools.jackson.databind.JsonNode;
+
+import java.util.List;
+import java.util.Map;
+
+/** Kubernetes knows every field of the files in {@code deploy/kubernetes}. */
+class KubernetesFilesTest {
+
+    /** Where the classes of an API lie, each of which has the name of its kind. */
+    private static final Map<String, String> PACKAGES =
+            Map.of("v1", "", "apps/v1", "apps.", "policy/v1", "policy.v1.");
+
+    /** Refuses a field that a class does not have, instead of keeping it aside. */
+    private static final ObjectMapper STRICT =
+            new ObjectMapper()
+                    .setAnnotationIntrospector(
+                            new JacksonAnnotationIntrospector() {
+                                @Override
+                                public Boolean hasAnySetter(Annotated any) {
+                                    return false;
+                                }
+                            });
+
+    static List<JsonNode> objects() {
+        return KubernetesFiles.objects();
+    }
+
+    @ParameterizedTest
+    @MethodSource("objects")
+    void everyFieldIsKnown(JsonNode object) throws ClassNotFoundException {
+        String api = PACKAGES.get(object.path("apiVersion").asString());
+        String kind = object.path("kind").asString();
+        Class<?> model = Class.forName("io.fabric8.kubernetes.api.model." + api + kind);
+        assertThatCode(() -> STRICT.readValue(object.toString(), model)).doesNotThrowAnyException();
+    }
+}

@@ -1,0 +1,195 @@
+package dev.minidynamo.system.deployment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import org.awaitility.core.ConditionTimeoutException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import java.io.UncheckedIOException;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Callable;
+import dev.minidynamo.system.support.RealFolder;
+import dev.minidynamo.system.support.RealProcess;
+import dev.minidynamo.system.support.Requests;
+
+/**
+ * The life of a cluster on Kubernetes, whose part this test plays. Processes get what {@code
+ * deploy/kubernetes} says, but all on one machine, so that a node has a port instead of an address.
+ */
+@Tag("thorough")
+class KubernetesIT {
+
+    private static final int KEYS = 60;
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    /** Less than the 30 seconds for which Java usually remembers the address of a host. */
+    private static final Duration SOON = Duration.ofSeconds(15);
+
+    private final RealFolder folder = RealFolder.create();
+    private final List<Integer> ports = RealFolder.freePorts(6);
+
+    /** The address of each pod. On Linux, a machine has all addresses that begin with 127. */
+    private final List<String> hosts = new ArrayList<>(Collections.nCopies(6, "127.0.0.1"));
+
+    private final List<Pod> nodes = new ArrayList<>();
+    private final Pod dashboard =
+            new Pod("dashboard", KubernetesFiles.pod("Deployment"), this::here, folder.path());
+    private final Requests requests = new Requests("the secret");
+    private final Requests probes = new Requests(null);
+
+    @AfterEach
+    void end() throws Exception {
+        dashboard.stop();
+        for (Pod node : nodes) {
+            node.stop();
+        }
+        requests.close();
+        probes.close();
+        folder.remove();
+    }
+
+    @Test
+    void aClusterStartsGrowsToFiveAndGoesBackToThree() throws Exception {
+        folder.write("nodes.json", here(KubernetesFiles.read("nodes.json")));
+        scale(1);
+        assertThat(put(0, "too-early")).as("one node has no quorum").isEqualTo(503);
+        scale(3);
+        for (int node = 0; node < 3; node++) {
+            int asked = node;
+            until("it has a quorum", () -> put(asked, "key-" + asked) == 204);
+        }
+        for (int i = 0; i < KEYS; i++) {
+            assertThat(put(i % 3, "key-" + i)).isEqualTo(204);
+        }
+
+        dashboard.start();
+        scale(5);
+        until("five nodes have their share", () -> isSettled(5));
+        until("the dashboard shows them", () -> state().contains("5 of 5 nodes up"));
+
+        assertThat(execute("nodes", "remove", "dynamo-4", "dynamo-3")).isZero();
+        for (Pod left : nodes.subList(3, 5)) {
+            assertThat(left.exitStatus()).isZero();
+            left.start(); // as Kubernetes does with whatever ends
+        }
+        scale(3);
+        until("three nodes have everything", () -> isSettled(3));
+
+        Pod restarted = nodes.get(2);
+        assertThat(restarted.stop()).isTrue();
+        hosts.set(2, "127.0.0.2");
+        folder.write("hosts", hosts());
+        restarted.start();
+        awaitReady(2);
+        await("the others look its new address up")
+                .atMost(SOON)
+                .until(() -> send("GET", 0, "/kv/key-0?r=3", null).statusCode() == 200);
+        for (int i = 0; i < KEYS; i++) {
+            assertThat(send("GET", i % 3, "/kv/key-" + i, null).body()).isEqualTo("key-" + i);
+        }
+    }
+
+    /** Adds nodes all at once, or ends the last ones. */
+    private void scale(int replicas) throws InterruptedException {
+        while (nodes.size() > replicas) {
+            assertThat(nodes.removeLast().stop()).as("it ends in time").isTrue();
+        }
+        int before = nodes.size();
+        for (int i = before; i < replicas; i++) {
+            int pod = i;
+            String data = folder.path() + "/data/dynamo-" + i;
+            nodes.add(
+                    new Pod(
+                            "dynamo-" + i,
+                            KubernetesFiles.pod("StatefulSet"),
+                            text ->
+                                    here(text)
+                                            .replace("0.0.0.0:9001", address(pod))
+                                            .replace("=/data", "=" + data),
+                            folder.path()));
+        }
+        folder.write("hosts", hosts());
+        nodes.subList(before, nodes.size()).forEach(Pod::start);
+        for (int i = before; i < replicas; i++) {
+            awaitReady(i);
+        }
+    }
+
+    /** The names of the pods that there are, ready or not. */
+    private String hosts() {
+        StringBuilder text = new StringBuilder("127.0.0.1 localhost\n");
+        for (int i = 0; i < nodes.size(); i++) {
+            text.append(hosts.get(i)).append(" dynamo-").append(i).append(".dynamo\n");
+        }
+        return text.toString();
+    }
+
+    /** What stands for an address or a path in the containers. */
+    private String here(String text) {
+        String here =
+                text.replace("=/config", "=" + folder.path())
+                        .replace("--drain=6s", "--drain=1s")
+                        .replace("0.0.0.0:8080", "127.0.0.1:" + ports.getLast());
+        for (int i = 0; i < ports.size(); i++) {
+            String name = "dynamo-" + i + ".dynamo:";
+            here = here.replace(name + "9001", name + ports.get(i));
+        }
+        return here;
+    }
+
+    private String address(int node) {
+        return hosts.get(node) + ":" + ports.get(node);
+    }
+
+    private void awaitReady(int node) {
+        until("dynamo-" + node + " is ready", () -> nodes.get(node).isReady(probes, address(node)));
+    }
+
+    private void until(String what, Callable<Boolean> condition) {
+        try {
+            await(what).atMost(PATIENCE).ignoreExceptions().until(condition);
+        } catch (ConditionTimeoutException late) {
+            throw new AssertionError(folder.logs(), late);
+        }
+    }
+
+    /** What {@code kubectl exec dynamo-0} runs. */
+    private int execute(String... words) {
+        List<String> command = new ArrayList<>(List.of(words));
+        command.add("--url=127.0.0.1:" + ports.getFirst());
+        return RealProcess.startFast(
+                        List.of("-Djdk.net.hosts.file=" + folder.path().resolve("hosts")),
+                        command,
+                        nodes.getFirst().variables(),
+                        folder.path().resolve("exec.log"))
+                .exitStatus();
+    }
+
+    private int put(int node, String key) {
+        return send("PUT", node, "/kv/" + key, key).statusCode();
+    }
+
+    private boolean isSettled(int members) {
+        JsonNode ring = JsonMapper.shared().readTree(send("GET", 0, "/admin/ring", null).body());
+        return ring.path("settled").asBoolean() && ring.path("nodes").size() == members;
+    }
+
+    private String state() throws UncheckedIOException {
+        return requests.send("GET", "http://127.0.0.1:" + ports.getLast() + "/events/state", null)
+                .body();
+    }
+
+    private HttpResponse<String> send(String method, int node, String path, String body) {
+        return requests.send(method, "http://" + address(node) + path, body);
+    }
+}

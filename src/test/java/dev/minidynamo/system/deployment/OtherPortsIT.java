@@ -1,0 +1,46 @@
+package dev.minidynamo.system.deployment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.io.UncheckedIOException;
+import dev.minidynamo.system.support.RealCluster;
+
+/** The ports in nodes.json change after a node has been added on the dashboard. */
+@Tag("thorough")
+class OtherPortsIT {
+
+    @Test
+    void allNodesFindEachOtherAtTheirNewPorts() {
+        try (RealCluster cluster = RealCluster.of(3).startWithDashboard()) {
+            assertThat(cluster.put("n1", "key", "value")).isEqualTo(204);
+            addANode(cluster);
+            awaitUp(cluster);
+
+            cluster.restartAtOtherPorts();
+
+            awaitUp(cluster);
+            assertThat(cluster.get("n3", "key")).isEqualTo("value");
+        }
+    }
+
+    private static void addANode(RealCluster cluster) {
+        String dashboard = cluster.dashboardUrl();
+        try {
+            cluster.send("POST", dashboard + "/control/nodes", "", "Origin", dashboard);
+        } catch (UncheckedIOException timeout) {
+            // The answer comes when the node has joined, which a busy machine delays.
+        }
+    }
+
+    private static void awaitUp(RealCluster cluster) {
+        cluster.await(
+                "four nodes are up",
+                () ->
+                        cluster.send("GET", cluster.dashboardUrl() + "/events/state", null)
+                                .body()
+                                .contains("4 of 4 nodes up"));
+    }
+}

@@ -1,0 +1,71 @@
+package dev.minidynamo.system.deployment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Map;
+import dev.minidynamo.system.support.ClusterPlan;
+import dev.minidynamo.system.support.RealCluster;
+import dev.minidynamo.system.support.RealProcess;
+
+/** What a real dashboard and its agent tell of their secrets: nothing, to whomever they answer. */
+class SecretsIT {
+
+    /** What looks like a variable is text. */
+    private static final String SECRET = "a-secret-${that}-must-${HOME}-not-be-seen";
+
+    private static final String TOKEN = "an-api-token-${that}-must-${HOME}-not-be-seen";
+    private static final List<String> PARTS =
+            List.of(
+                    "/",
+                    "/parts/ring",
+                    "/parts/figures",
+                    "/events/state",
+                    "/keys",
+                    "/lookup?key=k");
+
+    @Test
+    void noSecretIsInThePageNorInTheLogOfTheAgent() {
+        try (RealCluster cluster =
+                RealCluster.of(1)
+                        .quorum(1, 1, 1)
+                        .environment("DYNAMO_SECRET", SECRET)
+                        .environment("DYNAMO_API_TOKEN", TOKEN)
+                        .startWithDashboard()) {
+            for (String part : PARTS) {
+                var answer = cluster.send("GET", cluster.dashboardUrl() + part, null);
+                assertThat(answer.statusCode()).as(part).isEqualTo(200);
+                assertThat(answer.body())
+                        .as(part)
+                        .isNotEmpty()
+                        .doesNotContain(SECRET)
+                        .doesNotContain(TOKEN);
+                assertThat(answer.headers().map().toString())
+                        .as(part)
+                        .doesNotContain(SECRET)
+                        .doesNotContain(TOKEN);
+            }
+            String heal = cluster.dashboardUrl() + "/control/heal";
+            var refused = cluster.send("POST", heal, "", "Authorization", "Bearer guess");
+            assertThat(refused.statusCode()).isEqualTo(403);
+            assertThat(refused.headers().map())
+                    .containsKeys("content-security-policy", "x-content-type-options");
+            assertThat(status(cluster)).as("exit status of the command status").isZero();
+            assertThat(cluster.log("agent"))
+                    .isNotEmpty()
+                    .doesNotContain(SECRET)
+                    .doesNotContain(TOKEN);
+        }
+    }
+
+    private static int status(RealCluster cluster) {
+        return RealProcess.startFast(
+                        ClusterPlan.JVM_FLAGS,
+                        List.of("status", "--url=" + cluster.url("n1")),
+                        Map.of("DYNAMO_SECRET", SECRET),
+                        cluster.folder().resolve("status.log"))
+                .exitStatus();
+    }
+}

@@ -1,0 +1,246 @@
+package dev.minidynamo.system.deployment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import dev.minidynamo.system.support.Clients;
+import dev.minidynamo.system.support.ClusterPlan;
+import dev.minidynamo.system.support.KeysWrittenOnce;
+import dev.minidynamo.system.support.RealCluster;
+import dev.minidynamo.system.support.RealProcess;
+import dev.minidynamo.system.support.ReleasedJar;
+
+/** Nodes of each released version are replaced by today's one by one, while clients write. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the released version is built by a shell")
+@Tag("thorough")
+class UpgradeIT {
+
+    private static final int CLIENTS = 4;
+    private static final long REST_NANOS = 20_000_000;
+    private static final int WRITTEN_BEFORE = 500;
+    private static final int WRITTEN_BETWEEN = 200;
+    private static final int MISSED = 20;
+    private static final int UNREAD_WRITES = 70;
+    private static final int MAX_CONTEXT_CHARS = 3_000;
+    private static final String CONTEXT = "Dynamo-Context";
+    private static final String HINTS = "dynamo_hints";
+
+    private volatile String away = "";
+    private volatile boolean over;
+
+    @Test
+    void aClusterIsUpgradedNodeByNodeAndLosesNothing() throws Exception {
+        ClusterPlan plan = RealCluster.of(3).withoutSiblings().jar(ReleasedJar.FIRST.get());
+        try (RealCluster cluster = plan.flags("--mode=strict").start()) {
+            KeysWrittenOnce keys = new KeysWrittenOnce(cluster);
+            Set<String> failed = new ConcurrentSkipListSet<>();
+            AtomicInteger next = new AtomicInteger();
+            CompletableFuture<Void> load =
+                    CompletableFuture.runAsync(
+                            () -> write(keys, next, failed), Thread::startVirtualThread);
+            awaitMore(cluster, keys, WRITTEN_BEFORE);
+            for (String node : cluster.ids()) {
+                away = node;
+                cluster.upgrade(node);
+                away = "";
+                awaitMore(cluster, keys, WRITTEN_BETWEEN);
+            }
+            over = true;
+            load.join();
+            assertThat(failed).as("refused by nodes that ran").isEmpty();
+            keys.areAllThere();
+
+            cluster.ids().forEach(cluster::kill);
+            cluster.ids().forEach(cluster::restart);
+            keys.areAllThere();
+        }
+    }
+
+    @Test
+    void cartsHintsAndAChangedRingOutliveAnUpgrade() throws Exception {
+        try (RealCluster cluster = RealCluster.of(3).jar(ReleasedJar.SECOND.get()).start()) {
+            cluster.join("n4");
+            cluster.put("n1", "cart/ann", "milk");
+            cluster.put("n2", "cart/ann", "bread");
+            cluster.kill("n4");
+            for (int key = 0; key < MISSED; key++) {
+                assertThat(cluster.put("n1", "missed-" + key, "v")).isEqualTo(204);
+            }
+            cluster.upgradeAtNextStart();
+            for (String node : List.of("n1", "n2", "n3")) {
+                cluster.restart(node);
+                assertThat(cart(cluster, node)).contains("milk", "bread");
+            }
+            cluster.restart("n4");
+            cluster.await("all hints have arrived", () -> cluster.metric(HINTS) == 0);
+            for (int key = 0; key < MISSED; key++) {
+                assertThat(cluster.get("n4", "missed-" + key)).isEqualTo("v");
+            }
+            assertThat(cart(cluster, "n4")).contains("milk", "bread");
+        }
+    }
+
+    @Test
+    void nodesOfTheThirdReleaseWorkInOneClusterWithNewOnes() throws Exception {
+        workTogether(ReleasedJar.THIRD.get());
+    }
+
+    @Test
+    void nodesOfTheFourthReleaseWorkInOneClusterWithNewOnes() throws Exception {
+        workTogether(ReleasedJar.FOURTH.get());
+    }
+
+    @Test
+    @Tag("ci")
+    void nodesOfTheFifthReleaseWorkInOneClusterWithNewOnes() throws Exception {
+        workTogether(ReleasedJar.FIFTH.get());
+    }
+
+    @Test
+    void longContextsOfTheFifthReleaseAndShortNewOnesWorkOnBothVersions() throws Exception {
+        try (RealCluster cluster = RealCluster.of(3).jar(ReleasedJar.FIFTH.get()).start()) {
+            for (String node : cluster.ids()) {
+                for (int i = 0; i < UNREAD_WRITES; i++) {
+                    write(cluster, node, "cart/ann?w=3", node + " " + i);
+                }
+                write(cluster, node, "cart/ann?w=3", "merged", CONTEXT, context(cluster, node));
+            }
+            String ofOldNode = context(cluster, "n2");
+            assertThat(ofOldNode).hasSizeGreaterThan(MAX_CONTEXT_CHARS);
+
+            cluster.upgrade("n1");
+            write(cluster, "n1", "cart/ann", "cake", CONTEXT, ofOldNode);
+            assertThat(cart(cluster, "n2")).isEqualTo("cake");
+            assertThat(context(cluster, "n1")).hasSizeLessThanOrEqualTo(MAX_CONTEXT_CHARS);
+            eachReplacesWhatTheOtherHasRead(cluster, "n1", "n2");
+            eachReplacesWhatTheOtherHasRead(cluster, "n2", "n1");
+        }
+    }
+
+    private static void workTogether(Path released) throws IOException {
+        try (RealCluster cluster = RealCluster.of(3).jar(released).start()) {
+            write(cluster, "n1", "cart/ann", "milk");
+            write(cluster, "n2", "cart/ann", "bread");
+            write(cluster, "n3", "plain", "exported");
+            String beforeTheUpgrade = context(cluster, "n1");
+            String export = command(cluster, released, "export", "--url=" + cluster.url("n1"));
+
+            cluster.upgrade("n1");
+            write(cluster, "n1", "cart/ann", "cake", CONTEXT, beforeTheUpgrade);
+            assertThat(cart(cluster, "n2")).isEqualTo("cake");
+            eachReplacesWhatTheOtherHasRead(cluster, "n1", "n2");
+            eachReplacesWhatTheOtherHasRead(cluster, "n2", "n1");
+            hintsArrive(cluster, "n1", "n3");
+            hintsArrive(cluster, "n2", "n1");
+
+            cluster.upgrade("n2");
+            eachReplacesWhatTheOtherHasRead(cluster, "n3", "n2");
+            cluster.upgrade("n3");
+            assertThat(cart(cluster, "n3")).isEqualTo("merged by n2");
+            assertThat(cluster.get("n3", "plain")).isEqualTo("through n3");
+
+            Path file = Files.writeString(cluster.folder().resolve("export.jsonl"), export);
+            command(cluster, RealProcess.jar(), "import", "--url=" + cluster.url("n1"), "" + file);
+            assertThat(cluster.get("n2", "plain")).isEqualTo("exported");
+            assertThat(cart(cluster, "n2")).contains("milk", "bread");
+        }
+    }
+
+    /** Both nodes add to the cart; then one replaces the values that the other has returned. */
+    private static void eachReplacesWhatTheOtherHasRead(
+            RealCluster cluster, String reader, String writer) {
+        write(cluster, reader, "cart/ann", "tea");
+        write(cluster, writer, "cart/ann", "jam");
+        assertThat(cart(cluster, reader)).contains("tea", "jam");
+        String merged = "merged by " + writer;
+        write(cluster, writer, "cart/ann", merged, CONTEXT, context(cluster, reader));
+        write(cluster, reader, "plain?mode=strict", "through " + reader);
+        for (String node : cluster.ids()) {
+            assertThat(cart(cluster, node)).isEqualTo(merged);
+            assertThat(cluster.get(node, "plain?mode=strict")).isEqualTo("through " + reader);
+        }
+    }
+
+    private static void hintsArrive(RealCluster cluster, String keeper, String dead) {
+        cluster.kill(dead);
+        cluster.awaitDown(keeper, dead);
+        write(cluster, keeper, "cart/of-" + dead, "missed");
+        cluster.await("a hint is kept", () -> cluster.metric(HINTS) > 0);
+        cluster.restart(dead);
+        cluster.await("the hint has arrived", () -> cluster.metric(HINTS) == 0);
+        String all = cluster.url(dead) + "/kv/cart/of-" + dead + "?r=3";
+        cluster.await("all answer", () -> cluster.send("GET", all, null).body().equals("missed"));
+    }
+
+    private static void write(
+            RealCluster cluster, String node, String key, String value, String... headers) {
+        HttpResponse<String> answer =
+                cluster.send("PUT", cluster.url(node) + "/kv/" + key, value, headers);
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(204);
+    }
+
+    private static String context(RealCluster cluster, String node) {
+        String url = cluster.url(node) + "/kv/cart/ann";
+        return cluster.send("GET", url, null).headers().firstValue(CONTEXT).orElseThrow();
+    }
+
+    /** Runs a command for clients, and returns the lines of JSON that it prints. */
+    private static String command(RealCluster cluster, Path jar, String... arguments)
+            throws IOException {
+        Path log = Files.createTempFile(cluster.folder(), "command", ".txt");
+        List<String> program = List.of("-jar", jar.toString());
+        RealProcess process =
+                RealProcess.start(
+                        ClusterPlan.JVM_FLAGS, program, List.of(arguments), Map.of(), log);
+        assertThat(process.exitStatus()).as(Files.readString(log)).isZero();
+        return Files.readAllLines(log).stream()
+                .filter(line -> line.startsWith("{"))
+                .collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    private static String cart(RealCluster cluster, String node) {
+        return cluster.send("GET", cluster.url(node) + "/kv/cart/ann", null).body();
+    }
+
+    private static void awaitMore(RealCluster cluster, KeysWrittenOnce keys, int more) {
+        int enough = keys.acknowledged() + more;
+        cluster.await(more + " more writes", () -> keys.acknowledged() >= enough);
+    }
+
+    /** Writes until the end; only a node that is being replaced may fail to take a write. */
+    private void write(KeysWrittenOnce keys, AtomicInteger next, Set<String> failed) {
+        try {
+            Clients.inParallel(
+                    CLIENTS,
+                    () -> {
+                        while (!over) {
+                            int key = next.getAndIncrement();
+                            String node = keys.nodeOf(key);
+                            int status = keys.put(node, key);
+                            if (status != 204 && !node.equals(away)) {
+                                failed.add(node + " answered " + status + " for key-" + key);
+                            }
+                            LockSupport.parkNanos(REST_NANOS);
+                        }
+                    });
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

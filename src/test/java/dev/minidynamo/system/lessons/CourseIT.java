@@ -1,0 +1,133 @@
+package dev.minidynamo.system.lessons;
+
+import static dev.minidynamo.system.support.Chromium.seen;
+import static dev.minidynamo.system.support.Chromium.violations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.microsoft.playwright.Page;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+import javax.tools.ToolProvider;
+import dev.minidynamo.system.support.Chromium;
+import dev.minidynamo.system.support.ClusterPlan;
+import dev.minidynamo.system.support.RealFolder;
+import dev.minidynamo.system.support.RealProcess;
+
+/** The course as a student uses it: the command, and the link that it prints. */
+class CourseIT {
+
+    private static final Path REPLAY = Path.of("target/course.json");
+
+    @TempDir Path folder;
+
+    private record Result(int status, String output) {}
+
+    @Test
+    void theCommandIsWrittenForJava17() {
+        String[] arguments = {"--release", "17", "-d", folder.toString(), "course/Grade.java"};
+
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
+    }
+
+    @Test
+    void withoutAFileItGradesMyNode() throws IOException {
+        assertThat(grade("--step=1").output).contains("Step 1: Ring");
+    }
+
+    @Test
+    void aCompileErrorNamesItsLine() throws IOException {
+        Result result = grade(solutionWith("client.done();", "client.done()"));
+
+        assertThat(result.output).containsPattern("Dynamo.java:\\d+:").doesNotContain("Step 1");
+        assertThat(result.status).isEqualTo(1);
+    }
+
+    @Test
+    void anEndlessLoopEndsTheCommandWithItsLine() throws IOException {
+        Result result = grade(solutionWith("client.done();", "while (stored < N) {}"));
+
+        assertThat(result.output)
+                .contains("FAIL  Step 2")
+                .containsPattern("A loop does not end.*\\(Dynamo.java:\\d+\\)");
+        assertThat(result.status).isEqualTo(1);
+    }
+
+    @Test
+    void theLinkOpensTheMomentOfTheFailure() throws IOException {
+        int port = RealFolder.freePorts(1).getFirst();
+        String lessons = "http://localhost:" + port + "/simulate";
+        String link = lessons + "?replay=course";
+        String mistake = "System.out.println(\"my own line\"); if (++stored == 1)";
+        try (Chromium chromium = new Chromium()) {
+            RealProcess program =
+                    RealProcess.startFast(
+                            ClusterPlan.JVM_FLAGS,
+                            List.of("simulate", "--listen=127.0.0.1:" + port),
+                            Map.of(),
+                            folder.resolve("simulate.log"));
+            try {
+                Result result =
+                        grade(solutionWith("if (++stored == W)", mistake), "--port=" + port);
+                assertThat(result.output).contains(link).containsOnlyOnce("my own line");
+                await().atMost(Duration.ofMinutes(1)).until(() -> !RealFolder.isFree(port));
+
+                Page page = chromium.open(link);
+                assertShowsTheFailure(page);
+                assertThat(violations(page)).isEmpty();
+
+                Path saved = Files.move(REPLAY, folder.resolve("course.json"));
+                page.reload();
+                seen(page.locator("#sentence")).containsText("There is no failed run to show.");
+
+                page.navigate(lessons);
+                seen(page.locator("#saved-replay")).isEnabled();
+                page.locator("#saved-replay").setInputFiles(saved);
+                assertShowsTheFailure(page);
+
+                assertLinksTo(page, lessons, "course/Dynamo.java", "class Dynamo extends");
+                assertLinksTo(page, lessons, "course/course.md", "# Build your own Dynamo");
+            } finally {
+                program.terminate();
+            }
+        }
+    }
+
+    private static void assertShowsTheFailure(Page page) {
+        seen(page.locator("#verdict")).containsText("Broken promise \"Durability\"");
+        seen(page.locator("#sentence")).containsText("to write lunch = pizza.");
+        seen(page.locator("#stage .node").getByText("pizza")).hasCount(1);
+    }
+
+    private static void assertLinksTo(Page page, String lessons, String file, String text) {
+        page.navigate(lessons);
+        page.locator("a[href='" + file + "']").click();
+        seen(page.locator("body")).containsText(text);
+    }
+
+    private String solutionWith(String right, String wrong) throws IOException {
+        String solution = Files.readString(Path.of("course/Dynamo.java"));
+        assertThat(solution).containsOnlyOnce(right);
+        Path file = Files.createDirectory(folder.resolve("my files")).resolve("Dynamo.java");
+        return Files.writeString(file, solution.replace(right, wrong)).toString();
+    }
+
+    private Result grade(String... arguments) throws IOException {
+        Path log = folder.resolve("grade.log");
+        RealProcess process =
+                RealProcess.start(
+                        List.of(), List.of("course/Grade.java"), List.of(arguments), Map.of(), log);
+        await().atMost(Duration.ofMinutes(2)).until(() -> !process.alive());
+        return new Result(process.exitStatus(), Files.readString(log));
+    }
+}

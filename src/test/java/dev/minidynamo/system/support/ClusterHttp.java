@@ -1,0 +1,83 @@
+package dev.minidynamo.system.support;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import java.io.UncheckedIOException;
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** What tests ask of the nodes and the dashboard of a {@link RealCluster}, by their URLs. */
+final class ClusterHttp {
+
+    private final Requests requests;
+
+    ClusterHttp(Requests requests) {
+        this.requests = requests;
+    }
+
+    /** Whether a node says that it is ready. */
+    boolean isReady(String node) {
+        return answers(node + "/health") && answers(node + "/actuator/health/readiness");
+    }
+
+    /** Whether a page is served. */
+    boolean answers(String url) {
+        try {
+            return requests.send("GET", url, null).statusCode() == 200;
+        } catch (UncheckedIOException e) {
+            return false;
+        }
+    }
+
+    /** What a node believes of each node, by their ids: UP, SUSPECT or DOWN. */
+    Map<String, String> liveness(String node) {
+        String ring = requests.send("GET", node + "/debug/ring", null).body();
+        Map<String, String> liveness = new TreeMap<>();
+        for (JsonNode each : JsonMapper.shared().readTree(ring).get("nodes")) {
+            liveness.put(each.get("id").asString(), each.get("liveness").asString());
+        }
+        return liveness;
+    }
+
+    /** How many nodes a node believes to be up, itself included. */
+    long nodesUp(String node) {
+        return liveness(node).values().stream().filter("UP"::equals).count();
+    }
+
+    /** The value that a node answers, or null for a 404; any other status fails. */
+    @Nullable String get(String node, String key) {
+        HttpResponse<String> answer = requests.send("GET", node + "/kv/" + key, null);
+        if (answer.statusCode() == 404) {
+            return null;
+        }
+        if (answer.statusCode() != 200) {
+            throw new AssertionError(answer.statusCode() + " for " + key + ": " + answer.body());
+        }
+        return answer.body();
+    }
+
+    /** The sum of a metric over all its labels and these nodes. */
+    double metric(String name, List<String> nodes) {
+        Pattern form = Pattern.compile("(?m)^" + name + "(?:\\{[^}]*})? (\\S+)$");
+        return nodes.stream()
+                .map(node -> requests.send("GET", node + "/actuator/prometheus", null).body())
+                .flatMap(text -> form.matcher(text).results())
+                .mapToDouble(line -> Double.parseDouble(line.group(1)))
+                .sum();
+    }
+
+    /** Has the dashboard kill, pause, resume or restart a node. */
+    void steer(String dashboard, String id, String verb) {
+        String url = dashboard + "/control/nodes/" + id + "/" + verb;
+        HttpResponse<String> answer = requests.send("POST", url, "", "Origin", dashboard);
+        if (answer.statusCode() >= 400) {
+            throw new AssertionError(url + ": " + answer.statusCode() + " " + answer.body());
+        }
+    }
+}

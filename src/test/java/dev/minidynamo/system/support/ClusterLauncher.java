@@ -1,0 +1,79 @@
+package dev.minidynamo.system.support;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Starts the processes of a {@link RealCluster}; each has its log in the cluster's folder. */
+final class ClusterLauncher {
+
+    private final ClusterPlan plan;
+    private final Path folder;
+    private final Map<String, String> joined = new TreeMap<>();
+    private final Set<String> upgraded = new TreeSet<>();
+
+    ClusterLauncher(ClusterPlan plan, Path folder) {
+        this.plan = plan;
+        this.folder = folder;
+    }
+
+    /** The data directory of a node. */
+    Path data(String id) {
+        return folder.resolve("data").resolve(id);
+    }
+
+    /** Has a node join through the member at this port, instead of starting from nodes.json. */
+    void join(String id, int port) {
+        joined.put(id, "--join=127.0.0.1:" + port);
+    }
+
+    /** Has a node run the jar under test from its next start on. */
+    void upgrade(String id) {
+        upgraded.add(id);
+    }
+
+    /** Starts a node. */
+    RealProcess startNode(String id, int port) {
+        List<String> arguments = new ArrayList<>();
+        arguments.add("--id=" + id);
+        arguments.add(joined.getOrDefault(id, "--config=" + folder.resolve("nodes.json")));
+        arguments.add("--listen=127.0.0.1:" + port);
+        arguments.add("--data-dir=" + data(id));
+        arguments.add("--fault-injection=true");
+        arguments.addAll(plan.flags);
+        List<String> program = program(upgraded.contains(id) ? null : plan.jar);
+        return RealProcess.start(plan.jvmFlags, program, arguments, environment(id), log(id));
+    }
+
+    /** Starts an agent, which starts all nodes and serves the dashboard at this port. */
+    RealProcess startAgent(int port) {
+        List<String> arguments = new ArrayList<>();
+        arguments.add("--config=" + folder.resolve("nodes.json"));
+        arguments.add("--data-dir=" + folder.resolve("data"));
+        arguments.add("--listen=127.0.0.1:" + port);
+        arguments.addAll(plan.flags);
+        return RealProcess.start(
+                plan.jvmFlags, program(plan.jar), arguments, environment("agent"), log("agent"));
+    }
+
+    /** What runs another jar, or the one under test if that is null. */
+    private static List<String> program(@Nullable Path jar) {
+        return jar == null ? RealProcess.unpacked() : List.of("-jar", jar.toString());
+    }
+
+    private Map<String, String> environment(String process) {
+        Map<String, String> environment = new TreeMap<>(plan.environment);
+        environment.putAll(plan.ownEnvironment.getOrDefault(process, Map.of()));
+        return environment;
+    }
+
+    private Path log(String process) {
+        return folder.resolve(process + ".log");
+    }
+}

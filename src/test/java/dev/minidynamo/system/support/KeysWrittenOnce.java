@@ -1,0 +1,64 @@
+package dev.minidynamo.system.support;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.UncheckedIOException;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Keys that clients write once each, so that every read of one has a single right answer. */
+public final class KeysWrittenOnce {
+
+    private static final int CONNECTIONS = 16;
+
+    private final RealCluster cluster;
+    private final Set<Integer> acknowledged = new ConcurrentSkipListSet<>();
+
+    public KeysWrittenOnce(RealCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /** Writes a key through a node; the status, or 0 if there was no answer. */
+    public int put(String node, int key) {
+        try {
+            int status = cluster.put(node, "key-" + key, "value-" + key);
+            if (status == 204) {
+                acknowledged.add(key);
+            }
+            return status;
+        } catch (UncheckedIOException noAnswer) {
+            return 0;
+        }
+    }
+
+    public int acknowledged() {
+        return acknowledged.size();
+    }
+
+    /** Reads every key that was acknowledged, each through another node than took it. */
+    public void areAllThere() throws InterruptedException {
+        Set<String> wrong = new ConcurrentSkipListSet<>();
+        Integer[] keys = acknowledged.toArray(Integer[]::new);
+        AtomicInteger next = new AtomicInteger();
+        Clients.inParallel(
+                CONNECTIONS,
+                () -> {
+                    for (int k = next.getAndIncrement();
+                            k < keys.length;
+                            k = next.getAndIncrement()) {
+                        String other = nodeOf(keys[k] + 1);
+                        String value = cluster.get(other, "key-" + keys[k]);
+                        if (!("value-" + keys[k]).equals(value)) {
+                            wrong.add("key-" + keys[k] + " through " + other + " is " + value);
+                        }
+                    }
+                });
+        assertThat(wrong).isEmpty();
+    }
+
+    /** The node that clients send a key to; they take turns. */
+    public String nodeOf(int key) {
+        return cluster.ids().get(key % cluster.ids().size());
+    }
+}

@@ -1,0 +1,344 @@
+package dev.minidynamo.system.support;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/**
+ * A cluster of real processes, started from the packaged jar on free ports and in a folder of its
+ * own, both gone after {@link #close}.
+ *
+ * <p>The nodes are either processes of this test ({@link ClusterPlan#start}), or an agent's with
+ * its dashboard ({@link ClusterPlan#startWithDashboard}), where they are steered by HTTP as a user
+ * does it.
+ *
+ * <pre>{@code
+ * try (RealCluster cluster = RealCluster.of(3).flags("--ae=false").start()) {
+ *     cluster.put("n1", "cat", "miaow");
+ *     cluster.kill("n2");
+ *     assertThat(cluster.get("n3", "cat")).isEqualTo("miaow");
+ * }
+ * }</pre>
+ */
+public final class RealCluster implements AutoCloseable {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final long LOOK_AGAIN_MILLIS = 50;
+
+    private final ClusterPlan plan;
+    private final RealFolder folder;
+    private final Map<String, Integer> ports = new ConcurrentSkipListMap<>();
+    private final Map<String, RealProcess> processes = new ConcurrentSkipListMap<>();
+    private final ClusterLauncher launcher;
+    private final Requests requests;
+    private final ClusterHttp http;
+    private final int dashboardPort;
+    private @Nullable RealProcess agent;
+
+    private RealCluster(ClusterPlan plan) {
+        this.plan = plan;
+        this.requests = new Requests(plan.environment.get("DYNAMO_SECRET"));
+        this.http = new ClusterHttp(requests);
+        this.folder = RealFolder.create();
+        this.launcher = new ClusterLauncher(plan, folder.path());
+        List<Integer> free = plan.ports();
+        for (int i = 1; i <= plan.nodes; i++) {
+            ports.put("n" + i, free.get(i));
+        }
+        this.dashboardPort = free.getFirst();
+        folder.write("nodes.json", plan.nodesJson(ports));
+    }
+
+    /** A cluster of this many nodes, n1, n2 and so on. */
+    public static ClusterPlan of(int nodes) {
+        return new ClusterPlan(nodes);
+    }
+
+    /**
+     * Starts each node as a process of this test, and waits until all answer and see each other.
+     */
+    static RealCluster started(ClusterPlan plan) {
+        RealCluster cluster = new RealCluster(plan);
+        cluster.closeIfFailing(() -> {
+            cluster.ids().forEach(id -> plan.data.accept(id, cluster.launcher.data(id)));
+            cluster.ports.keySet().forEach(cluster::launch);
+            cluster.ports.keySet().forEach(cluster::awaitReady);
+            cluster.ports.keySet().forEach(cluster::awaitAcquainted);
+        });
+        return cluster;
+    }
+
+    /** Starts the whole cluster by one command, as a user does, with the dashboard. */
+    static RealCluster startedWithDashboard(ClusterPlan plan) {
+        RealCluster cluster = new RealCluster(plan);
+        cluster.closeIfFailing(() -> {
+            cluster.launchAgent();
+            cluster.ports.keySet().forEach(cluster::awaitAcquainted);
+        });
+        return cluster;
+    }
+
+    /** The ids of the nodes, in order. */
+    public List<String> ids() {
+        return List.copyOf(ports.keySet());
+    }
+
+    /** Where a node serves, without a slash at the end. */
+    public String url(String id) {
+        return "http://127.0.0.1:" + port(id);
+    }
+
+    /** The port of a node on 127.0.0.1. */
+    public int port(String id) {
+        return Objects.requireNonNull(ports.get(id), id);
+    }
+
+    /** Where the dashboard serves, without a slash at the end. */
+    public String dashboardUrl() {
+        return "http://127.0.0.1:" + dashboardPort;
+    }
+
+    /**
+     * The folder with nodes.json, the logs of the processes, and the data of each node in data/ID.
+     */
+    public Path folder() {
+        return folder.path();
+    }
+
+    /** What a node, or "agent", has printed. */
+    public String log(String id) {
+        return folder.read((agent == null ? id : "agent") + ".log");
+    }
+
+    /** Ends a node by SIGKILL. */
+    public void kill(String id) {
+        if (agent == null) {
+            process(id).kill();
+        } else {
+            http.steer(dashboardUrl(), id, "kill");
+        }
+    }
+
+    /** Stops a node by SIGSTOP. */
+    public void pause(String id) {
+        if (agent == null) {
+            process(id).signal("STOP");
+        } else {
+            http.steer(dashboardUrl(), id, "pause");
+        }
+    }
+
+    /** Lets a paused node run on. */
+    public void resume(String id) {
+        if (agent == null) {
+            process(id).signal("CONT");
+        } else {
+            http.steer(dashboardUrl(), id, "resume");
+        }
+    }
+
+    /** Starts a node afresh, whether or not it runs, and waits until it is ready. */
+    public void restart(String id) {
+        if (agent == null) {
+            process(id).terminate();
+            launch(id);
+        } else {
+            http.steer(dashboardUrl(), id, "restart");
+        }
+        awaitReady(id);
+    }
+
+    /**
+     * Stops a cluster that was started with its dashboard, gives the nodes of nodes.json other
+     * ports, and starts it again.
+     */
+    public void restartAtOtherPorts() {
+        Objects.requireNonNull(agent).terminate();
+        Iterator<Integer> free = RealFolder.freePorts(ports.size()).iterator();
+        ports.replaceAll((_, _) -> free.next());
+        folder.write("nodes.json", plan.nodesJson(ports));
+        launchAgent();
+    }
+
+    /** Has each node run today's version from its next start on. */
+    public void upgradeAtNextStart() {
+        ids().forEach(launcher::upgrade);
+    }
+
+    /** Starts a node afresh from the jar under test instead of {@link ClusterPlan#jar}. */
+    public void upgrade(String id) {
+        launcher.upgrade(id);
+        restart(id);
+        awaitAcquainted(id);
+    }
+
+    /** Whether the process of a node exists (paused or not), as the operating system says. */
+    public boolean alive(String id) {
+        return processOf(id).isPresent();
+    }
+
+    /** The process of a node, if there is one, as the operating system says. */
+    public Optional<ProcessHandle> processOf(String id) {
+        if (agent == null) {
+            return Optional.ofNullable(processes.get(id))
+                    .map(RealProcess::handle)
+                    .filter(ProcessHandle::isAlive);
+        }
+        return agent.handle()
+                .children()
+                .filter(child -> RealProcess.isOfNode(child, id))
+                .findFirst();
+    }
+
+    /** Waits until a node answers readiness. */
+    public void awaitReady(String id) {
+        await(id + " is ready", () -> ready(id));
+    }
+
+    /** A node is ready before it has heard of the others. */
+    private void awaitAcquainted(String id) {
+        await(id + " sees that all are up", () -> http.nodesUp(url(id)) == ports.size());
+    }
+
+    /** Waits until one node knows that another is down. */
+    public void awaitDown(String observer, String dead) {
+        await(
+                observer + " knows that " + dead + " is down",
+                () -> "DOWN".equals(http.liveness(url(observer)).get(dead)));
+    }
+
+    private boolean ready(String id) {
+        RealProcess own = agent == null ? processes.get(id) : agent;
+        if (own != null && !own.alive()) {
+            throw new IllegalStateException(
+                    "The process of " + id + " ended. It printed:\n" + log(id));
+        }
+        return http.isReady(url(id));
+    }
+
+    /** Waits for a condition, at most a minute; the failure carries what the nodes printed. */
+    public void await(String what, BooleanSupplier condition) {
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() > deadline) {
+                throw new AssertionError("Not within a minute: " + what + "\n" + folder.logs());
+            }
+            LockSupport.parkNanos(LOOK_AGAIN_MILLIS * 1_000_000);
+        }
+    }
+
+    /** Puts a value through a node and returns the status. */
+    public int put(String id, String key, String value) {
+        return send("PUT", url(id) + "/kv/" + key, value).statusCode();
+    }
+
+    /** The value that a node answers, or null for a 404; any other status fails. */
+    public @Nullable String get(String id, String key) {
+        return http.get(url(id), key);
+    }
+
+    /**
+     * Sends a request, with further headers as name and value in turn.
+     *
+     * @throws UncheckedIOException if there is no answer
+     */
+    public HttpResponse<String> send(
+            String method, String url, @Nullable String body, String... headers) {
+        return requests.send(method, url, body, headers);
+    }
+
+    /** The sum of a metric over all its labels and all nodes that answer. */
+    public double metric(String name) {
+        return metric(name, ids().stream().filter(this::alive).toList());
+    }
+
+    /** The same over the given nodes. */
+    public double metric(String name, List<String> nodes) {
+        return http.metric(name, nodes.stream().map(this::url).toList());
+    }
+
+    /** The process of a node that this test started. */
+    public RealProcess process(String id) {
+        RealProcess process = processes.get(id);
+        if (process == null) {
+            throw new IllegalArgumentException(id + " is no process of this test");
+        }
+        return process;
+    }
+
+    /** Starts one more node, which is in no nodes.json, and waits until it has joined. */
+    public void join(String id) {
+        beginToJoin(id);
+        awaitReady(id);
+        awaitAcquainted(id);
+    }
+
+    /** Starts one more node, which waits until the others let it in. */
+    public void beginToJoin(String id) {
+        launcher.join(id, port("n1"));
+        ports.put(id, RealFolder.freePorts(1).getFirst());
+        launch(id);
+    }
+
+    /** Lets a member hand over what it holds and end; {@code via} is asked to see to it. */
+    public void leave(String id, String via) {
+        String url = url(via) + "/admin/ring/nodes/" + id;
+        await(id + " may leave", () -> send("DELETE", url, null).statusCode() == 200);
+    }
+
+    /** A node that has left the ring is none of the cluster's any more. */
+    public void awaitGone(String id) {
+        process(id).exitStatus();
+        ports.remove(id);
+    }
+
+    private void launch(String id) {
+        processes.put(id, launcher.startNode(id, port(id)));
+    }
+
+    /** Starts the cluster by one command, and waits until its nodes and the dashboard answer. */
+    private void launchAgent() {
+        agent = launcher.startAgent(dashboardPort);
+        ports.keySet().forEach(this::awaitReady);
+        await("the dashboard answers", () -> http.answers(dashboardUrl() + "/"));
+    }
+
+    private void closeIfFailing(Runnable start) {
+        boolean started = false;
+        try {
+            start.run();
+            started = true;
+        } finally {
+            if (!started) {
+                close();
+            }
+        }
+    }
+
+    /** Ends every process, an agent's nodes included, and removes the folder. */
+    @Override
+    public void close() {
+        requests.close();
+        if (agent != null) {
+            agent.terminate();
+        }
+        processes.values().forEach(RealProcess::kill);
+        try {
+            folder.remove();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

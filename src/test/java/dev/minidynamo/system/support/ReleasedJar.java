@@ -1,0 +1,80 @@
+package dev.minidynamo.system.support;
+
+import org.junit.jupiter.api.Assumptions;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The jar of a released version, built once from the history of this repository. */
+public enum ReleasedJar {
+    /** Without siblings, and with the ring of its {@code nodes.json} alone. */
+    FIRST("2a4f5c6", "target/quick", "-Pquick"),
+    /** With both. */
+    SECOND("594dc67", "target", "-Dexec.skip=true"),
+    /** In this and the next version, an owner of a cart assigns the version of each write. */
+    THIRD("ba463cc9", "target", "-Dexec.skip=true"),
+    FOURTH("269a168b", "target", "-Dexec.skip=true"),
+    /** A context has all entries of the version vector, however many there are. */
+    FIFTH("f78f614b", "target", "-Dexec.skip=true");
+
+    private static final Path FOLDER = Path.of("target", "released").toAbsolutePath();
+
+    private final String commit;
+    private final String built;
+    private final String option;
+
+    ReleasedJar(String commit, String built, String option) {
+        this.commit = commit;
+        this.built = built;
+        this.option = option;
+    }
+
+    /** Builds the jar unless it is there; takes about a minute. */
+    public Path get() throws IOException, InterruptedException {
+        Path jar = FOLDER.resolve(commit + ".jar");
+        if (Files.exists(jar)) {
+            return jar;
+        }
+        Files.createDirectories(FOLDER);
+        Assumptions.assumeTrue(
+                runs("git", "cat-file", "-e", commit + "^{commit}"),
+                "This copy has no commit "
+                        + commit
+                        + ", from which the released version is built: git fetch --unshallow");
+        System.out.println("upgrade: building the released version, " + commit);
+        Path source = Files.createTempDirectory(FOLDER, "source-");
+        must("git", "clone", "--quiet", "--shared", "--no-checkout", ".", source.toString());
+        must("git", "-C", source.toString(), "checkout", "--quiet", commit);
+        must(
+                "./mvnw",
+                "--batch-mode",
+                option,
+                "-Dmaven.test.skip=true",
+                "-Dcyclonedx.skip=true",
+                "--file=" + source,
+                "package");
+        Path made = source.resolve(built).resolve("mini-dynamo.jar");
+        return Files.move(made, jar, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private static void must(String... command) throws IOException, InterruptedException {
+        if (!runs(command)) {
+            throw new AssertionError(
+                    String.join(" ", command) + " failed:\n" + Files.readString(log()));
+        }
+    }
+
+    private static boolean runs(String... command) throws IOException, InterruptedException {
+        List<String> words = new ArrayList<>(List.of(command));
+        ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
+        return builder.redirectOutput(log().toFile()).start().waitFor() == 0;
+    }
+
+    private static Path log() {
+        return FOLDER.resolve("build.log");
+    }
+}
