@@ -32,6 +32,6 @@ class StartCacheIT {
 
         assertThat(output.lines())
                 .anyMatch(line -> line.startsWith("Mini Dynamo "))
-                .anyMatch(line -> line.endsWith("picocli.CommandLine source: shared objects file"));
+                .anyMatch(line -> line.endsWith(".MainCommand source: shared objects file"));
     }
 }
