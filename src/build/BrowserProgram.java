@@ -76,7 +76,7 @@ void compileToWebAssembly() throws BuildException {
     InProcessBuildStrategy build = new InProcessBuildStrategy();
     build.init();
     build.setClassPathEntries(classPath);
-    build.setMainClass("dev.minidynamo.browser.Program");
+    build.setMainClass("dev.minidynamo.browser.BrowserExports");
     build.setEntryPointName("main");
     build.setTargetType(TeaVMTargetType.WEBASSEMBLY_GC);
     build.setTargetDirectory(PROGRAM.toString());

@@ -1,11 +1,11 @@
-import dev.minidynamo.teaching.web.lessons.SimulateController;
+import dev.minidynamo.teaching.web.lessons.LessonsController;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.lessons.Lesson;
-import dev.minidynamo.teaching.lessons.Lessons;
+import dev.minidynamo.teaching.lessons.LessonCatalog;
 import dev.minidynamo.teaching.exercises.Puzzle;
-import dev.minidynamo.teaching.exercises.Puzzles;
-import dev.minidynamo.teaching.exercises.Rule;
-import dev.minidynamo.teaching.TimeMachine;
+import dev.minidynamo.teaching.exercises.PuzzleCatalog;
+import dev.minidynamo.teaching.exercises.RuleExercise;
+import dev.minidynamo.teaching.RecordingFactory;
 
 import org.thymeleaf.context.Context;
 import org.thymeleaf.spring6.SpringTemplateEngine;
@@ -31,27 +31,27 @@ void main(String[] arguments) throws IOException {
     templates.setSuffix(".html");
     SpringTemplateEngine engine = new SpringTemplateEngine();
     engine.setTemplateResolver(templates);
-    Context page = new Context(Locale.ROOT, SimulateController.contents());
+    Context page = new Context(Locale.ROOT, LessonsController.contents());
     if (!arguments[1].isEmpty()) {
         page.setVariable("home", arguments[1]);
     }
-    page.setVariable("rules", Rule.values());
+    page.setVariable("rules", RuleExercise.values());
     Path folder = Path.of(arguments[0]);
     Files.writeString(folder.resolve("index.html"), engine.process("simulate", page));
 
     Path recordings = Files.createDirectories(folder.resolve("recordings"));
-    for (Lesson lesson : Stream.concat(Lessons.ALL.stream(), Stream.of(Lessons.OWN)).toList()) {
+    for (Lesson lesson : Stream.concat(LessonCatalog.ALL.stream(), Stream.of(LessonCatalog.OWN)).toList()) {
         write("lesson", lesson.name(), recordings);
     }
-    for (Puzzle puzzle : Puzzles.ALL) {
+    for (Puzzle puzzle : PuzzleCatalog.ALL) {
         write("puzzle", puzzle.name(), recordings);
     }
-    for (Rule rule : Rule.values()) {
+    for (RuleExercise rule : RuleExercise.values()) {
         write("rule", rule.address(), recordings);
     }
 }
 
 void write(String kind, String name, Path recordings) throws IOException {
-    Recording recording = TimeMachine.recording(Map.of(kind, List.of(name)));
+    Recording recording = RecordingFactory.recording(Map.of(kind, List.of(name)));
     JsonMapper.shared().writeValue(recordings.resolve(name + ".json"), recording);
 }

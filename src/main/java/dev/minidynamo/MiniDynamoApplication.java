@@ -1,6 +1,6 @@
 package dev.minidynamo;
 
-import dev.minidynamo.server.gate.PageServer;
+import dev.minidynamo.server.gate.PageServerConfiguration;
 
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Import;
@@ -15,7 +15,7 @@ import dev.minidynamo.cli.launch.NodeApplication;
  * {@link MainCommand} lists the commands, such as {@code get}; most of them start no server.
  */
 @SpringBootApplication(scanBasePackages = "dev.minidynamo.dashboard", proxyBeanMethods = false)
-@Import(PageServer.class)
+@Import(PageServerConfiguration.class)
 public class MiniDynamoApplication {
 
     public static void main(String[] args) {

@@ -27,7 +27,7 @@ class FailureIT {
         System.out.printf(Locale.ROOT, "FIGURE " + format + "%n", values);
     }
 
-    private static void phase(String name, RealCluster cluster, Load load) {
+    private static void phase(String name, RealCluster cluster, LoadPlan load) {
         report("%s: %s", name, load.run(cluster));
     }
 
@@ -72,7 +72,7 @@ class FailureIT {
 
     /** The phases of one round, the healthy one first. */
     private interface Round {
-        void run(RealCluster cluster, Load load, Rounds rounds);
+        void run(RealCluster cluster, LoadPlan load, MeasurementRounds rounds);
     }
 
     /**
@@ -80,10 +80,10 @@ class FailureIT {
      * first round warms what only a failure runs, and does not count.
      */
     private static void inRounds(Round round) {
-        try (RealCluster cluster = Load.plan(3).start()) {
-            Load load = ready(cluster);
-            round.run(cluster, load, new Rounds(cluster));
-            Rounds rounds = new Rounds(cluster);
+        try (RealCluster cluster = LoadPlan.plan(3).start()) {
+            LoadPlan load = ready(cluster);
+            round.run(cluster, load, new MeasurementRounds(cluster));
+            MeasurementRounds rounds = new MeasurementRounds(cluster);
             for (int i = 0; i < ROUNDS; i++) {
                 round.run(cluster, load, rounds);
             }
@@ -91,7 +91,7 @@ class FailureIT {
         }
     }
 
-    private static void start(Rounds rounds, Load load, RealCluster cluster, String name) {
+    private static void start(MeasurementRounds rounds, LoadPlan load, RealCluster cluster, String name) {
         CompletableFuture<Void> returning = CompletableFuture.runAsync(() -> cluster.restart("n2"));
         rounds.measure(name, load);
         returning.join();
@@ -104,7 +104,7 @@ class FailureIT {
         }
     }
 
-    private static void outage(Rounds rounds, Load load, String name, Runnable fault) {
+    private static void outage(MeasurementRounds rounds, LoadPlan load, String name, Runnable fault) {
         rounds.measure("healthy", load);
         fault.run();
         rounds.measure(name + ", first 3 s", load.seconds(0, DETECTION_SECONDS));
@@ -117,9 +117,9 @@ class FailureIT {
 
     @Test
     void oneNodeIsSlow() {
-        try (RealCluster cluster = Load.plan(3).start()) {
-            Load load = ready(cluster);
-            Load reads = Load.of(cluster, Workload.C).through(OTHERS).seconds(0, SECONDS);
+        try (RealCluster cluster = LoadPlan.plan(3).start()) {
+            LoadPlan load = ready(cluster);
+            LoadPlan reads = LoadPlan.of(cluster, Workload.C).through(OTHERS).seconds(0, SECONDS);
             phase("healthy, writes", cluster, load);
             phase("healthy, reads", cluster, reads);
             others(cluster, "/admin/links", "{\"peer\":\"n2\",\"delayMillis\":500,\"seconds\":60}");
@@ -132,17 +132,17 @@ class FailureIT {
     /** Offers twice what the cluster can do, for goodput. */
     @Test
     void twiceTheCapacityIsOffered() {
-        try (RealCluster cluster = Load.plan(3).start()) {
-            Load load = ready(cluster).through(cluster.ids());
+        try (RealCluster cluster = LoadPlan.plan(3).start()) {
+            LoadPlan load = ready(cluster).through(cluster.ids());
             for (Workload workload : List.of(Workload.W, Workload.C)) {
-                Load of = Load.of(cluster, workload).seconds(DETECTION_SECONDS, SECONDS);
-                Load.Measured peak = of.run(cluster);
+                LoadPlan of = LoadPlan.of(cluster, workload).seconds(DETECTION_SECONDS, SECONDS);
+                LoadPlan.Measured peak = of.run(cluster);
                 report("peak %s: %s", workload, peak);
-                Load twice =
+                LoadPlan twice =
                         of.connections(1024)
                                 .rate(2 * peak.bench().throughput())
                                 .seconds(OVERLOAD_WARM_UP_SECONDS, OVERLOAD_SECONDS);
-                Load.Measured goodput = twice.run(cluster);
+                LoadPlan.Measured goodput = twice.run(cluster);
                 report(
                         "twice the peak %s: %s; goodput %.2f of the peak",
                         workload,
@@ -153,9 +153,9 @@ class FailureIT {
         }
     }
 
-    private static Load ready(RealCluster cluster) {
-        Load.of(cluster, Workload.W).store(cluster);
-        Load.warm(cluster, WARM_UP_SECONDS);
-        return Load.of(cluster, Workload.W).through(OTHERS).seconds(0, SECONDS);
+    private static LoadPlan ready(RealCluster cluster) {
+        LoadPlan.of(cluster, Workload.W).store(cluster);
+        LoadPlan.warm(cluster, WARM_UP_SECONDS);
+        return LoadPlan.of(cluster, Workload.W).through(OTHERS).seconds(0, SECONDS);
     }
 }

@@ -2,7 +2,7 @@ package dev.minidynamo.figures;
 
 import dev.minidynamo.cli.bench.Workload;
 import dev.minidynamo.system.support.RealCluster;
-import dev.minidynamo.store.storage.StoreFilling;
+import dev.minidynamo.store.storage.StoreFiller;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,12 +16,12 @@ class GrowthIT {
 
     @Test
     void connections() {
-        Curve curve = new Curve("connections", "connections", true);
-        try (RealCluster cluster = Load.plan(3).start()) {
-            Load.of(cluster, Workload.W).store(cluster);
-            Load.warm(cluster, WARM_UP_SECONDS);
+        GrowthCurve curve = new GrowthCurve("connections", "connections", true);
+        try (RealCluster cluster = LoadPlan.plan(3).start()) {
+            LoadPlan.of(cluster, Workload.W).store(cluster);
+            LoadPlan.warm(cluster, WARM_UP_SECONDS);
             for (int count : new int[] {1, 4, 16, 64, 256}) {
-                add(curve, count, cluster, Load.of(cluster, Workload.W).connections(count));
+                add(curve, count, cluster, LoadPlan.of(cluster, Workload.W).connections(count));
             }
         }
         curve.show();
@@ -29,12 +29,12 @@ class GrowthIT {
 
     @Test
     void nodes() {
-        Curve curve = new Curve("nodes", "nodes", false);
+        GrowthCurve curve = new GrowthCurve("nodes", "nodes", false);
         for (int count : new int[] {3, 5, 7}) {
-            try (RealCluster cluster = Load.plan(count).start()) {
-                Load.of(cluster, Workload.W).store(cluster);
-                Load.warm(cluster, WARM_UP_SECONDS);
-                add(curve, count, cluster, Load.of(cluster, Workload.W));
+            try (RealCluster cluster = LoadPlan.plan(count).start()) {
+                LoadPlan.of(cluster, Workload.W).store(cluster);
+                LoadPlan.warm(cluster, WARM_UP_SECONDS);
+                add(curve, count, cluster, LoadPlan.of(cluster, Workload.W));
             }
         }
         curve.show();
@@ -42,12 +42,12 @@ class GrowthIT {
 
     @Test
     void valueBytes() {
-        Curve curve = new Curve("values", "bytes of a value", true);
-        try (RealCluster cluster = Load.plan(3).start()) {
-            Load.warm(cluster, WARM_UP_SECONDS);
+        GrowthCurve curve = new GrowthCurve("values", "bytes of a value", true);
+        try (RealCluster cluster = LoadPlan.plan(3).start()) {
+            LoadPlan.warm(cluster, WARM_UP_SECONDS);
             for (int bytes : new int[] {10, 100, 1_000, 10_000, 100_000}) {
-                Load load =
-                        Load.of(cluster, Workload.W)
+                LoadPlan load =
+                        LoadPlan.of(cluster, Workload.W)
                                 .valueBytes(bytes)
                                 .keys(Math.min(100_000, MOST_BYTES / bytes));
                 load.store(cluster);
@@ -59,29 +59,29 @@ class GrowthIT {
 
     @Test
     void keys() {
-        Curve curve = new Curve("keys", "keys", true);
+        GrowthCurve curve = new GrowthCurve("keys", "keys", true);
         for (int keys : new int[] {10_000, 100_000, 1_000_000, 10_000_000}) {
             try (RealCluster cluster =
-                    Load.plan(3)
+                    LoadPlan.plan(3)
                             .jvmFlags("-Xmx1500m")
                             .data((node, folder) ->
-                                    StoreFilling.fill(folder, "test", node, keys, 100))
+                                    StoreFiller.fill(folder, "test", node, keys, 100))
                             .start()) {
-                Load.warm(cluster, WARM_UP_SECONDS);
-                add(curve, keys, cluster, Load.of(cluster, Workload.W).keys(keys));
+                LoadPlan.warm(cluster, WARM_UP_SECONDS);
+                add(curve, keys, cluster, LoadPlan.of(cluster, Workload.W).keys(keys));
             }
         }
         curve.show();
     }
 
-    private static void add(Curve curve, double x, RealCluster cluster, Load writes) {
-        Load.Measured written = writes.run(cluster);
-        Load reads =
-                Load.of(cluster, Workload.C)
+    private static void add(GrowthCurve curve, double x, RealCluster cluster, LoadPlan writes) {
+        LoadPlan.Measured written = writes.run(cluster);
+        LoadPlan reads =
+                LoadPlan.of(cluster, Workload.C)
                         .keys(writes.keys())
                         .valueBytes(writes.valueBytes())
                         .connections(writes.connections());
-        Load.Measured read = reads.run(cluster);
-        curve.add(x, written, read, Load.residentMebibytes(cluster));
+        LoadPlan.Measured read = reads.run(cluster);
+        curve.add(x, written, read, LoadPlan.residentMebibytes(cluster));
     }
 }

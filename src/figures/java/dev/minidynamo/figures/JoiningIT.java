@@ -7,7 +7,7 @@ import dev.minidynamo.system.chaos.ChaosHistory;
 import dev.minidynamo.cli.bench.BenchResult;
 import dev.minidynamo.cli.bench.Workload;
 import dev.minidynamo.system.support.RealCluster;
-import dev.minidynamo.store.storage.StoreFilling;
+import dev.minidynamo.store.storage.StoreFiller;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -66,10 +66,10 @@ class JoiningIT {
     @ValueSource(ints = {100_000, 1_000_000})
     void timeAndMemoryGrowWithTheKeys(int keys) {
         try (RealCluster cluster =
-                Load.plan(3)
-                        .data((node, folder) -> StoreFilling.fill(folder, "test", node, keys, 100))
+                LoadPlan.plan(3)
+                        .data((node, folder) -> StoreFiller.fill(folder, "test", node, keys, 100))
                         .start()) {
-            Duration cpuBefore = Load.cpu(cluster);
+            Duration cpuBefore = LoadPlan.cpu(cluster);
             long start = System.nanoTime();
             cluster.join("n4");
             double longestStall = awaitZero(cluster, "dynamo_pending_partitions");
@@ -82,10 +82,10 @@ class JoiningIT {
                     keys,
                     copied,
                     since(start),
-                    Load.cpu(cluster).minus(cpuBefore).toSeconds(),
+                    LoadPlan.cpu(cluster).minus(cpuBefore).toSeconds(),
                     longestStall,
                     cluster.metric("dynamo_key_memory_bytes") / (1 << 20),
-                    Load.residentMebibytes(cluster));
+                    LoadPlan.residentMebibytes(cluster));
             assertThat(cluster.metric("dynamo_keys")).isEqualTo(3.0 * keys);
         }
     }
@@ -114,8 +114,8 @@ class JoiningIT {
     }
 
     private static void run(List<String> asked, Disturbance disturbance) throws Exception {
-        try (RealCluster cluster = Load.plan(3).start()) {
-            Load load = Load.of(cluster, Workload.A).through(asked);
+        try (RealCluster cluster = LoadPlan.plan(3).start()) {
+            LoadPlan load = LoadPlan.of(cluster, Workload.A).through(asked);
             load.store(cluster);
             load.seconds(WARM_UP_SECONDS, SLICE_SECONDS).run(cluster);
             ChaosHistory history = new ChaosHistory();

@@ -1,6 +1,6 @@
 package dev.minidynamo.figures;
 
-import dev.minidynamo.cli.bench.Zipfian;
+import dev.minidynamo.cli.bench.ZipfianDistribution;
 import dev.minidynamo.figures.PeerProtocol.Connection;
 
 import org.HdrHistogram.ConcurrentHistogram;
@@ -22,7 +22,7 @@ record PeerLoad(PeerProtocol protocol, List<Integer> ports) {
     private static final int CLIENTS = 64;
     private static final int KEYS = 100_000;
     private static final int VALUE_BYTES = 100;
-    private static final Zipfian POPULARITY = new Zipfian(KEYS);
+    private static final ZipfianDistribution POPULARITY = new ZipfianDistribution(KEYS);
 
     record Speed(double perSecond, double p99Millis) {}
 

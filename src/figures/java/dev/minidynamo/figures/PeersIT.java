@@ -5,7 +5,7 @@ import static dev.minidynamo.figures.PeerProtocol.HOST;
 import static org.awaitility.Awaitility.await;
 
 import dev.minidynamo.ExternalProgram;
-import dev.minidynamo.cli.bench.Ratios;
+import dev.minidynamo.cli.bench.ComparisonRatios;
 import dev.minidynamo.figures.PeerLoad.Speed;
 import dev.minidynamo.system.support.RealFolder;
 import dev.minidynamo.system.support.RealProcess;
@@ -49,7 +49,7 @@ class PeersIT {
 
         String row() {
             long megabytes =
-                    servers.stream().mapToLong(server -> Load.resident(server.pid())).sum();
+                    servers.stream().mapToLong(server -> LoadPlan.resident(server.pid())).sum();
             return "| %s | %s | %s | %,d MB |"
                     .formatted(name, medians(writes), medians(reads), megabytes);
         }
@@ -57,8 +57,8 @@ class PeersIT {
         private static String medians(List<Speed> runs) {
             return "%,.0f | %.1f ms"
                     .formatted(
-                            Ratios.median(runs.stream().mapToDouble(Speed::perSecond).toArray()),
-                            Ratios.median(runs.stream().mapToDouble(Speed::p99Millis).toArray()));
+                            ComparisonRatios.median(runs.stream().mapToDouble(Speed::perSecond).toArray()),
+                            ComparisonRatios.median(runs.stream().mapToDouble(Speed::p99Millis).toArray()));
         }
     }
 

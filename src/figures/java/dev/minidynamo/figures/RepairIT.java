@@ -2,7 +2,7 @@ package dev.minidynamo.figures;
 
 import dev.minidynamo.cli.bench.Workload;
 import dev.minidynamo.system.support.RealCluster;
-import dev.minidynamo.store.storage.StoreFilling;
+import dev.minidynamo.store.storage.StoreFiller;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,13 +32,13 @@ class RepairIT {
     @Test
     void anIdleClusterOfAMillionKeys() {
         try (RealCluster cluster =
-                Load.plan(3)
+                LoadPlan.plan(3)
                         .data((node, folder) ->
-                                StoreFilling.fill(folder, "test", node, MANY_KEYS, 100))
+                                StoreFiller.fill(folder, "test", node, MANY_KEYS, 100))
                         .start()) {
             idle(20);
             reportIdle("just started", cluster);
-            Load.warm(cluster, WARM_UP_SECONDS);
+            LoadPlan.warm(cluster, WARM_UP_SECONDS);
             idle(60);
             reportIdle("after work", cluster);
         }
@@ -46,11 +46,11 @@ class RepairIT {
 
     private static void reportIdle(String when, RealCluster cluster) {
         double before = cluster.metric(BYTES);
-        Duration cpu = Load.cpu(cluster);
+        Duration cpu = LoadPlan.cpu(cluster);
         idle(IDLE_SECONDS);
         double bytes = cluster.metric(BYTES) - before;
         double cores =
-                Load.cpu(cluster).minus(cpu).toNanos() / 1e9 / IDLE_SECONDS / cluster.ids().size();
+                LoadPlan.cpu(cluster).minus(cpu).toNanos() / 1e9 / IDLE_SECONDS / cluster.ids().size();
         report(
                 "idle, %s, %,d keys: %.0f bytes a second between two nodes, %.3f core a node,"
                         + " %d MiB resident",
@@ -58,16 +58,16 @@ class RepairIT {
                 MANY_KEYS,
                 bytes / IDLE_SECONDS / PAIRS,
                 cores,
-                Load.residentMebibytes(cluster));
+                LoadPlan.residentMebibytes(cluster));
     }
 
     @Test
     void antiEntropyFillsAnEmptyReplica() {
         try (RealCluster cluster =
-                Load.plan(3)
+                LoadPlan.plan(3)
                         .data((node, folder) -> {
                             if (!node.equals("n2")) {
-                                StoreFilling.fill(folder, "test", node, KEYS_BEHIND, 100);
+                                StoreFiller.fill(folder, "test", node, KEYS_BEHIND, 100);
                             }
                         })
                         .start()) {
@@ -85,9 +85,9 @@ class RepairIT {
 
     @Test
     void hintsFillAReplicaThatWasDead() {
-        try (RealCluster cluster = Load.plan(3).flags("--ae=false").start()) {
+        try (RealCluster cluster = LoadPlan.plan(3).flags("--ae=false").start()) {
             cluster.kill("n2");
-            Load.of(cluster, Workload.W).through(List.of("n1", "n3")).store(cluster);
+            LoadPlan.of(cluster, Workload.W).through(List.of("n1", "n3")).store(cluster);
             double hints = cluster.metric("dynamo_hints");
             double before = cluster.metric(BYTES);
             long start = System.nanoTime();

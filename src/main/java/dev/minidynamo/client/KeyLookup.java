@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** {@code /debug/explain}: the nodes responsible for a key, and what each node stores of it. */
-public record KeyLookup(@JsonUnwrapped KeyPlace place, List<Replica> replicas) {
+public record KeyLookup(@JsonUnwrapped KeyPlacement place, List<Replica> replicas) {
 
     /** Returns a copy with the primaries first, in the order of the preference list. */
     public KeyLookup sorted() {

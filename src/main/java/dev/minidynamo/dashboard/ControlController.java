@@ -2,7 +2,7 @@ package dev.minidynamo.dashboard;
 
 import dev.minidynamo.dashboard.scenario.ScenarioService;
 import dev.minidynamo.dashboard.process.ControlException;
-import dev.minidynamo.dashboard.process.LinkFault;
+import dev.minidynamo.dashboard.process.LinkFaultRequest;
 import dev.minidynamo.dashboard.process.NodeControl;
 
 import jakarta.servlet.http.HttpServletRequest;
@@ -35,9 +35,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
-import dev.minidynamo.dashboard.console.KeyValueService;
+import dev.minidynamo.dashboard.console.ConsoleService;
 import dev.minidynamo.dashboard.control.ControlService;
-import dev.minidynamo.dashboard.live.Traffic;
+import dev.minidynamo.dashboard.live.TrafficGenerator;
 
 /**
  * Controls nodes, links and scenarios. Answers HTML forms with a redirect to the page, and other
@@ -47,9 +47,9 @@ import dev.minidynamo.dashboard.live.Traffic;
 @RequestMapping("/control")
 record ControlController(
         ControlService control,
-        KeyValueService keys,
+        ConsoleService keys,
         ScenarioService scenarios,
-        Traffic traffic,
+        TrafficGenerator traffic,
         HttpServletRequest request) {
 
     /** The result of an action, which the page shows after the redirect. */
@@ -112,11 +112,11 @@ record ControlController(
         return remove(id, dead);
     }
 
-    /** Cuts or slows the link between two nodes; {@link LinkFault} parses the fields. */
+    /** Cuts or slows the link between two nodes; {@link LinkFaultRequest} parses the fields. */
     @PostMapping("/links")
     Object disturb() throws IOException {
         Map<String, String> fields = fields();
-        LinkFault fault = LinkFault.of(fields);
+        LinkFaultRequest fault = LinkFaultRequest.of(fields);
         if (mayAsk() && control.stopsWrites(fault)) {
             String ends = fault.a() + " and " + fault.b();
             return ask("With no link between " + ends, "cut " + ends, fields);
@@ -152,7 +152,7 @@ record ControlController(
         return done(stored + " of 100 sample keys were stored.");
     }
 
-    /** Starts the load that {@link Traffic} describes, or stops it with {@code on=false}. */
+    /** Starts the load that {@link TrafficGenerator} describes, or stops it with {@code on=false}. */
     @PostMapping("/traffic")
     Object switchTraffic() throws IOException {
         String on = fields().getOrDefault("on", "true");

@@ -8,13 +8,13 @@ import static org.springframework.web.bind.annotation.RequestMethod.PATCH;
 import static org.springframework.web.bind.annotation.RequestMethod.POST;
 import static org.springframework.web.bind.annotation.RequestMethod.PUT;
 
-import dev.minidynamo.client.NodeHttp;
+import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.server.http.KnownHosts;
 import dev.minidynamo.server.http.MemoryBudget;
-import dev.minidynamo.server.http.Problem;
+import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.kv.RawKey;
 import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.dashboard.process.ControlGuard;
+import dev.minidynamo.dashboard.process.ControlAccessFilter;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -36,7 +36,7 @@ import java.util.Locale;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import dev.minidynamo.dashboard.cluster.ClusterWatch;
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 
 /**
@@ -66,14 +66,14 @@ final class KeyProxyController {
     /** What Jetty accepts in a path or query, but {@link URI} does not. */
     private static final Pattern NOT_IN_URI = Pattern.compile("[^\\w.~!$&'()*+,;=:@/?%-]+");
 
-    private final ClusterWatch watch;
-    private final NodeHttp http;
-    private final ControlGuard guard;
+    private final ClusterPoller watch;
+    private final NodeClient http;
+    private final ControlAccessFilter guard;
     private final Semaphore places = new Semaphore(MAX_REQUESTS, true);
     private final MemoryBudget responses =
             new MemoryBudget(MAX_RESPONSE_BYTES, MemoryBudget.SMALL_BODY_BYTES);
 
-    KeyProxyController(ClusterWatch watch, NodeHttp http, ControlGuard guard) {
+    KeyProxyController(ClusterPoller watch, NodeClient http, ControlAccessFilter guard) {
         this.watch = watch;
         this.http = http;
         this.guard = guard;
@@ -95,7 +95,7 @@ final class KeyProxyController {
         MemoryBudget.Reservation memory = responses.newReservation();
         try {
             copy(askInTurn(sent, root, memory), response);
-        } catch (Problem problem) {
+        } catch (ProblemException problem) {
             problem.send(response);
         } finally {
             memory.release();
@@ -103,19 +103,19 @@ final class KeyProxyController {
     }
 
     /** Gives its place up before the response is sent, because a client may read it slowly. */
-    private NodeHttp.Answer askInTurn(
+    private NodeClient.Response askInTurn(
             RawRequest request, String contextPath, MemoryBudget.Reservation memory)
             throws InterruptedException {
         if (!places.tryAcquire(QUEUE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-            throw Problem.retryLater(
+            throw ProblemException.retryLater(
                     "the dashboard passes on at most "
                             + MAX_REQUESTS
                             + " requests at once; try again, or ask a node");
         }
         try {
-            NodeHttp.Answer answer = askAnyNode(request, contextPath);
+            NodeClient.Response answer = askAnyNode(request, contextPath);
             if (!memory.growTo(answer.bytes().length)) {
-                throw Problem.retryLater(
+                throw ProblemException.retryLater(
                         "the responses to other clients use all memory; try again, or ask a node");
             }
             return answer;
@@ -125,7 +125,7 @@ final class KeyProxyController {
     }
 
     /** Tries the next node if one does not answer, unless that could repeat a write. */
-    private NodeHttp.Answer askAnyNode(RawRequest request, String contextPath) {
+    private NodeClient.Response askAnyNode(RawRequest request, String contextPath) {
         for (NodeSnapshot node : watch.snapshot().toAsk()) {
             try {
                 HttpRequest.Builder copy = requestTo(node.view().address(), request, contextPath);
@@ -134,12 +134,12 @@ final class KeyProxyController {
                 boolean writes =
                         request.method().equals("PUT") || request.method().equals("DELETE");
                 if (writes && !wasNotSent(e)) {
-                    throw new Problem(
+                    throw new ProblemException(
                             502, node.id() + " did not answer; the write may still take effect");
                 }
             }
         }
-        throw Problem.retryLater("no node is up");
+        throw ProblemException.retryLater("no node is up");
     }
 
     private static boolean wasNotSent(Throwable failure) {
@@ -168,7 +168,7 @@ final class KeyProxyController {
             }
             return copy;
         } catch (IllegalArgumentException e) {
-            throw Problem.badRequest(
+            throw ProblemException.badRequest(
                     "the percent-encoding or a header of the request is not valid");
         }
     }
@@ -182,7 +182,7 @@ final class KeyProxyController {
                         request.headers().get("Host"));
     }
 
-    private static void copy(NodeHttp.Answer answer, HttpServletResponse response)
+    private static void copy(NodeClient.Response answer, HttpServletResponse response)
             throws IOException {
         response.setStatus(answer.status());
         answer.headers()

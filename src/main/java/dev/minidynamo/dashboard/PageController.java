@@ -22,15 +22,15 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.ClusterWatch;
-import dev.minidynamo.dashboard.cluster.Timeline;
-import dev.minidynamo.dashboard.cluster.Words;
-import dev.minidynamo.dashboard.console.KeyValueService;
-import dev.minidynamo.dashboard.console.KvForm;
-import dev.minidynamo.dashboard.console.KvResult;
-import dev.minidynamo.dashboard.console.TypedKey;
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.dashboard.cluster.EventTimeline;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.console.ConsoleService;
+import dev.minidynamo.dashboard.console.ConsoleForm;
+import dev.minidynamo.dashboard.console.ConsoleResult;
+import dev.minidynamo.dashboard.console.KeyText;
 import dev.minidynamo.dashboard.control.ControlService;
-import dev.minidynamo.dashboard.live.EventHub;
+import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.live.LiveTable;
 import dev.minidynamo.dashboard.live.RingPicture;
 import dev.minidynamo.dashboard.live.ValueLabel;
@@ -40,12 +40,12 @@ import dev.minidynamo.dashboard.live.ValueLabel;
  */
 @Controller
 record PageController(
-        ClusterWatch watch,
-        EventHub hub,
-        KeyValueService keys,
+        ClusterPoller watch,
+        EventStreamHub hub,
+        ConsoleService keys,
         ControlService control,
         ScenarioService scenarios,
-        PageHeaders headers) {
+        SecurityHeadersFilter headers) {
 
     /**
      * Adds the data that every page needs. The parameters {@code key} and {@code value} of the URL
@@ -57,13 +57,13 @@ record PageController(
         Map<String, String> typed = new HashMap<>(asked);
         typed.keySet().retainAll(Set.of("key", "keyEncoded", "value"));
         model.addAllAttributes(hub.snapshot())
-                .addAttribute("words", new Words())
+                .addAttribute("words", new DisplayFormat())
                 .addAttribute("now", System.currentTimeMillis())
                 .addAttribute("config", snapshot.config())
                 .addAttribute("ring", RingPicture.of(snapshot.shown(), snapshot.ring()))
                 .addAttribute("addresses", keys)
-                .addAttribute("form", KvForm.of(typed, snapshot.config()))
-                .addAttribute("categories", Timeline.CATEGORIES)
+                .addAttribute("form", ConsoleForm.of(typed, snapshot.config()))
+                .addAttribute("categories", EventTimeline.CATEGORIES)
                 .addAttribute("scenarios", scenarios.all())
                 .addAttribute("shown", scenarios.shown(asked.get("scenario")))
                 .addAttribute("view", asked.containsKey("scenario") ? "scenarios" : "live")
@@ -90,7 +90,7 @@ record PageController(
         Key chosen = choose(request);
         ClusterSnapshot snapshot = watch.snapshot();
         model.addAttribute("table", LiveTable.of(snapshot, chosen))
-                .addAttribute("chosen", chosen == null ? null : TypedKey.of(chosen))
+                .addAttribute("chosen", chosen == null ? null : KeyText.of(chosen))
                 .addAttribute("ring", RingPicture.of(snapshot.shown(), snapshot.ring()));
         return "parts/live";
     }
@@ -98,7 +98,7 @@ record PageController(
     /** Makes the nodes report the key of a request; returns null if it has no valid key. */
     private @Nullable Key choose(Map<String, String> request) {
         try {
-            Key key = TypedKey.of(request).key();
+            Key key = KeyText.of(request).key();
             watch.choose(key);
             return key;
         } catch (IllegalArgumentException noKey) {
@@ -107,11 +107,11 @@ record PageController(
     }
 
     /** One line of the list of hints. */
-    public record ListedHint(TypedKey key, List<ValueLabel> values, long writtenMillis) {
+    public record ListedHint(KeyText key, List<ValueLabel> values, long writtenMillis) {
 
         static ListedHint of(HintPage.Entry hint) {
             return new ListedHint(
-                    TypedKey.of(Key.of(hint.key())),
+                    KeyText.of(Key.of(hint.key())),
                     ValueLabel.of(hint.cell()),
                     hint.cell().version().wallMillis());
         }
@@ -141,12 +141,12 @@ record PageController(
             @RequestHeader(value = "X-Fragment", required = false) @Nullable String fragment,
             Model model) {
         try {
-            KvForm form = KvForm.of(given, watch.snapshot().config());
+            ConsoleForm form = ConsoleForm.of(given, watch.snapshot().config());
             model.addAttribute("form", form)
                     .addAttribute("result", keys.run(form))
                     .addAttribute("now", System.currentTimeMillis()); // the time of the answer
         } catch (IllegalArgumentException e) {
-            model.addAttribute("result", KvResult.refused(String.valueOf(e.getMessage()), ""));
+            model.addAttribute("result", ConsoleResult.refused(String.valueOf(e.getMessage()), ""));
         }
         choose(given);
         if (fragment != null) {
@@ -162,7 +162,7 @@ record PageController(
 
     @GetMapping("/lookup")
     String lookup(@RequestParam Map<String, String> asked, Model model) {
-        TypedKey typed = TypedKey.of(asked);
+        KeyText typed = KeyText.of(asked);
         model.addAttribute("key", typed);
         if (!typed.text().isEmpty()) {
             try {

@@ -2,13 +2,13 @@ package dev.minidynamo.server;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 
-import dev.minidynamo.client.Json;
+import dev.minidynamo.client.JsonMapping;
 import dev.minidynamo.store.antientropy.AntiEntropyStatus;
 import dev.minidynamo.store.coordinator.CoordinatorStatus;
 import dev.minidynamo.store.ports.Scheduler;
-import dev.minidynamo.server.http.AnswerSender;
+import dev.minidynamo.server.http.AsyncResponseHandler;
 import dev.minidynamo.server.http.ApiOptions;
-import dev.minidynamo.server.kv.KeyArguments;
+import dev.minidynamo.server.kv.KeyArgumentResolver;
 import dev.minidynamo.server.http.NodeContext;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -34,7 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import dev.minidynamo.server.http.OnLoop;
+import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.server.kv.KeyFirstMapping;
 
 /**
@@ -49,7 +49,7 @@ class ApiConfiguration implements WebMvcConfigurer {
      * which are always 0 now, for clients that expect them.
      */
     private static final JsonMapper ANSWERS =
-            Json.MAPPER
+            JsonMapping.MAPPER
                     .rebuild()
                     .addMixIn(AntiEntropyStatus.class, Pushed.class)
                     .addMixIn(CoordinatorStatus.class, Restamped.class)
@@ -82,12 +82,12 @@ class ApiConfiguration implements WebMvcConfigurer {
 
     @Override
     public void addArgumentResolvers(List<HandlerMethodArgumentResolver> resolvers) {
-        resolvers.add(new KeyArguments(node, options));
+        resolvers.add(new KeyArgumentResolver(node, options));
     }
 
     @Override
     public void addReturnValueHandlers(List<HandlerMethodReturnValueHandler> handlers) {
-        handlers.add(new AnswerSender(loop));
+        handlers.add(new AsyncResponseHandler(loop));
     }
 
     @Override
@@ -108,8 +108,8 @@ class ApiConfiguration implements WebMvcConfigurer {
     }
 
     @Bean
-    OnLoop onLoop() {
-        return new OnLoop(loop, options.times().bodyMillis());
+    EventLoopCaller onLoop() {
+        return new EventLoopCaller(loop, options.times().bodyMillis());
     }
 
     @Bean

@@ -18,7 +18,7 @@ import dev.minidynamo.server.runtime.FileDisk;
 import dev.minidynamo.server.replication.HttpTransport;
 import dev.minidynamo.server.runtime.SystemClock;
 import dev.minidynamo.server.runtime.WorkerThread;
-import dev.minidynamo.server.http.OnLoop;
+import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.NodeContext;
 import dev.minidynamo.server.config.Settings;
@@ -158,7 +158,7 @@ public class NodeConfiguration {
                         LOG::info);
         NodeAssembly assembly =
                 assemblies.getIfAvailable(() -> NodeAssembly::new).create(options(), ports);
-        return new OnLoop(loop, Long.MAX_VALUE)
+        return new EventLoopCaller(loop, Long.MAX_VALUE)
                 .await((ready, failed) -> assembly.assemble(ready, failed::accept));
     }
 

@@ -1,11 +1,11 @@
 package dev.minidynamo.server;
 
 import dev.minidynamo.store.Node;
-import dev.minidynamo.store.NodeWatch;
+import dev.minidynamo.store.NodeEventLog;
 import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.server.replication.HttpTransport;
-import dev.minidynamo.server.http.OnLoop;
+import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.server.http.ApiOptions;
 
 import org.slf4j.Logger;
@@ -27,7 +27,7 @@ public class NodeLifecycle implements SmartLifecycle {
     private static final long WARM_UP_MILLIS = 300;
 
     private final Node node;
-    private final OnLoop loop;
+    private final EventLoopCaller loop;
     private final HttpTransport transport;
     private final LinkFaults faults;
     private final long drainMillis;
@@ -40,7 +40,7 @@ public class NodeLifecycle implements SmartLifecycle {
             LinkFaults faults,
             ApiOptions options) {
         this.node = node;
-        this.loop = new OnLoop(loop, Long.MAX_VALUE);
+        this.loop = new EventLoopCaller(loop, Long.MAX_VALUE);
         this.transport = transport;
         this.faults = faults;
         this.drainMillis = options.times().drainMillis();
@@ -55,7 +55,7 @@ public class NodeLifecycle implements SmartLifecycle {
                     node.rings().onLeft(this::endProcess);
                     node.rings().changes().agreement().farewell(drainMillis);
                     node.failureDetector()
-                            .onSecondProcess(peer -> LOG.warn(NodeWatch.runsTwice(peer)));
+                            .onSecondProcess(peer -> LOG.warn(NodeEventLog.runsTwice(peer)));
                     node.start();
                     transport.warmUp(WARM_UP_MILLIS, () -> ready.accept(true));
                 });

@@ -1,7 +1,7 @@
 package dev.minidynamo.server;
 
 import dev.minidynamo.server.gate.BadFormFilter;
-import dev.minidynamo.server.http.Problem;
+import dev.minidynamo.server.http.ProblemException;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -56,41 +56,41 @@ record ProblemHandler(Class<? extends Exception> kind) implements HandlerExcepti
         }
     }
 
-    private static Problem problemOf(Exception exception) {
+    private static ProblemException problemOf(Exception exception) {
         return switch (exception) {
-            case Problem problem -> problem;
+            case ProblemException problem -> problem;
             case HttpMessageNotReadableException _ ->
-                    Problem.badRequest("the body is not a JSON object with the expected fields");
+                    ProblemException.badRequest("the body is not a JSON object with the expected fields");
             case MethodArgumentTypeMismatchException wrong ->
-                    Problem.badRequest(
+                    ProblemException.badRequest(
                             "%s is \"%s\", which is not valid"
                                     .formatted(
                                             wrong.getName(),
-                                            Problem.excerpt(String.valueOf(wrong.getValue()))));
+                                            ProblemException.excerpt(String.valueOf(wrong.getValue()))));
             case ErrorResponse spring -> ofSpring(spring);
             default ->
-                    BadFormFilter.isBadForm(exception) ? Problem.badForm() : unexpected(exception);
+                    BadFormFilter.isBadForm(exception) ? ProblemException.badForm() : unexpected(exception);
         };
     }
 
-    private static Problem ofSpring(ErrorResponse error) {
+    private static ProblemException ofSpring(ErrorResponse error) {
         String detail = error.getBody().getDetail();
-        Problem problem =
-                new Problem(
+        ProblemException problem =
+                new ProblemException(
                         error.getStatusCode().value(),
-                        Problem.excerpt(detail == null ? error.getBody().getTitle() : detail));
+                        ProblemException.excerpt(detail == null ? error.getBody().getTitle() : detail));
         error.getHeaders().forEach((name, all) -> problem.header(name, String.join(", ", all)));
         return problem;
     }
 
-    private static Problem unexpected(Exception exception) {
+    private static ProblemException unexpected(Exception exception) {
         ResponseStatus status =
                 AnnotatedElementUtils.findMergedAnnotation(
                         exception.getClass(), ResponseStatus.class);
         if (status != null) {
-            return new Problem(status.code().value(), status.reason());
+            return new ProblemException(status.code().value(), status.reason());
         }
         LOG.error("A request failed because of a bug.", exception);
-        return Problem.bug();
+        return ProblemException.bug();
     }
 }

@@ -7,7 +7,7 @@ import dev.minidynamo.server.gate.NodeGate;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.kv.KeyService;
 import dev.minidynamo.server.http.NodeContext;
-import dev.minidynamo.server.http.Problem;
+import dev.minidynamo.server.http.ProblemException;
 
 import org.eclipse.jetty.ee11.webapp.AbstractConfiguration;
 import org.eclipse.jetty.ee11.webapp.WebAppContext;
@@ -32,8 +32,8 @@ import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
-import dev.minidynamo.server.http.Connections;
-import dev.minidynamo.server.http.Farewell;
+import dev.minidynamo.server.http.ConnectionLimiter;
+import dev.minidynamo.server.http.ShutdownDrain;
 import dev.minidynamo.server.http.LoopConnector;
 
 /** Configures the web server of a node, Jetty, to run on the node's event loop. */
@@ -48,9 +48,9 @@ import dev.minidynamo.server.http.LoopConnector;
 class WebServerConfiguration {
 
     @Bean
-    Connections connections(Scheduler loop, Clock clock, ApiOptions options) {
-        int most = Math.min(options.bounds().connections(), Connections.most());
-        Connections connections = new Connections(clock, most, options.times());
+    ConnectionLimiter connections(Scheduler loop, Clock clock, ApiOptions options) {
+        int most = Math.min(options.bounds().connections(), ConnectionLimiter.most());
+        ConnectionLimiter connections = new ConnectionLimiter(clock, most, options.times());
         loop.every(1_000, connections::sweep);
         return connections;
     }
@@ -62,7 +62,7 @@ class WebServerConfiguration {
 
     @Bean
     WebServerFactoryCustomizer<JettyServletWebServerFactory> server(
-            EventLoop loop, Connections connections, Farewell farewell, NodeGate gate) {
+            EventLoop loop, ConnectionLimiter connections, ShutdownDrain farewell, NodeGate gate) {
         return factory -> {
             factory.setContextPath(""); // clients expect a node at the root path
             factory.setThreadPool(threads(loop));
@@ -81,7 +81,7 @@ class WebServerConfiguration {
     }
 
     private static HttpConfiguration prepare(
-            Server server, EventLoop loop, Connections connections) {
+            Server server, EventLoop loop, ConnectionLimiter connections) {
         server.setErrorHandler(WebServerConfiguration::refuse);
         server.setDefaultHandler(null);
         server.setDynamic(false); // required for non-blocking handlers
@@ -109,7 +109,7 @@ class WebServerConfiguration {
     /** Answers errors of Jetty and Spring, such as an unknown path, with problem details. */
     private static boolean refuse(Request request, Response response, Callback callback) {
         int status = response.getStatus();
-        String path = Problem.excerpt(request.getHttpURI().getPath());
+        String path = ProblemException.excerpt(request.getHttpURI().getPath());
         Object message = request.getAttribute(ErrorHandler.ERROR_MESSAGE);
         String detail =
                 switch (status) {
@@ -117,9 +117,9 @@ class WebServerConfiguration {
                     case 405 -> "this method is not supported at " + path;
                     default ->
                             "the server refused the request: "
-                                    + Problem.excerpt(String.valueOf(message));
+                                    + ProblemException.excerpt(String.valueOf(message));
                 };
-        new Problem(status, detail).answer().send(response, callback);
+        new ProblemException(status, detail).answer().send(response, callback);
         return true;
     }
 }

@@ -6,7 +6,7 @@ import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.replica.LargeReadLimit;
-import dev.minidynamo.store.replica.MayAnswer;
+import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.replica.Replica;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.Key;
@@ -17,13 +17,13 @@ import dev.minidynamo.store.protocol.BatchHeader;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.RequestHandler;
-import dev.minidynamo.store.protocol.WireIdentity;
+import dev.minidynamo.store.protocol.BatchHeaderSource;
 import dev.minidynamo.store.version.HybridLogicalClock;
 import dev.minidynamo.store.storage.WalStore;
 
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import dev.minidynamo.store.membership.RingKeeper;
+import dev.minidynamo.store.membership.RingGossip;
 
 /**
  * A node with all its parts. It starts and stops them, and passes the requests of the peers to
@@ -36,7 +36,7 @@ public record Node(
         NodeOptions options,
         NodePorts ports,
         NodeTransport transport,
-        RingKeeper rings,
+        RingGossip rings,
         Ring ring,
         HybridLogicalClock hlc,
         TimestampBound timestampBound,
@@ -48,9 +48,9 @@ public record Node(
         Replica replica,
         LargeReadLimit largeReads,
         QuorumCoordinator coordinator,
-        NodeWatch watch,
+        NodeEventLog watch,
         long startedMillis)
-        implements WireIdentity {
+        implements BatchHeaderSource {
 
     /** Starts the periodic work. Waits for no write, because the disk may be full. */
     public void start() {
@@ -76,7 +76,7 @@ public record Node(
     }
 
     boolean mayAnswer() {
-        return antiEntropy.mayAnswer() == MayAnswer.YES;
+        return antiEntropy.mayAnswer() == ReadEligibility.YES;
     }
 
     /** Returns the handler for the requests of the peers and of this node itself. */

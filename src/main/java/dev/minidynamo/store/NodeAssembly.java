@@ -1,14 +1,14 @@
 package dev.minidynamo.store;
 
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
-import dev.minidynamo.store.merkle.OwnNode;
+import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.tombstones.TombstoneReaper;
 import dev.minidynamo.store.coordinator.CoordinatorPorts;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.replica.LargeReadLimit;
-import dev.minidynamo.store.replica.MayAnswer;
+import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.replica.Replica;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.Key;
@@ -16,13 +16,13 @@ import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.version.HybridLogicalClock;
-import dev.minidynamo.store.version.Stamps;
+import dev.minidynamo.store.version.VersionSource;
 import dev.minidynamo.store.storage.WalStore;
 
 import java.io.IOException;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import dev.minidynamo.store.membership.RingKeeper;
+import dev.minidynamo.store.membership.RingGossip;
 
 /**
  * Builds a node from its parts, in the same way in production and in the simulator.
@@ -42,13 +42,13 @@ public class NodeAssembly {
 
     /** Opens the files and builds the node, but does not start it. */
     public final void assemble(Consumer<Node> assembled, Consumer<IOException> failed) {
-        Ring ring = new Ring(ring(RingKeeper.lastRing(ports.disk(), options.cluster())));
+        Ring ring = new Ring(ring(RingGossip.lastRing(ports.disk(), options.cluster())));
         NodeTransport transport = new NodeTransport(options.self(), ports, ring);
         WalStore.open(
                 ports,
                 options.store(),
                 store -> {
-                    OwnNode own = ownNode(ring, transport, store);
+                    RepairContext own = ownNode(ring, transport, store);
                     HintManager.open(
                             own,
                             options.hints(),
@@ -58,12 +58,12 @@ public class NodeAssembly {
                 failed);
     }
 
-    private OwnNode ownNode(Ring ring, NodeTransport transport, WalStore store) {
+    private RepairContext ownNode(Ring ring, NodeTransport transport, WalStore store) {
         FailureDetector failureDetector =
                 new FailureDetector(
                         options.self(), ring.nodes(), ports.clock(), ports.scheduler(), transport);
         store.expireBy(failureDetector::clusterMillis);
-        return new OwnNode(
+        return new RepairContext(
                 options.self(),
                 ring,
                 store,
@@ -74,12 +74,12 @@ public class NodeAssembly {
                 options.coordinator().siblingLimits());
     }
 
-    private Node build(NodeTransport transport, OwnNode own, HintManager hints) {
+    private Node build(NodeTransport transport, RepairContext own, HintManager hints) {
         WalStore store = own.store();
         HybridLogicalClock hlc = hybridClock(store);
         TimestampBound bound = new TimestampBound(own, hlc, options.coordinator().maxDriftMillis());
         AntiEntropyScheduler antiEntropy = antiEntropy(own, hints);
-        RingKeeper rings = new RingKeeper(options.cluster(), this::ring, own, hints, antiEntropy);
+        RingGossip rings = new RingGossip(options.cluster(), this::ring, own, hints, antiEntropy);
         Node node =
                 new Node(
                         options,
@@ -104,14 +104,14 @@ public class NodeAssembly {
                         new LargeReadLimit(
                                 ports.scheduler(), options.coordinator().maxLargeReadBytes()),
                         coordinator(own, bound),
-                        new NodeWatch(ports),
+                        new NodeEventLog(ports),
                         ports.clock().wallMillis());
         RequestHandler handler = handler(node::handle, store, hints);
         transport.connect(new NodeTransport.Parts(handler, own.failureDetector(), rings));
         return node;
     }
 
-    private QuorumCoordinator coordinator(OwnNode own, Stamps stamps) {
+    private QuorumCoordinator coordinator(RepairContext own, VersionSource stamps) {
         CoordinatorPorts world =
                 new CoordinatorPorts(
                         own.clock(),
@@ -139,12 +139,12 @@ public class NodeAssembly {
         return new HybridLogicalClock(ports.clock(), store.hlcFloor());
     }
 
-    protected AntiEntropyScheduler antiEntropy(OwnNode own, HintManager hints) {
+    protected AntiEntropyScheduler antiEntropy(RepairContext own, HintManager hints) {
         return new AntiEntropyScheduler(own, hints::all);
     }
 
     /** Returns the function that decides whether this node may answer for one of its keys. */
-    protected Function<Key, MayAnswer> mayAnswer(AntiEntropyScheduler antiEntropy) {
+    protected Function<Key, ReadEligibility> mayAnswer(AntiEntropyScheduler antiEntropy) {
         return antiEntropy::mayAnswer;
     }
 

@@ -14,7 +14,7 @@ import dev.minidynamo.store.protocol.Transport;
 
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import dev.minidynamo.store.membership.RingKeeper;
+import dev.minidynamo.store.membership.RingGossip;
 
 /**
  * The transport for all parts of a node. Requests to this node itself go to its handler, on the
@@ -46,7 +46,7 @@ final class NodeTransport implements Transport {
     private Parts parts;
 
     /** The parts of the node that the transport calls. */
-    record Parts(RequestHandler handler, FailureDetector failureDetector, RingKeeper rings) {}
+    record Parts(RequestHandler handler, FailureDetector failureDetector, RingGossip rings) {}
 
     NodeTransport(NodeId self, NodePorts ports, Ring ring) {
         this.ring = ring;

@@ -1,12 +1,12 @@
 package dev.minidynamo.store;
 
-import dev.minidynamo.store.merkle.OwnNode;
+import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.version.HybridLogicalClock;
-import dev.minidynamo.store.version.Stamps;
+import dev.minidynamo.store.version.VersionSource;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * the clocks. After ten seconds, it raises the bound for a write even if it knows only its own
  * clock.
  */
-public final class TimestampBound implements Stamps {
+public final class TimestampBound implements VersionSource {
 
     private static final long PERIOD_MILLIS = 500;
     private static final long AHEAD_MILLIS = 3_000;
@@ -34,7 +34,7 @@ public final class TimestampBound implements Stamps {
     private static final long SOME_CLOCKS_NANOS = 2_000_000_000L;
     private static final long NO_CLOCKS_NANOS = 10_000_000_000L;
 
-    private final OwnNode node;
+    private final RepairContext node;
     private final Clock clock;
     private final FailureDetector failureDetector;
     private final HybridLogicalClock hlc;
@@ -49,7 +49,7 @@ public final class TimestampBound implements Stamps {
 
     private boolean writing;
 
-    TimestampBound(OwnNode node, HybridLogicalClock hlc, long maxDriftMillis) {
+    TimestampBound(RepairContext node, HybridLogicalClock hlc, long maxDriftMillis) {
         this.node = node;
         this.clock = node.clock();
         this.failureDetector = node.failureDetector();

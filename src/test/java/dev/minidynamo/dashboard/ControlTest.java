@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 
 /** {@code /control}: what the dashboard does to nodes, links and the ring, by forms and by JSON. */
-class ControlTest extends DashboardTest {
+class ControlTest extends AbstractDashboardTest {
 
     /** Comes from the dashboard's own page. */
     private static final RequestPostProcessor OWN =

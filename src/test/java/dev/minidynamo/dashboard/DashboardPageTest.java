@@ -24,15 +24,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import dev.minidynamo.dashboard.live.EventHub;
+import dev.minidynamo.dashboard.live.EventStreamHub;
 
 /** The pages, and the state behind them. */
-class DashboardPageTest extends DashboardTest {
+class DashboardPageTest extends AbstractDashboardTest {
 
     private static final String OWN = "http://localhost";
     private static final String NASTY = "<script>alert('k')</script>\"&";
 
-    @Autowired private EventHub hub;
+    @Autowired private EventStreamHub hub;
 
     private String value(String name) {
         return String.valueOf(((Map<?, ?>) hub.snapshot().get("values")).get(name));
@@ -114,7 +114,7 @@ class DashboardPageTest extends DashboardTest {
         assertThat(Pattern.compile("<script(?![^>]*src=)").matcher(page).find()).isFalse();
         assertThat(page).doesNotContainPattern("<(?!a )[^>]*(?:src|href)=\"(?:https?:)?//");
         mvc.perform(get("/"))
-                .andExpect(header().string("Content-Security-Policy", PageHeaders.POLICY))
+                .andExpect(header().string("Content-Security-Policy", SecurityHeadersFilter.POLICY))
                 .andExpect(header().string("X-Content-Type-Options", "nosniff"));
     }
 

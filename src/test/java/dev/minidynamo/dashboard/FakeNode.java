@@ -21,7 +21,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
-import dev.minidynamo.dashboard.cluster.Snapshots;
+import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 
 /** A fallback for a node that answers what the dashboard asks, without being a store. */
 public final class FakeNode implements AutoCloseable {
@@ -30,7 +30,7 @@ public final class FakeNode implements AutoCloseable {
 
     /** Of the ring of three nodes n1 to n3. */
     private static final String RING =
-            Long.toHexString(new Ring(Snapshots.cluster(3)).fingerprint());
+            Long.toHexString(new Ring(SampleSnapshots.cluster(3)).fingerprint());
 
     private final String id;
     private final List<String> all;

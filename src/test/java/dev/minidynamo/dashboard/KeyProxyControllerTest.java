@@ -16,10 +16,10 @@ import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.http.Fault;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 
-import dev.minidynamo.client.NodeHttp;
+import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.dashboard.process.ControlGuard;
-import dev.minidynamo.dashboard.process.ControlGuard.Guarded;
+import dev.minidynamo.dashboard.process.ControlAccessFilter;
+import dev.minidynamo.dashboard.process.ControlAccessFilter.Guarded;
 
 import jakarta.servlet.ServletOutputStream;
 
@@ -37,7 +37,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
-import dev.minidynamo.dashboard.cluster.ClusterWatch;
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 
 /** What real nodes cannot be made to do on demand. {@code KeyProxyIT} has the rest. */
@@ -183,12 +183,12 @@ class KeyProxyControllerTest {
                             return node;
                         })
                         .toList();
-        ClusterWatch watch = mock(ClusterWatch.class, RETURNS_DEEP_STUBS);
+        ClusterPoller watch = mock(ClusterPoller.class, RETURNS_DEEP_STUBS);
         when(watch.snapshot().toAsk()).thenReturn(nodes);
         return new KeyProxyController(
                 watch,
-                new NodeHttp("secret", "token", null),
-                new ControlGuard(guarded, List.of("secret"), Set.of()));
+                new NodeClient("secret", "token", null),
+                new ControlAccessFilter(guarded, List.of("secret"), Set.of()));
     }
 
     private static MockHttpServletResponse send(KeyProxyController proxy, String method)

@@ -19,7 +19,7 @@ class ReadOnlyTest {
         request.setParameter("operation", operation);
         MockHttpServletResponse response = new MockHttpServletResponse();
 
-        new PageHeaders(true).doFilter(request, response, new MockFilterChain());
+        new SecurityHeadersFilter(true).doFilter(request, response, new MockFilterChain());
 
         assertThat(response.getStatus()).isEqualTo(status);
     }
@@ -31,7 +31,7 @@ class ReadOnlyTest {
         MockHttpServletResponse response = new MockHttpServletResponse();
         FilterChain chain = new MockFilterChain();
 
-        new PageHeaders(readOnly)
+        new SecurityHeadersFilter(readOnly)
                 .doFilter(new MockHttpServletRequest(method, "/control/heal"), response, chain);
 
         assertThat(response.getStatus()).isEqualTo(status);

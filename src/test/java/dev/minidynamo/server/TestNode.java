@@ -2,7 +2,7 @@ package dev.minidynamo.server;
 
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.coordinator.CoordinatorPorts;
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.ring.Ring;
@@ -11,14 +11,14 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.protocol.BatchAdmission;
 import dev.minidynamo.store.protocol.BatchHeader;
-import dev.minidynamo.store.protocol.DataMark;
+import dev.minidynamo.store.protocol.DataWatermark;
 import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.protocol.Transport;
-import dev.minidynamo.store.protocol.WireIdentity;
-import dev.minidynamo.store.version.FreeStamps;
+import dev.minidynamo.store.protocol.BatchHeaderSource;
+import dev.minidynamo.store.version.ExactVersionSource;
 import dev.minidynamo.store.version.HybridLogicalClock;
 import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.server.replication.HttpTransport;
@@ -48,9 +48,9 @@ import java.util.function.Consumer;
 import dev.minidynamo.server.admin.HealthController;
 import dev.minidynamo.server.admin.LinkFaultController;
 import dev.minidynamo.server.admin.OpenApiController;
-import dev.minidynamo.server.admin.SeedController;
-import dev.minidynamo.server.http.Farewell;
-import dev.minidynamo.server.replication.BatchController;
+import dev.minidynamo.server.admin.LegacyReplicaController;
+import dev.minidynamo.server.http.ShutdownDrain;
+import dev.minidynamo.server.replication.ReplicationController;
 
 /** A node with a real web server, loop, transport and coordinator, and a replica in memory. */
 public final class TestNode implements AutoCloseable {
@@ -60,7 +60,7 @@ public final class TestNode implements AutoCloseable {
             new ApiOptions(
                     ApiOptions.Bounds.ofValues(1 << 20),
                     ApiOptions.Times.DEFAULT,
-                    Mode.SLOPPY,
+                    QuorumMode.SLOPPY,
                     OPEN);
 
     public final MemoryReplica replica = new MemoryReplica();
@@ -80,14 +80,14 @@ public final class TestNode implements AutoCloseable {
     @Import({
         ApiConfiguration.class,
         WebServerConfiguration.class,
-        Farewell.class,
+        ShutdownDrain.class,
         KeyController.class,
         KeyService.class,
-        BatchController.class,
+        ReplicationController.class,
         HealthController.class,
         LinkFaultController.class,
         OpenApiController.class,
-        SeedController.class
+        LegacyReplicaController.class
     })
     static class Application {}
 
@@ -127,7 +127,7 @@ public final class TestNode implements AutoCloseable {
         transport = new HttpTransport(self, loop, secret, null);
         Clock clock = new AdvancedClock();
         HybridLogicalClock hlc = new HybridLogicalClock(clock, 0);
-        WireIdentity identity = identity(clock, hlc);
+        BatchHeaderSource identity = identity(clock, hlc);
         transport.connect(config, identity, faults);
         coordinator =
                 new QuorumCoordinator(
@@ -138,7 +138,7 @@ public final class TestNode implements AutoCloseable {
                                 loop,
                                 this::send,
                                 failureDetector(clock),
-                                new FreeStamps(self, clock, hlc),
+                                new ExactVersionSource(self, clock, hlc),
                                 new SplittableRandom()),
                         CoordinatorOptions.of(64 << 20));
         String address = config.member(self).address();
@@ -162,7 +162,7 @@ public final class TestNode implements AutoCloseable {
                                                     () -> ring.members().config()));
                             c.registerBean(Ring.class, () -> ring);
                             c.registerBean(ApiOptions.class, () -> options);
-                            c.registerBean(WireIdentity.class, () -> identity);
+                            c.registerBean(BatchHeaderSource.class, () -> identity);
                             c.registerBean(
                                     BatchAdmission.class,
                                     () ->
@@ -202,12 +202,12 @@ public final class TestNode implements AutoCloseable {
         return Integer.parseInt(address.substring(address.indexOf(':') + 1));
     }
 
-    private WireIdentity identity(Clock clock, HybridLogicalClock hlc) {
-        return new WireIdentity() {
+    private BatchHeaderSource identity(Clock clock, HybridLogicalClock hlc) {
+        return new BatchHeaderSource() {
             @Override
             public BatchHeader header() {
                 return new BatchHeader(
-                        self, ring.fingerprint(), hlc.last(), clock.wallMillis(), DataMark.NONE);
+                        self, ring.fingerprint(), hlc.last(), clock.wallMillis(), DataWatermark.NONE);
             }
 
             @Override

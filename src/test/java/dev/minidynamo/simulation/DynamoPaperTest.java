@@ -2,7 +2,7 @@ package dev.minidynamo.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
@@ -12,7 +12,7 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.store.storage.wal.SyncMode;
 
@@ -31,14 +31,14 @@ import dev.minidynamo.simulation.support.SimScript;
 @DisplayName("The Dynamo paper, §4")
 class DynamoPaperTest {
 
-    private final Key key = Shape.key(0);
-    private final Key cart = Key.utf8(Shape.SIBLINGS + "ann");
-    private SimScript cluster = cluster(Shape.Comparison.ALWAYS);
+    private final Key key = ClusterSpec.key(0);
+    private final Key cart = Key.utf8(ClusterSpec.SIBLINGS + "ann");
+    private SimScript cluster = cluster(ClusterSpec.Comparison.ALWAYS);
 
     /** The first three own the key, the others stand in for them. */
     private final List<Integer> nodes = cluster.order(0);
 
-    private static SimScript cluster(Shape.Comparison comparison) {
+    private static SimScript cluster(ClusterSpec.Comparison comparison) {
         return new SimScript(5, 3, 2, 2, comparison);
     }
 
@@ -48,7 +48,7 @@ class DynamoPaperTest {
     }
 
     private List<String> get(int node, Key what) {
-        return switch (cluster.get(node, what, 2, Mode.SLOPPY)) {
+        return switch (cluster.get(node, what, 2, QuorumMode.SLOPPY)) {
             case ReadOutcome.Value one -> List.of(text(one.cell().value()));
             case ReadOutcome.Several all ->
                     all.alive().stream().map(value -> text(value.value())).toList();
@@ -78,7 +78,7 @@ class DynamoPaperTest {
         put(1, cart, "bread", null);
         cluster.run(1_000);
         assertThat(get(2, cart)).containsExactlyInAnyOrder("milk", "bread");
-        var both = (ReadOutcome.Several) cluster.get(2, cart, 2, Mode.SLOPPY);
+        var both = (ReadOutcome.Several) cluster.get(2, cart, 2, QuorumMode.SLOPPY);
         put(3, cart, "milk, bread", both.held().context());
         assertThat(get(4, cart)).containsExactly("milk, bread");
     }
@@ -87,8 +87,8 @@ class DynamoPaperTest {
     @DisplayName("4.2 the arrival of a node moves only the keys that it takes over")
     void aNewNodeTakesFromTheOthersAndMovesNothingElse() {
         Ring before = new Ring(cluster.cluster.shape.config());
-        Ring after = new Ring(before.members().with(Shape.member(5)));
-        NodeId newcomer = Shape.id(5);
+        Ring after = new Ring(before.members().with(ClusterSpec.member(5)));
+        NodeId newcomer = ClusterSpec.id(5);
         for (int partition = 0; partition < Ring.PARTITIONS; partition++) {
             List<NodeId> now = after.preferenceList(partition).primaries();
             List<NodeId> others = now.stream().filter(node -> !node.equals(newcomer)).toList();
@@ -109,7 +109,7 @@ class DynamoPaperTest {
     void branchedVersionsAreKept() {
         cluster.cluster.observe(new ClusterObserver() {});
         put(0, cart, "v1", null);
-        Siblings seen = ((ReadOutcome.Several) cluster.get(0, cart, 2, Mode.SLOPPY)).held();
+        Siblings seen = ((ReadOutcome.Several) cluster.get(0, cart, 2, QuorumMode.SLOPPY)).held();
         put(1, cart, "v2", seen.context());
         put(2, cart, "v3", seen.context());
         cluster.run(1_000);
@@ -137,7 +137,7 @@ class DynamoPaperTest {
     @Test
     @DisplayName("4.5 a read repairs the replicas that returned a stale version")
     void aReadRepairsStaleReplicas() {
-        cluster = cluster(Shape.Comparison.NEVER);
+        cluster = cluster(ClusterSpec.Comparison.NEVER);
         cluster.cluster.nodes.forEach(node -> node.node().hints().setPaused(true));
         int stale = nodes.getFirst();
         kill(stale, 2_000);
@@ -177,9 +177,9 @@ class DynamoPaperTest {
     @Test
     @DisplayName("4.8, 4.9 a node that is added hears of its keys, and gets them from their owners")
     void aNodeThatIsAddedGetsItsKeys() {
-        cluster = new SimScript(5, 1, 3, 2, 2, Shape.Comparison.ALWAYS, SyncMode.ALWAYS);
+        cluster = new SimScript(5, 1, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
         cluster.cluster.observe(new ClusterObserver() {});
-        List<Key> keys = IntStream.range(0, 40).mapToObj(Shape::key).toList();
+        List<Key> keys = IntStream.range(0, 40).mapToObj(ClusterSpec::key).toList();
         keys.forEach(one -> put(0, one, "v", null));
         cluster.cluster.operator.wish(0b11111);
         SimNode added = cluster.node(4);
@@ -210,7 +210,7 @@ class DynamoPaperTest {
 
     private boolean seesUp(int node, int other) {
         return cluster.node(node).node().status().failureDetector().peers().stream()
-                .filter(peer -> peer.id().equals(Shape.id(other)))
+                .filter(peer -> peer.id().equals(ClusterSpec.id(other)))
                 .anyMatch(peer -> peer.liveness() == Liveness.UP);
     }
 }

@@ -2,13 +2,13 @@ package dev.minidynamo.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.teaching.simulator.Scenario;
-import dev.minidynamo.teaching.simulator.Scenarios;
-import dev.minidynamo.teaching.simulator.Step;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.teaching.simulator.PlanQueries;
+import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.simulation.mutants.SiblingMutants;
-import dev.minidynamo.teaching.simulator.generator.ScenarioGenerator;
+import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -48,35 +48,35 @@ class SiblingSimulationTest {
      * Generates a scenario for keys that keep siblings. In every second one, disks and links have
      * different speeds. In every tenth one, a key gets more values than it may have.
      */
-    public static Scenario scenario(long seed) {
-        Scenario drawn = seed % 2 == 0 ? withSpeeds(seed) : ScenarioGenerator.of(seed, FAULTS);
+    public static SimulationPlan scenario(long seed) {
+        SimulationPlan drawn = seed % 2 == 0 ? withSpeeds(seed) : PlanGenerator.of(seed, FAULTS);
         return seed % 10 == 3 ? filled(drawn) : drawn;
     }
 
     /** With all faults but OTHER_RING, and so with changes of the ring. */
-    private static Scenario withSpeeds(long seed) {
-        long odd = ScenarioGenerator.SPEEDS + seed + 1; // every eighth seed syncs late
-        Scenario all = ScenarioGenerator.of(odd);
-        return new Scenario(
+    private static SimulationPlan withSpeeds(long seed) {
+        long odd = PlanGenerator.SPEEDS + seed + 1; // every eighth seed syncs late
+        SimulationPlan all = PlanGenerator.of(odd);
+        return new SimulationPlan(
                 odd,
                 all.shape(),
                 all.steps().stream()
                         .filter(step ->
-                                !(step instanceof Step.Fault fault)
+                                !(step instanceof PlanStep.Fault fault)
                                         || FAULTS.contains(fault.kind()))
                         .toList());
     }
 
     /** Adds many writes to one key by clients that have not read it. */
-    private static Scenario filled(Scenario scenario) {
-        List<Step> steps = new ArrayList<>(scenario.steps());
+    private static SimulationPlan filled(SimulationPlan scenario) {
+        List<PlanStep> steps = new ArrayList<>(scenario.steps());
         int nodes = scenario.shape().nodes();
         for (int i = 0; i < 300; i++) {
             int id = 300_000 + 3 * i; // SiblingHistory writes these without a read
             long at = 300 + 10L * i;
-            steps.add(new Step.Request(at, id, Step.Verb.PUT, i % nodes, 0, false, 0, 12, 0, 0));
+            steps.add(new PlanStep.Request(at, id, PlanStep.Verb.PUT, i % nodes, 0, false, 0, 12, 0, 0));
         }
-        return new Scenario(scenario.seed(), scenario.shape(), steps);
+        return new SimulationPlan(scenario.seed(), scenario.shape(), steps);
     }
 
     @Test
@@ -87,7 +87,7 @@ class SiblingSimulationTest {
         LongStream.range(FIRST, FIRST + SEEDS)
                 .parallel()
                 .mapToObj(
-                        seed -> SiblingSimulation.run(scenario(seed), Blueprint.PRODUCTION, false))
+                        seed -> SiblingSimulation.run(scenario(seed), NodeFactory.PRODUCTION, false))
                 .forEach(verdict -> {
                     siblings.addAndGet(verdict.siblings());
                     if (verdict.violation() != null) {
@@ -103,18 +103,18 @@ class SiblingSimulationTest {
     @Test
     @DisplayName("P3: a node that holds an old write of a cart becomes ready beside a newer cart")
     void anOldHintBesideANewerCartKeepsNoNodeFromAnswering() {
-        Scenario scenario = scenario(243);
-        assertThat(SiblingSimulation.run(scenario, Blueprint.PRODUCTION, false).violation())
+        SimulationPlan scenario = scenario(243);
+        assertThat(SiblingSimulation.run(scenario, NodeFactory.PRODUCTION, false).violation())
                 .isNull();
     }
 
     @Test
     @EnabledIfSystemProperty(named = "dynamo.siblings.seed", matches = "\\d+")
     void oneSeedIsReplayed() {
-        Scenario scenario = scenario(Long.getLong("dynamo.siblings.seed"));
+        SimulationPlan scenario = scenario(Long.getLong("dynamo.siblings.seed"));
         SiblingSimulation.Verdict verdict =
-                SiblingSimulation.run(scenario, Blueprint.PRODUCTION, true);
-        System.out.println(Scenarios.describe(scenario));
+                SiblingSimulation.run(scenario, NodeFactory.PRODUCTION, true);
+        System.out.println(PlanQueries.describe(scenario));
         verdict.lines().forEach(System.out::println);
         assertThat(verdict.violation()).isNull();
     }

@@ -2,11 +2,11 @@ package dev.minidynamo.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.teaching.simulator.Scenario;
-import dev.minidynamo.teaching.simulator.Scenarios;
-import dev.minidynamo.teaching.simulator.generator.ScenarioGenerator;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.teaching.simulator.PlanQueries;
+import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -24,7 +24,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.LongStream;
-import dev.minidynamo.simulation.support.Campaign;
+import dev.minidynamo.simulation.support.SeedRunner;
 import dev.minidynamo.simulation.support.Simulation;
 
 /**
@@ -72,14 +72,14 @@ class SimulationTest {
         return seeds;
     }
 
-    private static void passes(Campaign.Result result) {
+    private static void passes(SeedRunner.Result result) {
         assertThat(result.failures()).as(result.toString()).isEmpty();
     }
 
     /** Runs seeds of one theme, which begin after {@code theme}. */
     private static void passesFrom(long theme) {
         passes(
-                new Campaign(ScenarioGenerator::of, Blueprint.PRODUCTION, MOST_FAILURES)
+                new SeedRunner(PlanGenerator::of, NodeFactory.PRODUCTION, MOST_FAILURES)
                         .run(seeds(theme + FIRST, OF_A_THEME)));
     }
 
@@ -87,7 +87,7 @@ class SimulationTest {
     @DisplayName("P1 to P13: a cluster under random faults keeps its promises")
     void aClusterUnderRandomFaultsKeepsItsPromises() {
         passes(
-                new Campaign(ScenarioGenerator::of, Blueprint.PRODUCTION, MOST_FAILURES)
+                new SeedRunner(PlanGenerator::of, NodeFactory.PRODUCTION, MOST_FAILURES)
                         .run(seedsOfARun()));
     }
 
@@ -97,9 +97,9 @@ class SimulationTest {
         EnumSet<FaultKind> losses =
                 EnumSet.of(FaultKind.LOSS, FaultKind.DUPLICATE, FaultKind.SLOW_LINK);
         passes(
-                new Campaign(
-                                seed -> ScenarioGenerator.of(seed, losses),
-                                Blueprint.PRODUCTION,
+                new SeedRunner(
+                                seed -> PlanGenerator.of(seed, losses),
+                                NodeFactory.PRODUCTION,
                                 MOST_FAILURES)
                         .run(seeds(1_000_000, OF_A_THEME)));
     }
@@ -107,25 +107,25 @@ class SimulationTest {
     @Test
     @DisplayName("P1 to P13: nodes join and leave under random faults")
     void nodesJoinAndLeaveUnderRandomFaults() {
-        passesFrom(ScenarioGenerator.MEMBERS);
+        passesFrom(PlanGenerator.MEMBERS);
     }
 
     @Test
     @DisplayName("P1 to P13: nodes restart with another nodes.json under random faults")
     void nodesRestartWithAnotherFile() {
-        passesFrom(ScenarioGenerator.FILES);
+        passesFrom(PlanGenerator.FILES);
     }
 
     @Test
     @DisplayName("P1 to P13: nodes are restored from backups older than the grace")
     void nodesAreRestoredFromOldBackups() {
-        passesFrom(ScenarioGenerator.BACKUPS);
+        passesFrom(PlanGenerator.BACKUPS);
     }
 
     @Test
     @DisplayName("P1 to P13: disks and links of very different speeds under random faults")
     void disksAndLinksHaveDifferentSpeeds() {
-        passesFrom(ScenarioGenerator.SPEEDS);
+        passesFrom(PlanGenerator.SPEEDS);
     }
 
     /** Runs a few seeds, and prints the hash over the trace of each. */
@@ -135,7 +135,7 @@ class SimulationTest {
 
         private static List<String> of(long first) {
             return seeds(first, 20).stream()
-                    .map(ScenarioGenerator::of)
+                    .map(PlanGenerator::of)
                     .map(scenario -> scenario.seed() + ": " + Simulation.run(scenario).traceHash())
                     .toList();
         }
@@ -168,9 +168,9 @@ class SimulationTest {
     @Test
     @EnabledIfSystemProperty(named = "dynamo.seed", matches = "\\d+")
     void oneSeedIsReplayed() {
-        Scenario scenario = ScenarioGenerator.of(Long.getLong("dynamo.seed"));
-        Simulation.Verdict verdict = Simulation.run(scenario, Blueprint.PRODUCTION, true);
-        System.out.println(Scenarios.describe(scenario));
+        SimulationPlan scenario = PlanGenerator.of(Long.getLong("dynamo.seed"));
+        Simulation.Verdict verdict = Simulation.run(scenario, NodeFactory.PRODUCTION, true);
+        System.out.println(PlanQueries.describe(scenario));
         verdict.lines().forEach(System.out::println);
         assertThat(verdict.violation()).isNull();
     }
@@ -179,7 +179,7 @@ class SimulationTest {
     @Tag("soak")
     void aClusterUnderRandomFaultsKeepsItsPromisesForLong() {
         passes(
-                new Campaign(ScenarioGenerator::of, Blueprint.PRODUCTION, MOST_FAILURES)
+                new SeedRunner(PlanGenerator::of, NodeFactory.PRODUCTION, MOST_FAILURES)
                         .run(seeds(10_000_000, Long.getLong("dynamo.soak.seeds", 100_000))));
     }
 }

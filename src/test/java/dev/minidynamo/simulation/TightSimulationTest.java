@@ -2,11 +2,11 @@ package dev.minidynamo.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.teaching.simulator.Blueprint;
-import dev.minidynamo.teaching.simulator.Scenario;
+import dev.minidynamo.teaching.simulator.NodeFactory;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
 import dev.minidynamo.simulation.mutants.SiblingMutants;
-import dev.minidynamo.teaching.simulator.generator.ScenarioGenerator;
-import dev.minidynamo.teaching.simulator.generator.TightScenarios;
+import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
+import dev.minidynamo.teaching.simulator.generator.TightPlanGenerator;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -20,12 +20,12 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import dev.minidynamo.simulation.invariants.Violation;
+import dev.minidynamo.simulation.invariants.InvariantViolation;
 import dev.minidynamo.simulation.support.SiblingSimulation;
 import dev.minidynamo.simulation.support.Simulation;
 
 /**
- * Runs the {@link TightScenarios}, each with ordinary keys and with keys that keep siblings. {@code
+ * Runs the {@link TightPlanGenerator}, each with ordinary keys and with keys that keep siblings. {@code
  * -Ddynamo.tight.seeds=N} runs N seeds.
  */
 @DisplayName("Copying takes long, and carts reach their limits")
@@ -40,27 +40,27 @@ class TightSimulationTest {
     /** Within how many seeds a planted bug must be caught. */
     private static final int MAX_SEEDS_TO_CATCH = 60;
 
-    private static Stream<Scenario> scenarios(int from, int to) {
+    private static Stream<SimulationPlan> scenarios(int from, int to) {
         return LongStream.range(from, to)
-                .mapToObj(i -> ScenarioGenerator.of(TightScenarios.FIRST_SEED + i));
+                .mapToObj(i -> PlanGenerator.of(TightPlanGenerator.FIRST_SEED + i));
     }
 
-    private static Violation withOrdinaryKeys(Scenario scenario, Blueprint nodes) {
+    private static InvariantViolation withOrdinaryKeys(SimulationPlan scenario, NodeFactory nodes) {
         return Simulation.run(scenario, nodes, false).violation();
     }
 
-    private static Violation withSiblings(Scenario scenario, Blueprint nodes) {
+    private static InvariantViolation withSiblings(SimulationPlan scenario, NodeFactory nodes) {
         return SiblingSimulation.run(scenario, nodes, false).violation();
     }
 
-    private static void allPass(Stream<Scenario> scenarios) {
+    private static void allPass(Stream<SimulationPlan> scenarios) {
         Stream<String> failures =
                 scenarios
                         .parallel()
                         .flatMap(one ->
                                 Stream.of(
-                                                withOrdinaryKeys(one, Blueprint.PRODUCTION),
-                                                withSiblings(one, Blueprint.PRODUCTION))
+                                                withOrdinaryKeys(one, NodeFactory.PRODUCTION),
+                                                withSiblings(one, NodeFactory.PRODUCTION))
                                         .filter(Objects::nonNull)
                                         .map(violation ->
                                                 one.seed() + ": " + violation.getMessage()));
@@ -94,14 +94,14 @@ class TightSimulationTest {
                 .isEqualTo("S5");
     }
 
-    private static Violation firstViolation(
-            SiblingMutants.Mutant mutant, BiFunction<Scenario, Blueprint, Violation> run) {
-        for (Scenario scenario : scenarios(0, MAX_SEEDS_TO_CATCH).toList()) {
-            Violation found = run.apply(scenario, mutant.blueprint());
+    private static InvariantViolation firstViolation(
+            SiblingMutants.Mutant mutant, BiFunction<SimulationPlan, NodeFactory, InvariantViolation> run) {
+        for (SimulationPlan scenario : scenarios(0, MAX_SEEDS_TO_CATCH).toList()) {
+            InvariantViolation found = run.apply(scenario, mutant.blueprint());
             if (found != null) {
                 System.out.println(
                         scenario.seed() + " catches \"" + mutant + "\": " + found.getMessage());
-                assertThat(run.apply(scenario, Blueprint.PRODUCTION)).isNull();
+                assertThat(run.apply(scenario, NodeFactory.PRODUCTION)).isNull();
                 return found;
             }
         }

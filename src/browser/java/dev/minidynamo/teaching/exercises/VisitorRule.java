@@ -1,17 +1,17 @@
 package dev.minidynamo.teaching.exercises;
 
-import dev.minidynamo.browser.Json;
+import dev.minidynamo.browser.RecordJsonWriter;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.teaching.recording.VersionBook;
+import dev.minidynamo.teaching.recording.VersionTable;
 import dev.minidynamo.teaching.simulator.SimClock;
 
 import org.teavm.jso.JSFunctor;
 import org.teavm.jso.JSObject;
 
 import java.util.List;
-import dev.minidynamo.teaching.lessons.Act;
+import dev.minidynamo.teaching.lessons.Intervention;
 
 /**
  * The rule of the store that a visitor of the lessons has replaced with a JavaScript function, if
@@ -54,7 +54,7 @@ public final class VisitorRule {
     private VisitorRule() {}
 
     /**
-     * Replaces the rule with this {@link Rule#address} until the next call. If the address is
+     * Replaces the rule with this {@link RuleExercise#address} until the next call. If the address is
      * empty, all rules are the store's own.
      */
     public static void follow(String address, Function rule) {
@@ -62,12 +62,12 @@ public final class VisitorRule {
         function = rule;
     }
 
-    public static boolean replaces(Rule rule) {
+    public static boolean replaces(RuleExercise rule) {
         return rule.address().equals(replaced);
     }
 
     private static String decide(Object facts) {
-        return function.decide(Json.of(facts));
+        return function.decide(RecordJsonWriter.of(facts));
     }
 
     public static boolean keepsFirst(Cell a, Cell b) {
@@ -78,7 +78,7 @@ public final class VisitorRule {
         Version version = cell.version();
         long since = version.timestamp() - Version.timestampOf(SimClock.START_MILLIS);
         return new VersionFacts(
-                VersionBook.label(cell),
+                VersionTable.label(cell),
                 cell.valueBytes(),
                 since / (double) Version.timestampOf(1),
                 version.writer().value(),
@@ -99,16 +99,16 @@ public final class VisitorRule {
      * @param all the values of both carts
      */
     public static List<Cell.Live> remaining(Siblings a, Siblings b, List<Cell.Live> all) {
-        List<String> kept = Act.split(decide(List.of(facts(a, all), facts(b, all))), ",");
-        return all.stream().filter(value -> kept.contains(VersionBook.label(value))).toList();
+        List<String> kept = Intervention.split(decide(List.of(facts(a, all), facts(b, all))), ",");
+        return all.stream().filter(value -> kept.contains(VersionTable.label(value))).toList();
     }
 
     private static Cart facts(Siblings cart, List<Cell.Live> all) {
         return new Cart(
-                cart.values().stream().map(VersionBook::label).toList(),
+                cart.values().stream().map(VersionTable::label).toList(),
                 all.stream()
                         .filter(value -> cart.hasSeen(value.version()))
-                        .map(VersionBook::label)
+                        .map(VersionTable::label)
                         .toList());
     }
 }

@@ -43,16 +43,16 @@ public class LogAppendBenchmark {
     public int waiting;
 
     private Path directory;
-    private RealRig rig;
+    private RealStoreFixture rig;
     private long timestamp = NOW;
 
     /** Opens an empty store. */
     @Setup(Level.Trial)
     public void open() throws IOException {
         directory = Files.createTempDirectory("mini-dynamo-jmh-");
-        StoreOptions options = StoreOptions.defaults("benchmark", RealRig.NODE);
+        StoreOptions options = StoreOptions.defaults("benchmark", RealStoreFixture.NODE);
         rig =
-                new RealRig(
+                new RealStoreFixture(
                         directory,
                         options.withLog(options.log().withSync(SyncMode.ALWAYS)),
                         why -> {
@@ -82,6 +82,6 @@ public class LogAppendBenchmark {
     @OperationsPerInvocation(WRITES)
     public long append() {
         timestamp += WRITES;
-        return rig.write(WRITES, waiting, number -> RealRig.cell(number, timestamp + number));
+        return rig.write(WRITES, waiting, number -> RealStoreFixture.cell(number, timestamp + number));
     }
 }

@@ -85,7 +85,7 @@ final class LoadClient extends Thread {
 
     private boolean operate() {
         long due = run.pace.next();
-        if (due == Pace.NOT_YET) {
+        if (due == RequestPacer.NOT_YET) {
             return true;
         }
         Operation operation = options.workload.next(random);

@@ -1,6 +1,6 @@
 package dev.minidynamo.cli.bench;
 
-import dev.minidynamo.server.config.StartRefused;
+import dev.minidynamo.server.config.CommandException;
 
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
@@ -39,9 +39,9 @@ public final class LoadRun {
         STOP
     }
 
-    private final Zipfian popularity;
+    private final ZipfianDistribution popularity;
     private final AtomicLong inserted;
-    final Pace pace;
+    final RequestPacer pace;
     final BenchOptions options;
     final List<URI> targets;
 
@@ -65,9 +65,9 @@ public final class LoadRun {
         this.options = options;
         this.targets = targets;
         this.progress = progress;
-        this.popularity = new Zipfian(options.keys);
+        this.popularity = new ZipfianDistribution(options.keys);
         this.inserted = new AtomicLong(options.keys);
-        this.pace = new Pace(options.rate);
+        this.pace = new RequestPacer(options.rate);
     }
 
     Phase phase() {
@@ -155,8 +155,8 @@ public final class LoadRun {
 
     private static void requireKnown(URI target) {
         if (new InetSocketAddress(target.getHost(), 0).isUnresolved()) {
-            throw new StartRefused(
-                    StartRefused.UNAVAILABLE, "the host of " + target + " is unknown.");
+            throw new CommandException(
+                    CommandException.UNAVAILABLE, "the host of " + target + " is unknown.");
         }
     }
 
@@ -174,8 +174,8 @@ public final class LoadRun {
             phase = Phase.STOP;
         }
         if (refusal != null) {
-            throw new StartRefused(
-                    StartRefused.UNAVAILABLE, "the keys could not be stored: " + refusal + ".");
+            throw new CommandException(
+                    CommandException.UNAVAILABLE, "the keys could not be stored: " + refusal + ".");
         }
     }
 

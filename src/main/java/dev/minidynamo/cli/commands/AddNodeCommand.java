@@ -1,9 +1,9 @@
 package dev.minidynamo.cli.commands;
 
-import dev.minidynamo.client.NodeHttp;
+import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.RingReport;
-import dev.minidynamo.dashboard.console.TypedKey;
-import dev.minidynamo.server.config.StartRefused;
+import dev.minidynamo.dashboard.console.KeyText;
+import dev.minidynamo.server.config.CommandException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -65,12 +65,12 @@ final class AddNodeCommand extends RingCommand {
         if (address == null) {
             requireSameCluster();
         }
-        Client client = client();
+        FailoverClient client = client();
         if (dryRun && address == null) { // the plan does not depend on the address
             String name = id.isEmpty() ? "n" + (members(client).size() + 1) : id;
             return plan(add(client, name, name + ":1"));
         }
-        Client.Answer answer =
+        FailoverClient.ServerResponse answer =
                 address == null ? started() : add(client, name(client, address), address);
         if (dryRun) {
             return plan(answer);
@@ -92,12 +92,12 @@ final class AddNodeCommand extends RingCommand {
      */
     private void requireSameCluster() {
         if (!dryRun && isGiven("--url") && !isGiven("--dashboard")) {
-            throw new StartRefused(
+            throw new CommandException(
                     "--url is given without --dashboard; add --dashboard=URL, the dashboard of the"
                             + " same cluster, which starts the node.");
         }
         if (dryRun && isGiven("--dashboard") && !isGiven("--url")) {
-            throw new StartRefused(
+            throw new CommandException(
                     "--dry-run asks a node, not the dashboard; add --url=URL, a node of the same"
                             + " cluster.");
         }
@@ -107,32 +107,32 @@ final class AddNodeCommand extends RingCommand {
      * Returns a client for the nodes that the dashboard lists in its answer. Older dashboards list
      * none; the client then uses the default nodes.
      */
-    private Client nodesOf(Client.Answer answer) {
+    private FailoverClient nodesOf(FailoverClient.ServerResponse answer) {
         List<String> urls =
                 answer.json()
                         .path("addresses")
                         .valueStream()
-                        .map(node -> Client.beside(answer.url(), node.asString()))
+                        .map(node -> FailoverClient.beside(answer.url(), node.asString()))
                         .toList();
-        return urls.isEmpty() ? client() : new Client(urls, nodes.timeout, secret.token());
+        return urls.isEmpty() ? client() : new FailoverClient(urls, nodes.timeout, secret.token());
     }
 
-    private Client.Answer add(Client client, String name, String at) {
+    private FailoverClient.ServerResponse add(FailoverClient client, String name, String at) {
         Map<String, String> node = Map.of("id", name, "addr", at, "zone", zone);
-        NodeHttp.Body body =
-                new NodeHttp.Body("application/json", JsonMapper.shared().writeValueAsBytes(node));
+        NodeClient.Body body =
+                new NodeClient.Body("application/json", JsonMapper.shared().writeValueAsBytes(node));
         String path = RING + "/nodes" + (dryRun ? "?dry-run=true" : "");
-        return client.send(new Client.Call("POST", path, body, null));
+        return client.send(new FailoverClient.Call("POST", path, body, null));
     }
 
     /** Returns the given name, or else asks the node at {@code at} for its name. */
-    private String name(Client client, String at) {
+    private String name(FailoverClient client, String at) {
         if (!id.isEmpty()) {
             return id;
         }
         try {
-            String url = Client.beside(client.urls().getFirst(), at);
-            Client.Answer answer = client.sendTo(url, Client.Call.of("GET", "/debug/ring"));
+            String url = FailoverClient.beside(client.urls().getFirst(), at);
+            FailoverClient.ServerResponse answer = client.sendTo(url, FailoverClient.Call.of("GET", "/debug/ring"));
             RingReport ring = answer.ok() ? answer.as(RingReport.class) : null;
             if (ring != null && ring.self() != null) {
                 return ring.self().value();
@@ -140,19 +140,19 @@ final class AddNodeCommand extends RingCommand {
         } catch (IOException e) {
             // The exception below reports that the name is unknown.
         }
-        throw new StartRefused(
+        throw new CommandException(
                 "the node at %1$s did not report its name; give the name too, such as: nodes add n4 --addr=%1$s."
                         .formatted(at));
     }
 
-    private Client.Answer started() {
-        String field = id.isEmpty() ? "" : "?id=" + TypedKey.encode(id);
+    private FailoverClient.ServerResponse started() {
+        String field = id.isEmpty() ? "" : "?id=" + KeyText.encode(id);
         try {
-            return new Client(List.of(dashboard), START, secret.token())
-                    .send(Client.Call.of("POST", "/control/nodes" + field));
-        } catch (StartRefused unreachable) {
+            return new FailoverClient(List.of(dashboard), START, secret.token())
+                    .send(FailoverClient.Call.of("POST", "/control/nodes" + field));
+        } catch (CommandException unreachable) {
             String sentence = unreachable.sentence();
-            throw new StartRefused(
+            throw new CommandException(
                     unreachable.exitStatus(),
                     sentence.substring(0, sentence.length() - 1)
                             + "; without a dashboard, start the node with --id=n4 --join=HOST:PORT,"

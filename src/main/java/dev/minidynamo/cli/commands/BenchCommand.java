@@ -3,8 +3,8 @@ package dev.minidynamo.cli.commands;
 import dev.minidynamo.cli.bench.BenchOptions;
 import dev.minidynamo.cli.bench.BenchResult;
 import dev.minidynamo.cli.bench.LoadRun;
-import dev.minidynamo.cli.bench.Ratios;
-import dev.minidynamo.server.config.StartRefused;
+import dev.minidynamo.cli.bench.ComparisonRatios;
+import dev.minidynamo.server.config.CommandException;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -112,15 +112,15 @@ public final class BenchCommand extends ClientCommand {
         return failed ? FAILED : OK;
     }
 
-    private int remove(Client nodes) throws InterruptedException {
-        Progress progress = Progress.onTerminal();
-        try (InOrder<Client.Answer> deletes = new InOrder<>(done -> progress.keys(++removed))) {
-            KeyList.forEach(
+    private int remove(FailoverClient nodes) throws InterruptedException {
+        ProgressLine progress = ProgressLine.onTerminal();
+        try (OrderedExecutor<FailoverClient.ServerResponse> deletes = new OrderedExecutor<>(done -> progress.keys(++removed))) {
+            KeyLister.forEach(
                     nodes,
                     LoadRun.KEYS,
                     key -> {
                         if (LoadRun.KEY.matcher(key).matches()) {
-                            Client.Call delete = Client.Call.of("DELETE", Client.KEYS + key);
+                            FailoverClient.Call delete = FailoverClient.Call.of("DELETE", FailoverClient.KEYS + key);
                             deletes.begin(key, () -> nodes.sendPatiently(delete));
                         }
                     });
@@ -138,11 +138,11 @@ public final class BenchCommand extends ClientCommand {
         requirePositive("connections", options.connections);
         requirePositive("runs", runs);
         if (!(options.rate >= 0)) {
-            throw StartRefused.value(
+            throw CommandException.value(
                     "rate", String.valueOf(options.rate), "a number, 0 or greater");
         }
         if (options.mode != null && !MODES.contains(options.mode)) {
-            throw StartRefused.value("mode", options.mode, "strict or sloppy");
+            throw CommandException.value("mode", options.mode, "strict or sloppy");
         }
         options.timeout = client.timeout;
         options.token = client.token();
@@ -152,13 +152,13 @@ public final class BenchCommand extends ClientCommand {
     private Side side(String name, List<String> urls) {
         List<URI> targets = urls.stream().map(BenchCommand::target).toList();
         if (!urls.isEmpty()) {
-            new Client(urls, ClientOptions.TIMEOUT, client.token()).get("/kv/bench");
+            new FailoverClient(urls, ClientOptions.TIMEOUT, client.token()).get("/kv/bench");
         }
         return new Side(name, targets, new ArrayList<>());
     }
 
     private void compare(List<BenchResult> ours, List<BenchResult> theirs) {
-        Ratios ratios = Ratios.of(ours, theirs);
+        ComparisonRatios ratios = ComparisonRatios.of(ours, theirs);
         json(
                 object().putPOJO("ours", ours.stream().map(this::report).toList())
                         .putPOJO("peer", theirs.stream().map(this::report).toList())
@@ -170,7 +170,7 @@ public final class BenchCommand extends ClientCommand {
 
     private BenchResult measure(String name, List<URI> targets, boolean load)
             throws InterruptedException {
-        Progress progress = Progress.onTerminal();
+        ProgressLine progress = ProgressLine.onTerminal();
         try {
             return new LoadRun(options, targets, (text, done) -> progress.bar(done, name + text))
                     .run(load);
@@ -248,9 +248,9 @@ public final class BenchCommand extends ClientCommand {
     }
 
     private static URI target(String url) {
-        URI target = Client.url(url);
+        URI target = FailoverClient.url(url);
         if (target.getScheme().equals("https")) {
-            throw new StartRefused(
+            throw new CommandException(
                     "url is \""
                             + url
                             + "\"; bench speaks HTTP in the clear only, so that it measures the"
@@ -261,7 +261,7 @@ public final class BenchCommand extends ClientCommand {
 
     private static void requirePositive(String name, int value) {
         if (value < 1) {
-            throw StartRefused.value(name, String.valueOf(value), "a whole number from 1");
+            throw CommandException.value(name, String.valueOf(value), "a whole number from 1");
         }
     }
 }

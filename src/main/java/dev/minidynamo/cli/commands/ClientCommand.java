@@ -1,6 +1,6 @@
 package dev.minidynamo.cli.commands;
 
-import dev.minidynamo.server.config.StartRefused;
+import dev.minidynamo.server.config.CommandException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +51,7 @@ abstract class ClientCommand implements Callable<Integer> {
             int status = run();
             requireWritten(out());
             return status;
-        } catch (StartRefused refused) {
+        } catch (CommandException refused) {
             json(Map.of("problem", Map.of("detail", refused.sentence())));
             throw refused;
         }
@@ -63,7 +63,7 @@ abstract class ClientCommand implements Callable<Integer> {
      */
     static void requireWritten(PrintWriter out) {
         if (out.checkError() || System.out.checkError()) {
-            throw new StartRefused(FAILED, "the standard output could not be written.");
+            throw new CommandException(FAILED, "the standard output could not be written.");
         }
     }
 
@@ -110,8 +110,8 @@ abstract class ClientCommand implements Callable<Integer> {
     }
 
     /** Reports a server's error answer, and returns the exit status. */
-    final int refused(Client.Answer answer) {
-        StartRefused refusal = answer.refusal();
+    final int refused(FailoverClient.ServerResponse answer) {
+        CommandException refusal = answer.refusal();
         if (json) {
             ObjectNode failure = object().put("url", answer.url()).put("status", answer.status());
             json(failure.set("problem", answer.json()));

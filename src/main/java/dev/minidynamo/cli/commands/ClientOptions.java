@@ -47,8 +47,8 @@ class ClientOptions {
             return orVariable(given, "DYNAMO_API_TOKEN");
         }
 
-        Client client() {
-            return new Client(urls, timeout, token());
+        FailoverClient client() {
+            return new FailoverClient(urls, timeout, token());
         }
     }
 

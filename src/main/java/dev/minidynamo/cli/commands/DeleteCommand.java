@@ -26,7 +26,7 @@ public final class DeleteCommand extends KeyCommand {
     @Override
     int run() {
         String path = path(parameter("w", w));
-        Client.Call call = new Client.Call("DELETE", path, null, context);
+        FailoverClient.Call call = new FailoverClient.Call("DELETE", path, null, context);
         return tell(send(call), "deleted");
     }
 }

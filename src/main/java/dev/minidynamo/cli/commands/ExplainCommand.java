@@ -19,7 +19,7 @@ public final class ExplainCommand extends KeyCommand {
 
     @Override
     int run() {
-        Client.Answer answer = send(Client.Call.of("GET", path("&explain=true")));
+        FailoverClient.ServerResponse answer = send(FailoverClient.Call.of("GET", path("&explain=true")));
         JsonNode told = answer.json();
         if (!told.has("replicas")) {
             return refused(answer);
@@ -41,7 +41,7 @@ public final class ExplainCommand extends KeyCommand {
         } else if (value.isArray()) {
             list(name, value, indent);
         } else {
-            line(indent + name + ": " + Client.scalar(value));
+            line(indent + name + ": " + FailoverClient.scalar(value));
         }
     }
 
@@ -50,7 +50,7 @@ public final class ExplainCommand extends KeyCommand {
         boolean plain = true;
         for (JsonNode item : array) {
             plain = plain && item.isValueNode();
-            words.add(item.isValueNode() ? Client.scalar(item) : inline(item));
+            words.add(item.isValueNode() ? FailoverClient.scalar(item) : inline(item));
         }
         if (plain) {
             line(indent + name + ": " + (words.isEmpty() ? "none" : String.join(", ", words)));
@@ -67,7 +67,7 @@ public final class ExplainCommand extends KeyCommand {
                     JsonNode value = field.getValue();
                     boolean telling = !value.isNull() && !value.toString().equals("[]");
                     if (telling) {
-                        words.add(field.getKey() + "=" + Client.scalar(value));
+                        words.add(field.getKey() + "=" + FailoverClient.scalar(value));
                     }
                 });
         return String.join("  ", words);

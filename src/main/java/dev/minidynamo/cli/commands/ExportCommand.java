@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 
-/** {@code export}: writes every key and its value as a {@link KeyLine}. */
+/** {@code export}: writes every key and its value as a {@link ExportRecord}. */
 @Command(
         name = "export",
         mixinStandardHelpOptions = true,
@@ -36,14 +36,14 @@ public final class ExportCommand implements Callable<Integer> {
 
     @Spec private @Nullable CommandSpec spec;
 
-    private final Progress progress = Progress.onTerminal();
+    private final ProgressLine progress = ProgressLine.onTerminal();
     private long written;
 
     @Override
     public Integer call() throws InterruptedException {
-        Client nodes = client.client();
-        try (InOrder<@Nullable KeyLine> lines = new InOrder<>(this::write)) {
-            KeyList.forEach(nodes, prefix, key -> lines.begin(key, () -> read(nodes, key)));
+        FailoverClient nodes = client.client();
+        try (OrderedExecutor<@Nullable ExportRecord> lines = new OrderedExecutor<>(this::write)) {
+            KeyLister.forEach(nodes, prefix, key -> lines.begin(key, () -> read(nodes, key)));
             lines.finish();
         }
         requireWritten();
@@ -61,12 +61,12 @@ public final class ExportCommand implements Callable<Integer> {
     }
 
     /** Reads a key; returns null if it no longer exists. */
-    private static @Nullable KeyLine read(Client nodes, String key) throws InterruptedException {
-        Client.Answer answer = nodes.sendPatiently(Client.Call.of("GET", Client.KEYS + key));
-        return answer.status() == Client.NOT_FOUND ? null : KeyLine.of(key, answer);
+    private static @Nullable ExportRecord read(FailoverClient nodes, String key) throws InterruptedException {
+        FailoverClient.ServerResponse answer = nodes.sendPatiently(FailoverClient.Call.of("GET", FailoverClient.KEYS + key));
+        return answer.status() == FailoverClient.NOT_FOUND ? null : ExportRecord.of(key, answer);
     }
 
-    private void write(@Nullable KeyLine line) {
+    private void write(@Nullable ExportRecord line) {
         if (line != null) {
             String text = ClientCommand.forOutput().writeValueAsString(line) + "\n";
             System.out.writeBytes(text.getBytes(StandardCharsets.UTF_8));

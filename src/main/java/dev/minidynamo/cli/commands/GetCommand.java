@@ -28,15 +28,15 @@ public final class GetCommand extends KeyCommand {
 
     @Override
     int run() throws IOException {
-        Client.Answer answer = send(Client.Call.of("GET", path(parameter("r", r))));
-        if (answer.status() == Client.NOT_FOUND) {
+        FailoverClient.ServerResponse answer = send(FailoverClient.Call.of("GET", path(parameter("r", r))));
+        if (answer.status() == FailoverClient.NOT_FOUND) {
             json(Map.of("found", false));
             if (!json) {
                 error("the key \"" + key + "\" does not exist.");
             }
             return FAILED;
         }
-        if (answer.status() == Client.SEVERAL) {
+        if (answer.status() == FailoverClient.SEVERAL) {
             return several(answer);
         }
         if (!answer.ok()) {
@@ -50,9 +50,9 @@ public final class GetCommand extends KeyCommand {
         return OK;
     }
 
-    private int several(Client.Answer answer) {
+    private int several(FailoverClient.ServerResponse answer) {
         JsonNode values = answer.json().path("values");
-        String context = answer.header(Client.CONTEXT);
+        String context = answer.header(FailoverClient.CONTEXT);
         ObjectNode facts = object().put("found", true).put("url", answer.url());
         json(facts.set("values", values).put("context", context));
         for (JsonNode value : values) {
@@ -67,15 +67,15 @@ public final class GetCommand extends KeyCommand {
         return OK;
     }
 
-    private static ObjectNode facts(Client.Answer answer) {
+    private static ObjectNode facts(FailoverClient.ServerResponse answer) {
         ObjectNode facts =
                 object().put("found", true)
                         .put("url", answer.url())
                         .put("version", answer.header("ETag"))
                         .put("contentType", answer.header("Content-Type"))
                         .put("consistency", answer.header("Dynamo-Consistency"))
-                        .put("replicas", answer.header(Client.REPLICAS));
-        String context = answer.header(Client.CONTEXT);
+                        .put("replicas", answer.header(FailoverClient.REPLICAS));
+        String context = answer.header(FailoverClient.CONTEXT);
         return (context == null ? facts : facts.put("context", context))
                 .put("valueBase64", answer.bytes());
     }

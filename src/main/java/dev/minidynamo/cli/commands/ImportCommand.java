@@ -1,6 +1,6 @@
 package dev.minidynamo.cli.commands;
 
-import dev.minidynamo.server.config.StartRefused;
+import dev.minidynamo.server.config.CommandException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +19,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** {@code import}: stores every {@link KeyLine} of a file that {@code export} wrote. */
+/** {@code import}: stores every {@link ExportRecord} of a file that {@code export} wrote. */
 @Command(
         name = "import",
         description =
@@ -46,7 +46,7 @@ public final class ImportCommand extends ClientCommand {
      */
     private @Nullable List<String> siblings;
 
-    private final Progress progress = Progress.onTerminal();
+    private final ProgressLine progress = ProgressLine.onTerminal();
 
     /** The result of the import for one key. */
     private enum Outcome {
@@ -61,11 +61,11 @@ public final class ImportCommand extends ClientCommand {
     @Override
     int run() throws InterruptedException {
         try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(Path.of(file));
-                InOrder<Outcome> writes = new InOrder<>(this::take)) {
-            store(new KeyLines(in), writes);
+                OrderedExecutor<Outcome> writes = new OrderedExecutor<>(this::take)) {
+            store(new ExportReader(in), writes);
         } catch (IOException e) {
             String what = file.equals("-") ? "the standard input" : file;
-            throw new StartRefused(what + " cannot be read: " + StartRefused.cause(e) + ".");
+            throw new CommandException(what + " cannot be read: " + CommandException.cause(e) + ".");
         }
         progress.clear();
         long stored = number(Outcome.STORED);
@@ -99,13 +99,13 @@ public final class ImportCommand extends ClientCommand {
         }
     }
 
-    private void store(KeyLines lines, InOrder<Outcome> writes)
+    private void store(ExportReader lines, OrderedExecutor<Outcome> writes)
             throws IOException, InterruptedException {
-        Client nodes = client.client();
-        KeyLine first = next(lines, writes);
+        FailoverClient nodes = client.client();
+        ExportRecord first = next(lines, writes);
         siblings = first == null ? null : siblings(lines.line());
-        for (KeyLine key = first; key != null; key = next(lines, writes)) {
-            KeyLine line = key;
+        for (ExportRecord key = first; key != null; key = next(lines, writes)) {
+            ExportRecord line = key;
             int at = lines.line();
             writes.begin(key.key() + "/" + key.keyEncoded(), () -> store(nodes, at, line));
         }
@@ -116,11 +116,11 @@ public final class ImportCommand extends ClientCommand {
      * Reads the next key; returns null at the end of the file. If the key cannot be read, waits
      * until all keys before it are stored, and then fails.
      */
-    private static @Nullable KeyLine next(KeyLines lines, InOrder<Outcome> writes)
+    private static @Nullable ExportRecord next(ExportReader lines, OrderedExecutor<Outcome> writes)
             throws IOException, InterruptedException {
         try {
             return lines.next();
-        } catch (StartRefused mistake) {
+        } catch (CommandException mistake) {
             writes.finish();
             throw stopped(lines.line(), mistake);
         } catch (IOException unreadable) {
@@ -129,41 +129,41 @@ public final class ImportCommand extends ClientCommand {
         }
     }
 
-    private static StartRefused stopped(int line, StartRefused why) {
-        return new StartRefused(
+    private static CommandException stopped(int line, CommandException why) {
+        return new CommandException(
                 why.exitStatus(), "stopped at line " + line + ": " + why.sentence());
     }
 
-    private Outcome store(Client nodes, int number, KeyLine line) throws InterruptedException {
+    private Outcome store(FailoverClient nodes, int number, ExportRecord line) throws InterruptedException {
         try {
             return store(nodes, line);
-        } catch (StartRefused refused) {
+        } catch (CommandException refused) {
             throw stopped(number, refused);
         }
     }
 
-    private Outcome store(Client nodes, KeyLine line) throws InterruptedException {
-        List<Client.Call> puts = line.puts(System.currentTimeMillis());
+    private Outcome store(FailoverClient nodes, ExportRecord line) throws InterruptedException {
+        List<FailoverClient.Call> puts = line.puts(System.currentTimeMillis());
         if (puts.isEmpty()) {
             return Outcome.EXPIRED;
         }
-        Client.Call head = Client.Call.of("HEAD", line.path());
-        Client.Call first = puts.getFirst();
+        FailoverClient.Call head = FailoverClient.Call.of("HEAD", line.path());
+        FailoverClient.Call first = puts.getFirst();
         if (missing || siblings == null || line.beginsWithAny(siblings)) {
-            Client.Answer present = nodes.sendPatiently(head);
-            if (missing && present.status() != Client.NOT_FOUND) {
+            FailoverClient.ServerResponse present = nodes.sendPatiently(head);
+            if (missing && present.status() != FailoverClient.NOT_FOUND) {
                 return Outcome.ALREADY_THERE;
             }
             // If the key keeps siblings, the first write replaces the old values, because it has
             // their context. The other writes have no context, so they add values.
-            first = first.replacing(present.header(Client.CONTEXT));
+            first = first.replacing(present.header(FailoverClient.CONTEXT));
         }
         nodes.sendPatiently(first);
-        for (Client.Call put : puts.subList(1, puts.size())) {
+        for (FailoverClient.Call put : puts.subList(1, puts.size())) {
             nodes.sendPatiently(put);
         }
-        if (puts.size() > 1 && nodes.sendPatiently(head).header(Client.CONTEXT) == null) {
-            throw new StartRefused(
+        if (puts.size() > 1 && nodes.sendPatiently(head).header(FailoverClient.CONTEXT) == null) {
+            throw new CommandException(
                     "this cluster keeps only the last of the key's "
                             + puts.size()
                             + " values; to keep all, add a prefix of the key to siblings in"
@@ -173,11 +173,11 @@ public final class ImportCommand extends ClientCommand {
     }
 
     private @Nullable List<String> siblings(int line) {
-        Client.Answer ring;
+        FailoverClient.ServerResponse ring;
         try {
             String secret = new ClientOptions.Secret().token();
-            ring = new Client(client.urls, client.timeout, secret).get("/admin/ring");
-        } catch (StartRefused unreachable) {
+            ring = new FailoverClient(client.urls, client.timeout, secret).get("/admin/ring");
+        } catch (CommandException unreachable) {
             throw stopped(line, unreachable);
         }
         return ring.ok() && ring.json().path("siblings").isArray()

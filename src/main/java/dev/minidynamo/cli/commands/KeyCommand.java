@@ -1,6 +1,6 @@
 package dev.minidynamo.cli.commands;
 
-import dev.minidynamo.dashboard.console.TypedKey;
+import dev.minidynamo.dashboard.console.KeyText;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,7 @@ abstract class KeyCommand extends ClientCommand {
     @Parameters(index = "0", paramLabel = "KEY", description = "The key.")
     String key = "";
 
-    final Client.Answer send(Client.Call call) {
+    final FailoverClient.ServerResponse send(FailoverClient.Call call) {
         return client.client().send(call);
     }
 
@@ -33,20 +33,20 @@ abstract class KeyCommand extends ClientCommand {
      * cannot contain every key.
      */
     final String path(String parameters) {
-        return Client.KEYS + TypedKey.encode(key) + parameters + parameter("mode", mode);
+        return FailoverClient.KEYS + KeyText.encode(key) + parameters + parameter("mode", mode);
     }
 
     /** Returns a query parameter, or an empty text if its flag was not given. */
     static String parameter(String name, @Nullable String value) {
-        return value == null ? "" : "&" + name + "=" + TypedKey.encode(value);
+        return value == null ? "" : "&" + name + "=" + KeyText.encode(value);
     }
 
     /** Reports the result of a write, and returns the exit status. */
-    final int tell(Client.Answer answer, String verb) {
+    final int tell(FailoverClient.ServerResponse answer, String verb) {
         if (!answer.ok()) {
             return refused(answer);
         }
-        String replicas = answer.header(Client.REPLICAS);
+        String replicas = answer.header(FailoverClient.REPLICAS);
         json(
                 object().put("outcome", verb)
                         .put("url", answer.url())

@@ -17,7 +17,7 @@ public final class NodesCommand extends RingCommand {
 
     @Override
     int run() {
-        Client.Answer answer = client().get(RING);
+        FailoverClient.ServerResponse answer = client().get(RING);
         MembersReport ring = answer.as(MembersReport.class);
         if (!answer.ok() || ring == null) {
             return refused(answer);

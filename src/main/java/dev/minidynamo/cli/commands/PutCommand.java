@@ -1,6 +1,6 @@
 package dev.minidynamo.cli.commands;
 
-import dev.minidynamo.server.config.StartRefused;
+import dev.minidynamo.server.config.CommandException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +55,7 @@ public final class PutCommand extends KeyCommand {
     @Override
     int run() {
         String path = path(parameter("w", w) + parameter("ttl", ttl));
-        Client.Call call = Client.Call.put(path, body(), contentType, context);
+        FailoverClient.Call call = FailoverClient.Call.put(path, body(), contentType, context);
         return tell(send(call), "stored");
     }
 
@@ -75,7 +75,7 @@ public final class PutCommand extends KeyCommand {
                 "is longer than " + LONGEST + " bytes, the greatest size that a node accepts");
     }
 
-    private static StartRefused refused(String why) {
-        return new StartRefused("the standard input " + why + ".");
+    private static CommandException refused(String why) {
+        return new CommandException("the standard input " + why + ".");
     }
 }

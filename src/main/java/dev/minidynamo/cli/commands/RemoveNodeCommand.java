@@ -1,7 +1,7 @@
 package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.client.MembersReport;
-import dev.minidynamo.dashboard.console.TypedKey;
+import dev.minidynamo.dashboard.console.KeyText;
 
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +43,7 @@ final class RemoveNodeCommand extends RingCommand {
 
     @Override
     int run() throws InterruptedException {
-        Client client = client();
+        FailoverClient client = client();
         if (dryRun) {
             return plan(remove(client, ids, "&dry-run=true"));
         }
@@ -58,21 +58,21 @@ final class RemoveNodeCommand extends RingCommand {
         return status;
     }
 
-    private Client.Answer remove(Client client, List<String> members, String more) {
-        String names = members.stream().map(TypedKey::encode).collect(Collectors.joining(","));
+    private FailoverClient.ServerResponse remove(FailoverClient client, List<String> members, String more) {
+        String names = members.stream().map(KeyText::encode).collect(Collectors.joining(","));
         String path = RING + "/nodes/" + names + "?dead=" + dead + more;
-        return client.send(Client.Call.of("DELETE", path));
+        return client.send(FailoverClient.Call.of("DELETE", path));
     }
 
-    private int remove(Client client, List<String> members) throws InterruptedException {
+    private int remove(FailoverClient client, List<String> members) throws InterruptedException {
         List<MembersReport.Node> before = members(client);
-        Client.Answer answer = remove(client, members, "");
+        FailoverClient.ServerResponse answer = remove(client, members, "");
         if (!answer.ok()) {
             return refused(answer);
         }
         // The client may know only the address of the leaving node, which ends soon. So it also
         // gets the addresses of the other members.
-        before.forEach(node -> client.askToo(Client.beside(client.urls().getFirst(), node.addr())));
+        before.forEach(node -> client.askToo(FailoverClient.beside(client.urls().getFirst(), node.addr())));
         line(
                 dead
                         ? names()

@@ -18,8 +18,8 @@ abstract class RingCommand extends ClientCommand {
     @Mixin final ClientOptions nodes = new ClientOptions();
     @Mixin final ClientOptions.Secret secret = new ClientOptions.Secret();
 
-    final Client client() {
-        return new Client(nodes.urls, nodes.timeout, secret.token());
+    final FailoverClient client() {
+        return new FailoverClient(nodes.urls, nodes.timeout, secret.token());
     }
 
     /**
@@ -53,7 +53,7 @@ abstract class RingCommand extends ClientCommand {
      * Asks a node for the current members. Returns an empty list if the answer does not contain
      * them.
      */
-    static List<MembersReport.Node> members(Client client) {
+    static List<MembersReport.Node> members(FailoverClient client) {
         MembersReport ring = client.get(RING).as(MembersReport.class);
         return ring == null ? List.of() : ring.nodes();
     }
@@ -61,12 +61,12 @@ abstract class RingCommand extends ClientCommand {
     /**
      * Shows the progress of a change of the ring until all data has moved; returns the exit status.
      */
-    final int awaitMoved(Client client) throws InterruptedException {
-        Progress progress = Progress.onTerminal();
+    final int awaitMoved(FailoverClient client) throws InterruptedException {
+        ProgressLine progress = ProgressLine.onTerminal();
         long partitions = 1;
         long keys = 1;
         while (true) {
-            Client.Answer answer = client.get(RING);
+            FailoverClient.ServerResponse answer = client.get(RING);
             MembersReport ring = answer.as(MembersReport.class);
             progress.clear();
             if (!answer.ok() || ring == null) {
@@ -85,7 +85,7 @@ abstract class RingCommand extends ClientCommand {
     }
 
     /** Prints how much data a planned change of the ring would move; returns the exit status. */
-    final int plan(Client.Answer answer) {
+    final int plan(FailoverClient.ServerResponse answer) {
         MembersReport.Change plan = answer.as(MembersReport.Change.class);
         if (!answer.ok() || plan == null) {
             return refused(answer);

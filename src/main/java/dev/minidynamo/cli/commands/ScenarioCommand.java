@@ -1,6 +1,6 @@
 package dev.minidynamo.cli.commands;
 
-import dev.minidynamo.dashboard.console.TypedKey;
+import dev.minidynamo.dashboard.console.KeyText;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -52,16 +52,16 @@ public final class ScenarioCommand extends ClientCommand {
 
     @Override
     int run() throws InterruptedException {
-        Client client = new Client(List.of(url), ClientOptions.TIMEOUT, secret.token());
-        String path = "/control/scenarios/" + TypedKey.encode(name);
-        Client.Answer started = client.send(Client.Call.of("POST", path));
+        FailoverClient client = new FailoverClient(List.of(url), ClientOptions.TIMEOUT, secret.token());
+        String path = "/control/scenarios/" + KeyText.encode(name);
+        FailoverClient.ServerResponse started = client.send(FailoverClient.Call.of("POST", path));
         if (!started.ok()) {
             return refused(started);
         }
-        Progress progress = Progress.onTerminal();
+        ProgressLine progress = ProgressLine.onTerminal();
         int shown = 0;
         while (true) {
-            Client.Answer answer = client.get(path);
+            FailoverClient.ServerResponse answer = client.get(path);
             progress.clear();
             JsonNode report = answer.json();
             if (!answer.ok() || !report.isObject()) {

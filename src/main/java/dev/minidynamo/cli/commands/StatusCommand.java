@@ -2,7 +2,7 @@ package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.client.RingReport;
-import dev.minidynamo.dashboard.cluster.Condition;
+import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 
 import org.jspecify.annotations.Nullable;
@@ -30,7 +30,7 @@ public final class StatusCommand extends RingCommand {
 
     @Override
     int run() {
-        Client http = client();
+        FailoverClient http = client();
         Map<String, String> nodes = nodes(http);
         Map<String, NodeReport> told = new LinkedHashMap<>();
         for (String url : nodes.keySet()) {
@@ -52,7 +52,7 @@ public final class StatusCommand extends RingCommand {
         if (rows.stream().allMatch(row -> NO_ANSWER.equals(row.get("state")))) {
             return UNREACHABLE;
         }
-        boolean well = rows.stream().allMatch(row -> Condition.UP.word().equals(row.get("state")));
+        boolean well = rows.stream().allMatch(row -> NodeCondition.UP.word().equals(row.get("state")));
         return well && !refused ? OK : FAILED;
     }
 
@@ -60,15 +60,15 @@ public final class StatusCommand extends RingCommand {
      * Returns the ids of all nodes by URL, as the first node that answers lists them. If no node
      * answers, returns the given URLs with the id "-".
      */
-    private Map<String, String> nodes(Client http) {
+    private Map<String, String> nodes(FailoverClient http) {
         Map<String, String> nodes = new LinkedHashMap<>();
         for (String url : http.urls()) {
-            Client.Answer ring = answer(http, url, "/debug/ring");
+            FailoverClient.ServerResponse ring = answer(http, url, "/debug/ring");
             RingReport told = ring == null || !ring.ok() ? null : ring.as(RingReport.class);
             if (told != null && told.nodes() != null) {
                 for (RingReport.Node node : told.nodes()) {
                     Member is = node.member();
-                    nodes.put(Client.beside(url, is.address()), is.id().value());
+                    nodes.put(FailoverClient.beside(url, is.address()), is.id().value());
                 }
                 return nodes;
             }
@@ -93,28 +93,28 @@ public final class StatusCommand extends RingCommand {
      * Returns the state of a node, as the dashboard shows it. If {@code told} has no report from
      * the node, returns only whether the node answers.
      */
-    private String state(Client http, String id, String url, Map<String, NodeReport> told) {
+    private String state(FailoverClient http, String id, String url, Map<String, NodeReport> told) {
         NodeReport own = told.get(url);
         if (own != null) {
             Map<String, NodeReport> others = new LinkedHashMap<>(told);
             others.remove(url);
-            return Condition.of(id, own, others.values()).word();
+            return NodeCondition.of(id, own, others.values()).word();
         }
-        Client.Answer answer = answer(http, url, "/health");
+        FailoverClient.ServerResponse answer = answer(http, url, "/health");
         if (answer == null) {
             return NO_ANSWER;
         }
-        return answer.ok() ? Condition.UP.word() : "status " + answer.status();
+        return answer.ok() ? NodeCondition.UP.word() : "status " + answer.status();
     }
 
-    private static @Nullable NodeReport report(Client.@Nullable Answer answer) {
+    private static @Nullable NodeReport report(FailoverClient.@Nullable ServerResponse answer) {
         NodeReport told = answer == null || !answer.ok() ? null : answer.as(NodeReport.class);
         return told == null || told.peers() == null ? null : told;
     }
 
-    private Client.@Nullable Answer answer(Client http, String url, String path) {
+    private FailoverClient.@Nullable ServerResponse answer(FailoverClient http, String url, String path) {
         try {
-            Client.Answer answer = http.sendTo(url, Client.Call.of("GET", path));
+            FailoverClient.ServerResponse answer = http.sendTo(url, FailoverClient.Call.of("GET", path));
             refused |= answer.status() == UNAUTHORIZED;
             return answer;
         } catch (IOException e) {

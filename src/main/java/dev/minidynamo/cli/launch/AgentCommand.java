@@ -1,15 +1,15 @@
 package dev.minidynamo.cli.launch;
 
 import dev.minidynamo.store.model.ClusterConfig;
-import dev.minidynamo.server.gate.PageServer;
+import dev.minidynamo.server.gate.PageServerConfiguration;
 
-import dev.minidynamo.dashboard.process.ControlGuard;
-import dev.minidynamo.dashboard.process.Fleet;
-import dev.minidynamo.server.config.Flags;
+import dev.minidynamo.dashboard.process.ControlAccessFilter;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.server.config.CommandLineFlags;
 import dev.minidynamo.server.config.HostPort;
 import dev.minidynamo.server.config.Settings;
-import dev.minidynamo.server.config.StartRefused;
-import dev.minidynamo.server.config.Tls;
+import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.server.config.TlsSettings;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.jetty.servlet.JettyServletWebServerFactory;
@@ -34,7 +34,7 @@ final class AgentCommand extends ServerCommand {
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration(exclude = ThymeleafAutoConfiguration.class)
-    @Import({AgentController.class, PageServer.class})
+    @Import({AgentController.class, PageServerConfiguration.class})
     static class Application {
 
         /**
@@ -48,22 +48,22 @@ final class AgentCommand extends ServerCommand {
     }
 
     @Override
-    void start(Flags flags) {
+    void start(CommandLineFlags flags) {
         ServerSetup.run(
                         Application.class,
                         flags,
                         (settings, beans) -> prepare(flags, settings, beans))
-                .getBean(NodeFleet.class)
+                .getBean(NodeProcessLauncher.class)
                 .awaitUp();
     }
 
-    private static void prepare(Flags flags, Settings settings, GenericApplicationContext context) {
-        Tls tls = Tls.read(settings, context);
-        Place place = Place.of("node", settings.node(), settings, tls, context.getEnvironment());
+    private static void prepare(CommandLineFlags flags, Settings settings, GenericApplicationContext context) {
+        TlsSettings tls = TlsSettings.read(settings, context);
+        NodePlacement place = NodePlacement.of("node", settings.node(), settings, tls, context.getEnvironment());
         ClusterConfig.Member node = place.self();
         boolean joins = !settings.seeds().isEmpty();
         if (node.agent() == null) {
-            throw new StartRefused(
+            throw new CommandException(
                     (joins ? "--agent is missing for " : "nodes.json has no agent for ")
                             + node.id()
                             + "; it must be the address at which the agent listens, such as"
@@ -71,8 +71,8 @@ final class AgentCommand extends ServerCommand {
         }
         HostPort listen = HostPort.parse(node.agent());
         settings.requireFree(listen, "the agent of " + node.id());
-        WebAddress.set(context, listen, tls);
-        NodeFleet nodes = new NodeFleet(flags, settings, place.cluster());
+        ListenAddress.set(context, listen, tls);
+        NodeProcessLauncher nodes = new NodeProcessLauncher(flags, settings, place.cluster());
         nodes.add(
                 nodes.plan(
                         node,
@@ -80,13 +80,13 @@ final class AgentCommand extends ServerCommand {
                         settings.dataOf(node.id()),
                         joins ? "--join=" + settings.join() : "--config=" + settings.config(),
                         Boolean.TRUE.equals(settings.faultInjection())));
-        Fleet fleet = nodes.start(tls.http(settings), null);
-        context.registerBean(NodeFleet.class, () -> nodes);
-        context.registerBean(Fleet.class, () -> fleet);
+        ProcessSupervisor fleet = nodes.start(tls.http(settings), null);
+        context.registerBean(NodeProcessLauncher.class, () -> nodes);
+        context.registerBean(ProcessSupervisor.class, () -> fleet);
         Set<String> hosts = settings.hostNames();
         hosts.add(listen.host());
         context.registerBean(
-                ControlGuard.class,
-                () -> new ControlGuard(ControlGuard.Guarded.AGENT, settings.secrets(), hosts));
+                ControlAccessFilter.class,
+                () -> new ControlAccessFilter(ControlAccessFilter.Guarded.AGENT, settings.secrets(), hosts));
     }
 }

@@ -12,14 +12,14 @@ import org.springframework.web.bind.annotation.RestController;
 
 import java.util.NoSuchElementException;
 import dev.minidynamo.dashboard.process.ControlException;
-import dev.minidynamo.dashboard.process.Fleet;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.dashboard.process.NodeControl;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 
 /** Lets a dashboard on another machine control an agent's node over HTTP. */
 @RestController
 @RequestMapping("/agent/nodes/{id}")
-public record AgentController(Fleet fleet) {
+public record AgentController(ProcessSupervisor fleet) {
 
     @GetMapping
     NodeProcessView look(@PathVariable String id) {

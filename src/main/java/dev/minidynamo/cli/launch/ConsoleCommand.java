@@ -1,15 +1,15 @@
 package dev.minidynamo.cli.launch;
 
-import dev.minidynamo.client.NodeHttp;
+import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.store.model.ClusterConfig;
-import dev.minidynamo.dashboard.process.ControlGuard;
-import dev.minidynamo.dashboard.process.Fleet;
+import dev.minidynamo.dashboard.process.ControlAccessFilter;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.server.config.DefaultCluster;
-import dev.minidynamo.server.config.Flags;
+import dev.minidynamo.server.config.CommandLineFlags;
 import dev.minidynamo.server.config.HostPort;
 import dev.minidynamo.server.config.NodesFile;
 import dev.minidynamo.server.config.Settings;
-import dev.minidynamo.server.config.Tls;
+import dev.minidynamo.server.config.TlsSettings;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
@@ -34,7 +34,7 @@ final class ConsoleCommand extends ServerCommand {
     @ParentCommand private @Nullable MainCommand main;
 
     @Override
-    void start(Flags flags) {
+    void start(CommandLineFlags flags) {
         ApplicationContext context =
                 ServerSetup.run(
                         Objects.requireNonNull(main).dashboard, flags, ConsoleCommand::prepare);
@@ -49,7 +49,7 @@ final class ConsoleCommand extends ServerCommand {
                 cluster,
                 context,
                 http -> {
-                    Fleet fleet = Fleet.ofAgents(cluster, http);
+                    ProcessSupervisor fleet = ProcessSupervisor.ofAgents(cluster, http);
                     fleet.start();
                     return fleet;
                 });
@@ -60,41 +60,41 @@ final class ConsoleCommand extends ServerCommand {
             Settings settings,
             ClusterConfig cluster,
             GenericApplicationContext context,
-            Function<NodeHttp, Fleet> start) {
+            Function<NodeClient, ProcessSupervisor> start) {
         List<String> hosts = cluster.nodes().stream().map(ClusterConfig.Member::host).toList();
-        NodeHttp http = listen(settings, "the dashboard", hosts, context).http(settings);
-        Fleet fleet = start.apply(http);
+        NodeClient http = listen(settings, "the dashboard", hosts, context).http(settings);
+        ProcessSupervisor fleet = start.apply(http);
         context.registerBean(ClusterConfig.class, () -> cluster);
-        context.registerBean(NodeHttp.class, () -> http);
-        context.registerBean(Fleet.class, () -> fleet);
+        context.registerBean(NodeClient.class, () -> http);
+        context.registerBean(ProcessSupervisor.class, () -> fleet);
     }
 
     /**
      * Configures this application as a web server for browsers. {@code names} are additional host
      * names under which browsers may reach it.
      */
-    static Tls listen(
+    static TlsSettings listen(
             Settings settings, String what, List<String> names, GenericApplicationContext context) {
         HostPort listen =
-                WebAddress.orUsual(settings, context.getEnvironment(), settings.dashboard());
+                ListenAddress.orUsual(settings, context.getEnvironment(), settings.dashboard());
         settings.requireFree(listen, what);
-        Tls tls = Tls.read(settings, context);
-        WebAddress.set(context, listen, tls.forPeople());
-        ControlGuard.Guarded guarded =
+        TlsSettings tls = TlsSettings.read(settings, context);
+        ListenAddress.set(context, listen, tls.forPeople());
+        ControlAccessFilter.Guarded guarded =
                 listen.loopback() || settings.insecure()
-                        ? ControlGuard.Guarded.OPEN_DASHBOARD
-                        : ControlGuard.Guarded.LOCKED_DASHBOARD;
+                        ? ControlAccessFilter.Guarded.OPEN_DASHBOARD
+                        : ControlAccessFilter.Guarded.LOCKED_DASHBOARD;
         Set<String> hosts = settings.hostNames();
         hosts.addAll(names);
         context.registerBean(
-                ControlGuard.class, () -> new ControlGuard(guarded, settings.secrets(), hosts));
+                ControlAccessFilter.class, () -> new ControlAccessFilter(guarded, settings.secrets(), hosts));
         return tls;
     }
 
     /** Returns the URL of this application's pages. */
     static String url(ApplicationContext context) {
         Settings settings = context.getBean(Settings.class);
-        HostPort listen = WebAddress.of(context.getEnvironment());
+        HostPort listen = ListenAddress.of(context.getEnvironment());
         String path = context.getEnvironment().getProperty("server.servlet.context-path", "");
         return settings.url(listen.loopback() ? "localhost:" + listen.port() : listen.toString())
                 + path;

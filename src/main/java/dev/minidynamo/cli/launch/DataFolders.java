@@ -7,7 +7,7 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.server.runtime.DataDirectoryInUseException;
 import dev.minidynamo.server.runtime.FileDisk;
 import dev.minidynamo.server.config.HostPort;
-import dev.minidynamo.server.config.StartRefused;
+import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.store.storage.RingFile;
 
 import org.jspecify.annotations.Nullable;
@@ -45,8 +45,8 @@ record DataFolders(Path root) {
     private void refuse(ProcessHandle node) {
         boolean child = node.info().commandLine().orElse("").contains("--supervised");
         ProcessHandle program = child ? node.parent().orElse(node) : node;
-        throw new StartRefused(
-                StartRefused.UNAVAILABLE,
+        throw new CommandException(
+                CommandException.UNAVAILABLE,
                 "Mini Dynamo already runs here, with the data in %s. To stop it, press Ctrl-C in its terminal, or end process %d."
                         .formatted(root.toAbsolutePath(), program.pid()));
     }
@@ -107,7 +107,7 @@ record DataFolders(Path root) {
         try {
             return last.config().withNodes(nodes).withQuorumsOf(file);
         } catch (IllegalArgumentException taken) {
-            throw new StartRefused(taken.getMessage() + ".");
+            throw new CommandException(taken.getMessage() + ".");
         }
     }
 
@@ -138,11 +138,11 @@ record DataFolders(Path root) {
         try (FileDisk disk = FileDisk.open(of(node))) {
             new RingFile(disk).write(ring);
         } catch (DataDirectoryInUseException e) {
-            throw new StartRefused(String.valueOf(e.getMessage()));
+            throw new CommandException(String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            throw new StartRefused(
+            throw new CommandException(
                     "%s cannot be written: %s."
-                            .formatted(of(node).resolve(RingFile.NAME), StartRefused.cause(e)));
+                            .formatted(of(node).resolve(RingFile.NAME), CommandException.cause(e)));
         }
     }
 

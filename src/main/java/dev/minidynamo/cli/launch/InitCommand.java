@@ -2,7 +2,7 @@ package dev.minidynamo.cli.launch;
 
 import dev.minidynamo.server.config.DefaultCluster;
 import dev.minidynamo.server.config.NodesFile;
-import dev.minidynamo.server.config.StartRefused;
+import dev.minidynamo.server.config.CommandException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +49,7 @@ final class InitCommand implements Callable<Integer> {
         try {
             Files.writeString(file, json, StandardOpenOption.CREATE_NEW);
         } catch (FileAlreadyExistsException e) {
-            throw new StartRefused(file + " already exists and was not changed.");
+            throw new CommandException(file + " already exists and was not changed.");
         }
         Objects.requireNonNull(spec)
                 .commandLine()

@@ -8,11 +8,11 @@ import dev.minidynamo.dashboard.process.ControlException;
 import dev.minidynamo.dashboard.process.LaunchPlan;
 import dev.minidynamo.dashboard.process.NodePlanner;
 import dev.minidynamo.server.config.DefaultCluster;
-import dev.minidynamo.server.config.Flags;
+import dev.minidynamo.server.config.CommandLineFlags;
 import dev.minidynamo.server.config.HostPort;
 import dev.minidynamo.server.config.NodesFile;
 import dev.minidynamo.server.config.Settings;
-import dev.minidynamo.server.config.StartRefused;
+import dev.minidynamo.server.config.CommandException;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
@@ -30,37 +30,37 @@ import java.util.stream.Collectors;
  */
 final class LocalCluster implements NodePlanner {
 
-    private final NodeFleet nodes;
+    private final NodeProcessLauncher nodes;
     private final Settings settings;
     private final ClusterConfig file;
     private final DataFolders folders;
 
-    LocalCluster(NodeFleet nodes, Settings settings, ClusterConfig file) {
+    LocalCluster(NodeProcessLauncher nodes, Settings settings, ClusterConfig file) {
         this.nodes = nodes;
         this.settings = settings;
         this.file = file;
         this.folders = folders(settings);
     }
 
-    static void run(Class<?> dashboard, Flags flags) {
+    static void run(Class<?> dashboard, CommandLineFlags flags) {
         ApplicationContext context =
                 ServerSetup.run(
                         dashboard, flags, (settings, beans) -> prepare(flags, settings, beans));
-        NodeFleet nodes = context.getBean(NodeFleet.class);
+        NodeProcessLauncher nodes = context.getBean(NodeProcessLauncher.class);
         nodes.awaitUp();
         announce(nodes, context);
     }
 
-    private static void prepare(Flags flags, Settings settings, GenericApplicationContext context) {
+    private static void prepare(CommandLineFlags flags, Settings settings, GenericApplicationContext context) {
         if (!settings.join().isBlank()) {
-            throw new StartRefused(
+            throw new CommandException(
                     "--join is for a single node; also give its name, such as --id=n4.");
         }
         folders(settings).requireUnused();
         ClusterConfig file = read(settings, context.getEnvironment());
         ClusterConfig members = lastMembers(settings, file);
-        NodeFleet nodes = new NodeFleet(flags, settings, members);
-        context.registerBean(NodeFleet.class, () -> nodes);
+        NodeProcessLauncher nodes = new NodeProcessLauncher(flags, settings, members);
+        context.registerBean(NodeProcessLauncher.class, () -> nodes);
         ConsoleCommand.serve(
                 settings,
                 members,
@@ -73,7 +73,7 @@ final class LocalCluster implements NodePlanner {
                 });
     }
 
-    private static void announce(NodeFleet nodes, ApplicationContext context) {
+    private static void announce(NodeProcessLauncher nodes, ApplicationContext context) {
         ClusterConfig cluster = context.getBean(ClusterConfig.class);
         Settings settings = context.getBean(Settings.class);
         String quorums = "N=%d, R=%d, W=%d".formatted(cluster.n(), cluster.r(), cluster.w());
@@ -94,7 +94,7 @@ final class LocalCluster implements NodePlanner {
         if (NodesFile.isDefault(settings.config())) {
             nodes.tell(
                     "Data folder: " + folders(settings).root().toAbsolutePath(),
-                    Failures.withMaven(
+                    FailureReporter.withMaven(
                             "For another number of nodes, use --nodes=5. To configure more, run the"
                                     + " command init and edit nodes.json."),
                     "");
@@ -132,7 +132,7 @@ final class LocalCluster implements NodePlanner {
         int nodes = last.config().nodes().size();
         Integer asked = settings.clusterSize();
         if (asked != null && (last.ofFiles() ? asked < nodes : asked != nodes)) {
-            throw new StartRefused(
+            throw new CommandException(
                     "the cluster in %s has %d nodes; start it without --nodes, then add or remove nodes on the dashboard, or create a new cluster with --data-dir."
                             .formatted(folders(settings).root().toAbsolutePath(), nodes));
         }

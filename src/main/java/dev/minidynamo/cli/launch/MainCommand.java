@@ -11,10 +11,10 @@ import dev.minidynamo.cli.commands.PutCommand;
 import dev.minidynamo.cli.commands.ScenarioCommand;
 import dev.minidynamo.cli.commands.StatusCommand;
 import dev.minidynamo.dashboard.process.TerminalOutput;
-import dev.minidynamo.server.config.Durations;
-import dev.minidynamo.server.config.FlagTable;
-import dev.minidynamo.server.config.Flags;
-import dev.minidynamo.server.config.StartRefused;
+import dev.minidynamo.server.config.DurationParser;
+import dev.minidynamo.server.config.FlagDefinitions;
+import dev.minidynamo.server.config.CommandLineFlags;
+import dev.minidynamo.server.config.CommandException;
 
 import picocli.AutoComplete;
 import picocli.CommandLine;
@@ -104,18 +104,18 @@ final class MainCommand extends ServerCommand {
             Security.setProperty("networkaddress.cache.ttl", "1");
             Security.setProperty("networkaddress.cache.negative.ttl", "1");
             if (Stream.of(args).noneMatch(COMPUTES_MUCH.asMatchPredicate())) {
-                OptimisingCompiler.disable();
+                OptimisingCompilerSwitch.disable();
             }
         }
         try {
-            return commandLine(dashboard).execute(Flags.normalise(PlainLocale.typed(args)));
-        } catch (StartRefused e) {
-            return Failures.tell(e, PlainLocale.writer(System.err));
+            return commandLine(dashboard).execute(CommandLineFlags.normalise(ArgumentDecoder.typed(args)));
+        } catch (CommandException e) {
+            return FailureReporter.tell(e, ArgumentDecoder.writer(System.err));
         }
     }
 
     @Override
-    void start(Flags flags) {
+    void start(CommandLineFlags flags) {
         if (flags.has("id")) {
             NodeApplication.run(flags);
         } else {
@@ -136,7 +136,7 @@ final class MainCommand extends ServerCommand {
     /** Returns the Picocli command line with all commands and our error messages. */
     static CommandLine commandLine(Class<?> dashboard) {
         CommandLine line = new CommandLine(new MainCommand(dashboard));
-        new FlagTable(line.getCommandSpec()).ofCluster();
+        new FlagDefinitions(line.getCommandSpec()).ofCluster();
         flags(line, "agent").ofAgent();
         flags(line, "console").ofConsole();
         flags(line, "simulate").ofLessons();
@@ -146,22 +146,22 @@ final class MainCommand extends ServerCommand {
             boolean server = command.getCommand() instanceof ServerCommand;
             command.setUnmatchedArgumentsAllowed(server);
         }
-        Failures failures = new Failures();
+        FailureReporter failures = new FailureReporter();
         line.setParameterExceptionHandler(failures);
         line.setExecutionExceptionHandler(failures);
         line.setExecutionStrategy(parsed -> {
             refuseWordsBeforeCommands(parsed);
             return new CommandLine.RunLast().execute(parsed);
         });
-        line.setOut(PlainLocale.writer(System.out));
-        line.setErr(PlainLocale.writer(System.err));
+        line.setOut(ArgumentDecoder.writer(System.out));
+        line.setErr(ArgumentDecoder.writer(System.err));
         line.setUsageHelpAutoWidth(true);
         Map<String, IHelpSectionRenderer> help = line.getHelpSectionMap();
         help.put(
                 UsageMessageSpec.SECTION_KEY_DESCRIPTION,
                 all -> all.description() + System.lineSeparator());
         line.setHelpSectionMap(help);
-        line.registerConverter(Duration.class, Durations::parse);
+        line.registerConverter(Duration.class, DurationParser::parse);
         line.setExpandAtFiles(false); // a key or a value may begin with an @
         flags(line, "generate-completion")
                 .command()
@@ -192,8 +192,8 @@ final class MainCommand extends ServerCommand {
         }
     }
 
-    private static FlagTable flags(CommandLine program, String command) {
+    private static FlagDefinitions flags(CommandLine program, String command) {
         CommandLine found = Objects.requireNonNull(program.getSubcommands().get(command));
-        return new FlagTable(found.getCommandSpec());
+        return new FlagDefinitions(found.getCommandSpec());
     }
 }

@@ -6,16 +6,16 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.server.runtime.DataDirectoryInUseException;
 import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.server.runtime.FileDisk;
-import dev.minidynamo.server.Joining;
+import dev.minidynamo.server.JoinTask;
 import dev.minidynamo.server.NodeAssemblyFactory;
 import dev.minidynamo.server.NodeConfiguration;
-import dev.minidynamo.teaching.node.Notes;
+import dev.minidynamo.teaching.node.NodeNotes;
 import dev.minidynamo.teaching.node.NotesController;
-import dev.minidynamo.server.config.Flags;
+import dev.minidynamo.server.config.CommandLineFlags;
 import dev.minidynamo.server.config.HostPort;
 import dev.minidynamo.server.config.Settings;
-import dev.minidynamo.server.config.StartRefused;
-import dev.minidynamo.server.config.Tls;
+import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.server.config.TlsSettings;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,7 +52,7 @@ import java.util.List;
         basePackageClasses = NodeConfiguration.class,
         excludeFilters = @Filter(type = FilterType.CUSTOM, classes = TypeExcludeFilter.class))
 @EnableScheduling
-@Import({Notes.class, NotesController.class})
+@Import({NodeNotes.class, NotesController.class})
 public final class NodeApplication {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeApplication.class);
@@ -62,7 +62,7 @@ public final class NodeApplication {
     private NodeApplication() {}
 
     @Bean
-    static NodeAssemblyFactory nodeWithNotes(Notes notes) {
+    static NodeAssemblyFactory nodeWithNotes(NodeNotes notes) {
         return notes::assembly;
     }
 
@@ -77,19 +77,19 @@ public final class NodeApplication {
         };
     }
 
-    static void run(Flags flags) {
+    static void run(CommandLineFlags flags) {
         ApplicationContext context =
                 ServerSetup.run(NodeApplication.class, flags, NodeApplication::prepare);
         Settings settings = context.getBean(Settings.class);
-        Place place = context.getBean(Place.class);
+        NodePlacement place = context.getBean(NodePlacement.class);
         if (!settings.supervised()) { // otherwise the parent process reports that the node is up
-            HostPort listen = WebAddress.of(context.getEnvironment());
+            HostPort listen = ListenAddress.of(context.getEnvironment());
             LOG.info("Node {} is up: {}", settings.id(), settings.url(listen.toString()));
         }
         Node node = context.getBean(Node.class);
         if (place.joins()) {
             EventLoop loop = context.getBean(EventLoop.class);
-            loop.execute(new Joining(node, loop, place.self())::ask);
+            loop.execute(new JoinTask(node, loop, place.self())::ask);
         } else if (!node.rings().isMember() && !node.ring().members().ofFiles()) {
             LOG.warn(
                     "{} was removed from the ring and serves no keys. To join again, it needs an"
@@ -99,30 +99,30 @@ public final class NodeApplication {
     }
 
     private static void prepare(Settings settings, GenericApplicationContext context) {
-        Tls tls = Tls.read(settings, context);
-        Place place = findPlace(settings, tls, context);
+        TlsSettings tls = TlsSettings.read(settings, context);
+        NodePlacement place = findPlace(settings, tls, context);
         ClusterConfig cluster = place.cluster();
         NodeId self = place.self().id();
         if (settings.supervised()) {
             Thread.ofPlatform().name("agent-watch").daemon().start(() -> endWith(System.in));
         } else if (!cluster.quorumsOverlap()) {
-            LOG.warn(NodeFleet.overlapWarning(cluster));
+            LOG.warn(NodeProcessLauncher.overlapWarning(cluster));
         }
         HostPort listen =
-                WebAddress.orUsual(
+                ListenAddress.orUsual(
                         settings, context.getEnvironment(), HostPort.parse(place.self().address()));
         if (!context.containsBean(HELD_PORT)) {
             settings.requireFree(listen, "node " + self);
         }
-        WebAddress.movedWarning(settings, listen, place.self()).ifPresent(LOG::warn);
+        ListenAddress.movedWarning(settings, listen, place.self()).ifPresent(LOG::warn);
         tellOfOldData(settings, self);
         warnOfTokenWithoutSecret(settings);
         tls.register(context);
-        WebAddress.set(context, listen, tls);
+        ListenAddress.set(context, listen, tls);
         FileDisk disk = open(settings.dataOf(self));
         context.registerBean("disk", FileDisk.class, () -> disk);
         context.registerBean("clusterConfig", ClusterConfig.class, () -> cluster);
-        context.registerBean(Place.class, () -> place);
+        context.registerBean(NodePlacement.class, () -> place);
     }
 
     private static void warnOfTokenWithoutSecret(Settings settings) {
@@ -135,17 +135,17 @@ public final class NodeApplication {
     }
 
     /** Finds the place of this node. Holds its port if the user has not chosen one. */
-    private static Place findPlace(
-            Settings settings, Tls tls, GenericApplicationContext application) {
+    private static NodePlacement findPlace(
+            Settings settings, TlsSettings tls, GenericApplicationContext application) {
         ConfigurableEnvironment environment = application.getEnvironment();
         while (true) {
-            Place place = Place.of("id", settings.id(), settings, tls, environment);
-            if (!place.joins() || Place.reachedAt(settings, environment) != null) {
+            NodePlacement place = NodePlacement.of("id", settings.id(), settings, tls, environment);
+            if (!place.joins() || NodePlacement.reachedAt(settings, environment) != null) {
                 return place;
             }
             try {
-                HeldPort port = new HeldPort(HostPort.parse(place.self().address()));
-                application.registerBean(HELD_PORT, HeldPort.class, () -> port);
+                PortReservation port = new PortReservation(HostPort.parse(place.self().address()));
+                application.registerBean(HELD_PORT, PortReservation.class, () -> port);
                 return place;
             } catch (IOException taken) {
                 // Another node has just chosen this port.
@@ -174,11 +174,11 @@ public final class NodeApplication {
         try {
             return FileDisk.open(dataDir);
         } catch (DataDirectoryInUseException e) {
-            throw new StartRefused(String.valueOf(e.getMessage()));
+            throw new CommandException(String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            throw new StartRefused(
+            throw new CommandException(
                     "data-dir is \"%s\", which cannot be used: %s."
-                            .formatted(dataDir, StartRefused.cause(e)));
+                            .formatted(dataDir, CommandException.cause(e)));
         }
     }
 
@@ -194,12 +194,12 @@ public final class NodeApplication {
             // A broken pipe means the same as a closed one.
         }
         Thread ending =
-                Thread.ofPlatform().daemon().start(() -> System.exit(StartRefused.UNAVAILABLE));
+                Thread.ofPlatform().daemon().start(() -> System.exit(CommandException.UNAVAILABLE));
         try {
             ending.join(HALT_AFTER);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        Runtime.getRuntime().halt(StartRefused.UNAVAILABLE);
+        Runtime.getRuntime().halt(CommandException.UNAVAILABLE);
     }
 }

@@ -1,6 +1,6 @@
 package dev.minidynamo.cli.launch;
 
-import dev.minidynamo.server.config.Flags;
+import dev.minidynamo.server.config.CommandLineFlags;
 
 import org.jspecify.annotations.Nullable;
 
@@ -38,11 +38,11 @@ abstract class ServerCommand implements Callable<Integer> {
         }
     }
 
-    abstract void start(Flags flags);
+    abstract void start(CommandLineFlags flags);
 
     @Override
     public final Integer call() {
-        start(Flags.of(Objects.requireNonNull(spec), others));
+        start(CommandLineFlags.of(Objects.requireNonNull(spec), others));
         return RUNNING;
     }
 }

@@ -1,9 +1,9 @@
 package dev.minidynamo.cli.launch;
 
-import dev.minidynamo.server.config.Flags;
+import dev.minidynamo.server.config.CommandLineFlags;
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.server.config.SettingsBinder;
-import dev.minidynamo.server.config.UnknownSettings;
+import dev.minidynamo.server.config.UnknownSettingsCheck;
 
 import io.micrometer.core.instrument.config.MeterFilter;
 
@@ -30,7 +30,7 @@ interface ServerSetup {
     void prepare(Settings settings, GenericApplicationContext context);
 
     /** Starts a Spring application with the flags as properties, after {@code setup} has run. */
-    static ApplicationContext run(Class<?> application, Flags flags, ServerSetup setup) {
+    static ApplicationContext run(Class<?> application, CommandLineFlags flags, ServerSetup setup) {
         SpringApplication spring = new SpringApplication(application);
         spring.addInitializers(setup::initialize);
         return spring.run(flags.asSpringArguments());
@@ -39,11 +39,11 @@ interface ServerSetup {
     /** Prepares an application with this setup. */
     default void initialize(ConfigurableApplicationContext application) {
         GenericApplicationContext context = (GenericApplicationContext) application;
-        UnknownSettings.refuse(context.getEnvironment());
+        UnknownSettingsCheck.refuse(context.getEnvironment());
         Settings settings = SettingsBinder.bind(context.getEnvironment(), Settings.class);
         context.getBeanFactory().registerSingleton("settings", settings);
         List<String> warnings =
-                new ArrayList<>(WebAddress.ignoreForeignPorts(context.getEnvironment()));
+                new ArrayList<>(ListenAddress.ignoreForeignPorts(context.getEnvironment()));
         String[] visible = ProcessHandle.current().info().arguments().orElse(new String[0]);
         warnings.addAll(SettingWarnings.of(context.getEnvironment(), List.of(visible)));
         if (!settings.supervised()) { // otherwise the parent process has shown them

@@ -1,8 +1,8 @@
 package dev.minidynamo.cli.launch;
 
-import dev.minidynamo.dashboard.PageHeaders;
-import dev.minidynamo.server.gate.PageServer;
-import dev.minidynamo.server.config.Flags;
+import dev.minidynamo.dashboard.SecurityHeadersFilter;
+import dev.minidynamo.server.gate.PageServerConfiguration;
+import dev.minidynamo.server.config.CommandLineFlags;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ApplicationContext;
@@ -28,7 +28,7 @@ final class SimulateCommand extends ServerCommand {
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     @ComponentScan("dev.minidynamo.dashboard.simulate")
-    @Import({PageHeaders.class, PageServer.class})
+    @Import({SecurityHeadersFilter.class, PageServerConfiguration.class})
     static class Application implements WebMvcConfigurer {
 
         @Override
@@ -38,7 +38,7 @@ final class SimulateCommand extends ServerCommand {
     }
 
     @Override
-    void start(Flags flags) {
+    void start(CommandLineFlags flags) {
         ApplicationContext context =
                 ServerSetup.run(
                         Application.class,

@@ -41,7 +41,7 @@ record StartCache(Path jar) {
                         System.getProperty("java.home"),
                         System.getProperty("java.vm.version"),
                         System.getProperty("os.arch"),
-                        ChildCommand.collector(Runtime.getRuntime().availableProcessors()));
+                        NodeCommandLine.collector(Runtime.getRuntime().availableProcessors()));
         return jar.resolveSibling("start-" + Integer.toHexString(java) + ".aot");
     }
 
@@ -104,8 +104,8 @@ record StartCache(Path jar) {
         if (Files.isExecutable(NICE)) {
             command.add(NICE.toString());
         }
-        command.add(ChildCommand.java());
-        command.addAll(ChildCommand.jvmFlags("256m", Runtime.getRuntime().availableProcessors()));
+        command.add(NodeCommandLine.java());
+        command.addAll(NodeCommandLine.jvmFlags("256m", Runtime.getRuntime().availableProcessors()));
         command.addAll(FOR_ANY_PROCESSOR);
         command.add("-XX:AOTConfiguration=start.config");
         command.addAll(options);

@@ -99,7 +99,7 @@ public record ClusterSnapshot(
 
     private Stream<NodeSnapshot> writers() {
         return running()
-                .filter(node -> node.healthy() || node.condition() == Condition.CUT_OFF)
+                .filter(node -> node.healthy() || node.condition() == NodeCondition.CUT_OFF)
                 .filter(node -> !node.report().store().log().spaceShort());
     }
 

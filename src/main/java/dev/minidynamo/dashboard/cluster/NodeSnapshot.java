@@ -1,17 +1,17 @@
 package dev.minidynamo.dashboard.cluster;
 
-import dev.minidynamo.client.Json;
+import dev.minidynamo.client.JsonMapping;
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 
 /** The state of one node at one moment, and the time since which it is in this condition. */
-public record NodeSnapshot(NodeProcessView view, Condition condition, long sinceMillis, Told told) {
+public record NodeSnapshot(NodeProcessView view, NodeCondition condition, long sinceMillis, LastReport told) {
 
     /**
      * The last report of a node, and whether it still answers. {@code atMillis} is the time of the
      * report, or 0 if there is none.
      */
-    public record Told(NodeReport report, long atMillis, boolean answering) {
+    public record LastReport(NodeReport report, long atMillis, boolean answering) {
         private static final String EMPTY =
                 """
                 {"synchronised": true, "ringFingerprint": "", "clock": {}, "links": {}, "events": [],
@@ -20,8 +20,8 @@ public record NodeSnapshot(NodeProcessView view, Condition condition, long since
                  "coordinator": {"readLatency": {}, "writeLatency": {}}}
                 """;
 
-        public static final Told NOTHING =
-                new Told(Json.MAPPER.readValue(EMPTY, NodeReport.class), 0, false);
+        public static final LastReport NOTHING =
+                new LastReport(JsonMapping.MAPPER.readValue(EMPTY, NodeReport.class), 0, false);
     }
 
     public String id() {
@@ -48,11 +48,11 @@ public record NodeSnapshot(NodeProcessView view, Condition condition, long since
 
     /** Whether the node serves reads and writes. */
     public boolean healthy() {
-        return condition == Condition.UP;
+        return condition == NodeCondition.UP;
     }
 
     /** Whether the node serves reads, which need no space on the disk. */
     public boolean reads() {
-        return healthy() || condition == Condition.DISK_FULL;
+        return healthy() || condition == NodeCondition.DISK_FULL;
     }
 }

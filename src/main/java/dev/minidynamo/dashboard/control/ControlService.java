@@ -1,19 +1,19 @@
 package dev.minidynamo.dashboard.control;
 
-import dev.minidynamo.client.Json;
-import dev.minidynamo.client.NodeHttp;
-import dev.minidynamo.client.NodeHttp.Answer;
-import dev.minidynamo.client.NodeHttp.Body;
+import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.client.NodeClient.Response;
+import dev.minidynamo.client.NodeClient.Body;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot.Link;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.dashboard.process.ControlException;
-import dev.minidynamo.dashboard.process.Fleet;
-import dev.minidynamo.dashboard.process.LinkFault;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.dashboard.process.LinkFaultRequest;
 import dev.minidynamo.dashboard.process.NodeControl;
 import dev.minidynamo.dashboard.process.NodeControl.Action;
 import dev.minidynamo.dashboard.process.NodeProcessView;
-import dev.minidynamo.dashboard.process.NodeState;
+import dev.minidynamo.dashboard.process.ProcessState;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
@@ -31,11 +31,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.ClusterWatch;
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.cluster.Timeline;
-import dev.minidynamo.dashboard.cluster.Words;
-import dev.minidynamo.dashboard.live.EventHub;
+import dev.minidynamo.dashboard.cluster.EventTimeline;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.live.EventStreamHub;
 
 /** Carries out actions on nodes, ring and links, and shows their effects on every open page. */
 @Service
@@ -48,15 +48,15 @@ public final class ControlService {
     private static final Duration CHANGING = Duration.ofSeconds(10);
     private static final Duration JOINING = Duration.ofSeconds(100);
 
-    private final Fleet fleet;
-    private final NodeHttp http;
-    private final EventHub hub;
-    private final ClusterWatch watch;
-    private final Timeline timeline;
+    private final ProcessSupervisor fleet;
+    private final NodeClient http;
+    private final EventStreamHub hub;
+    private final ClusterPoller watch;
+    private final EventTimeline timeline;
     private final AtomicBoolean healing = new AtomicBoolean();
 
     public ControlService(
-            Fleet fleet, NodeHttp http, EventHub hub, ClusterWatch watch, Timeline timeline) {
+            ProcessSupervisor fleet, NodeClient http, EventStreamHub hub, ClusterPoller watch, EventTimeline timeline) {
         this.fleet = fleet;
         this.http = http;
         this.hub = hub;
@@ -70,7 +70,7 @@ public final class ControlService {
         return action != Action.RESUME && watch.snapshot().losesWritesWithout(node);
     }
 
-    public boolean stopsWrites(LinkFault fault) {
+    public boolean stopsWrites(LinkFaultRequest fault) {
         Link cut = Link.cut(fault.a().value(), fault.b().value());
         return fault.drop() && watch.snapshot().losesWritesWith(List.of(cut));
     }
@@ -95,7 +95,7 @@ public final class ControlService {
     public String maintain(String node, String command) {
         String address = fleet.node(new NodeId(node)).view().address();
         try {
-            Answer answer = http.send("POST", address, "/admin/" + command, null, CHANGING);
+            Response answer = http.send("POST", address, "/admin/" + command, null, CHANGING);
             JsonNode result = answer.as(JsonNode.class);
             if (!answer.ok() || result == null) {
                 throw new ControlException(answer.refusal(node));
@@ -112,14 +112,14 @@ public final class ControlService {
         return fleet.nextName(watch.snapshot().config()).value();
     }
 
-    public RingPlan planToAdd() {
+    public RingChangePreview planToAdd() {
         ClusterSnapshot now = watch.snapshot();
-        return RingPlan.join(now, fleet.nextName(now.config()));
+        return RingChangePreview.join(now, fleet.nextName(now.config()));
     }
 
-    public RingPlan planToRemove(String id) {
+    public RingChangePreview planToRemove(String id) {
         try {
-            return RingPlan.leave(watch.snapshot(), member(id));
+            return RingChangePreview.leave(watch.snapshot(), member(id));
         } catch (IllegalArgumentException e) {
             throw new ControlException(e.getMessage() + ".", e);
         }
@@ -148,7 +148,7 @@ public final class ControlService {
         if (!missing.isEmpty()) { // all members must agree to a change of the ring
             throw new ControlException(
                     "A node can join only while all others are up, but "
-                            + Words.list(missing)
+                            + DisplayFormat.list(missing)
                             + ".");
         }
         NodeControl node = fleet.add(now.config(), name);
@@ -227,7 +227,7 @@ public final class ControlService {
         }
         NodeProcessView asked = nodes.getFirst().view();
         try {
-            Answer answer = http.send("DELETE", asked.address(), path, null, CHANGING);
+            Response answer = http.send("DELETE", asked.address(), path, null, CHANGING);
             if (!answer.ok()) {
                 throw new ControlException(answer.refusal(asked.id().value()));
             }
@@ -237,7 +237,7 @@ public final class ControlService {
     }
 
     /** Cuts or slows a link for some time; returns a sentence about the result. */
-    public String disturb(LinkFault fault) {
+    public String disturb(LinkFaultRequest fault) {
         put(fault);
         String words =
                 fault.drop()
@@ -255,7 +255,7 @@ public final class ControlService {
      * Sets the fault of a link on both of its nodes, and replaces an earlier fault. Fails only if
      * neither node accepts the fault, because one node disturbs both directions.
      */
-    private void put(LinkFault fault) {
+    private void put(LinkFaultRequest fault) {
         NodeProcessView a = fleet.node(fault.a()).view();
         NodeProcessView b = fleet.node(fault.b()).view();
         String failure = tellOfLinks("POST", a, rule(b, fault));
@@ -265,7 +265,7 @@ public final class ControlService {
         }
     }
 
-    private static Body rule(NodeProcessView peer, LinkFault fault) {
+    private static Body rule(NodeProcessView peer, LinkFaultRequest fault) {
         Map<String, Object> rule =
                 Map.of(
                         "peer", peer.id(),
@@ -273,7 +273,7 @@ public final class ControlService {
                         "delayMillis", fault.delayMillis(),
                         "lossPercent", fault.lossPercent(),
                         "seconds", fault.seconds());
-        return Body.of("application/json", Json.MAPPER.writeValueAsString(rule));
+        return Body.of("application/json", JsonMapping.MAPPER.writeValueAsString(rule));
     }
 
     /** Ends the faults of all links; returns a sentence for each node that did not confirm it. */
@@ -282,7 +282,7 @@ public final class ControlService {
         for (NodeProcessView node : fleet.views()) {
             String failure = tellOfLinks("DELETE", node, null);
             if (failure != null
-                    && node.state() != NodeState.STARTING) { // a new process has no faults
+                    && node.state() != ProcessState.STARTING) { // a new process has no faults
                 failures.add(failure);
             }
         }
@@ -295,7 +295,7 @@ public final class ControlService {
      */
     private @Nullable String tellOfLinks(String method, NodeProcessView node, @Nullable Body rule) {
         try {
-            Answer answer = http.send(method, node.address(), "/admin/links", rule, PATIENCE);
+            Response answer = http.send(method, node.address(), "/admin/links", rule, PATIENCE);
             if (answer.ok()) {
                 return null;
             }
@@ -322,7 +322,7 @@ public final class ControlService {
                 .filter(link ->
                         now.runs(link.a())
                                 || now.runs(link.b())) // put() fails if neither of the nodes runs
-                .forEach(link -> put(LinkFault.cut(link.a(), link.b())));
+                .forEach(link -> put(LinkFaultRequest.cut(link.a(), link.b())));
         String words = ends(now, Link::a) + " on one side, " + ends(now, Link::b) + " on the other";
         timeline.add("all", "links", "network split", words);
         watch.lookSoon();
@@ -330,7 +330,7 @@ public final class ControlService {
     }
 
     private static String ends(ClusterSnapshot now, Function<Link, String> end) {
-        return Words.list(now.split().stream().map(end).distinct().toList());
+        return DisplayFormat.list(now.split().stream().map(end).distinct().toList());
     }
 
     public String healAll() {
@@ -381,9 +381,9 @@ public final class ControlService {
         List<String> failures = new ArrayList<>();
         Body body = Body.of("application/json", json);
         for (NodeProcessView node : fleet.views()) {
-            if (node.state() == NodeState.UP) {
+            if (node.state() == ProcessState.UP) {
                 try {
-                    Answer answer = http.send(method, node.address(), path, body, PATIENCE);
+                    Response answer = http.send(method, node.address(), path, body, PATIENCE);
                     if (!answer.ok()) {
                         failures.add(answer.refusal(node.id().value()));
                     }

@@ -1,10 +1,10 @@
 package dev.minidynamo.dashboard.copies;
 
 import dev.minidynamo.client.CopiesReport;
-import dev.minidynamo.client.Json;
-import dev.minidynamo.client.NodeHttp;
-import dev.minidynamo.client.NodeHttp.Answer;
-import dev.minidynamo.client.NodeHttp.Body;
+import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.client.NodeClient.Response;
+import dev.minidynamo.client.NodeClient.Body;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.dashboard.copies.NodeCopies.Status;
 import dev.minidynamo.store.model.Key;
@@ -34,12 +34,12 @@ public final class CopyPoller {
     /** An open page chooses its key again every second or, if it polls, every three seconds. */
     private static final long CHOSEN_MILLIS = 10_000;
 
-    private final NodeHttp http;
+    private final NodeClient http;
     private final RowSelector rows = new RowSelector();
     private final Map<NodeId, NodeCopies> nodes = new HashMap<>();
     private final Map<Key, Long> chosenUntil = new HashMap<>();
 
-    public CopyPoller(NodeHttp http) {
+    public CopyPoller(NodeClient http) {
         this.http = http;
     }
 
@@ -53,16 +53,16 @@ public final class CopyPoller {
     /** Asks one node, and waits for its answer. */
     public void ask(NodeId node, String address, Duration timeout) {
         long now = System.currentTimeMillis();
-        Body query = Body.of("application/json", Json.MAPPER.writeValueAsString(query()));
+        Body query = Body.of("application/json", JsonMapping.MAPPER.writeValueAsString(query()));
         try {
-            Answer answer = http.send("POST", address, "/copies", query, timeout);
+            Response answer = http.send("POST", address, "/copies", query, timeout);
             take(node, now, answer.ok() ? answer.as(CopiesReport.class) : null, failure(answer));
         } catch (IOException e) {
             take(node, now, null, Status.SILENT);
         }
     }
 
-    private static Status failure(Answer answer) {
+    private static Status failure(Response answer) {
         return switch (answer.status()) {
             case 404, 405 -> Status.UNSUPPORTED;
             case 401 -> Status.UNAUTHORIZED;

@@ -5,7 +5,7 @@ import dev.minidynamo.dashboard.copies.ClusterCopies;
 import dev.minidynamo.dashboard.copies.NodeCopies;
 import dev.minidynamo.store.storage.StoreStatus;
 import dev.minidynamo.store.storage.wal.LogLayout;
-import dev.minidynamo.store.storage.wal.Recovery;
+import dev.minidynamo.store.storage.wal.RecoveryResult;
 
 import org.jspecify.annotations.Nullable;
 
@@ -13,9 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import dev.minidynamo.dashboard.cluster.Condition;
+import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.cluster.Words;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
 
 /**
  * The log of a node as a strip, and in words. Each bar is a slice of the log, filled as far as its
@@ -62,8 +62,8 @@ public record DiskStrip(
                             ? "unknown"
                             : "Log: %s, of which %s are dead."
                                     .formatted(
-                                            Words.bytes(store.log().bytes()),
-                                            Words.bytes(store.deadBytes()));
+                                            DisplayFormat.bytes(store.log().bytes()),
+                                            DisplayFormat.bytes(store.deadBytes()));
             return new DiskStrip(null, size, "", "", false, problems);
         }
         LogLayout log = report.log();
@@ -71,7 +71,7 @@ public record DiskStrip(
         return new DiskStrip(
                 paths(log, sliceBytes),
                 size(log, running),
-                replay(log, node.condition() == Condition.DOWN),
+                replay(log, node.condition() == NodeCondition.DOWN),
                 running ? start(report.start()) : "",
                 running && report.start().foundData() && node.uptimeMillis() < JUST_STARTED_MILLIS,
                 problems);
@@ -86,15 +86,15 @@ public record DiskStrip(
         String records =
                 "%s (%s), %s dead"
                         .formatted(
-                                Words.count(log.records(), "record"),
-                                Words.bytes(log.bytes()),
-                                dead == 0 ? "none" : Words.number(dead));
+                                DisplayFormat.count(log.records(), "record"),
+                                DisplayFormat.bytes(log.bytes()),
+                                dead == 0 ? "none" : DisplayFormat.number(dead));
         if (!running) {
             return "At least " + records + ".";
         }
         return log.unsyncedRecords() == 0
                 ? records + ", all synced to disk."
-                : records + ", " + Words.number(log.unsyncedRecords()) + " not yet synced.";
+                : records + ", " + DisplayFormat.number(log.unsyncedRecords()) + " not yet synced.";
     }
 
     private static String replay(LogLayout log, boolean down) {
@@ -108,7 +108,7 @@ public record DiskStrip(
                         .formatted(
                                 restart,
                                 down ? "at least " : "",
-                                Words.count(log.replayRecords(), "record"));
+                                DisplayFormat.count(log.replayRecords(), "record"));
     }
 
     private static String start(StoreStatus.Start start) {
@@ -120,10 +120,10 @@ public record DiskStrip(
                                 keys == null
                                         ? ""
                                         : "loaded a snapshot of "
-                                                + Words.count(keys, "key")
+                                                + DisplayFormat.count(keys, "key")
                                                 + " and ",
-                                Words.count(start.recovery().records(), "record"),
-                                Words.number(start.millis()));
+                                DisplayFormat.count(start.recovery().records(), "record"),
+                                DisplayFormat.number(start.millis()));
     }
 
     private static List<String> problems(StoreStatus store, @Nullable CopiesReport report) {
@@ -139,7 +139,7 @@ public record DiskStrip(
             problems.add("The last snapshot failed: " + error);
         }
         if (report != null) {
-            Recovery recovery = report.start().recovery();
+            RecoveryResult recovery = report.start().recovery();
             if (!recovery.torn().isEmpty()) {
                 problems.add("At its start it cut off a half-written end of the log.");
             }

@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.Condition;
+import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.cluster.Words;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
 
 /** The headline of the page: what is wrong, whether writes go on, and who keeps hints. */
 record Headline(ClusterSnapshot snapshot) {
@@ -28,7 +28,7 @@ record Headline(ClusterSnapshot snapshot) {
         String state =
                 faults.isEmpty()
                         ? allUp()
-                        : Words.list(faults)
+                        : DisplayFormat.list(faults)
                                 + (isServing() ? ", but " : ", so ")
                                 + service(writesGoOn());
         String sentence = state + (hints.isEmpty() ? "" : "; " + hints) + ".";
@@ -49,8 +49,8 @@ record Headline(ClusterSnapshot snapshot) {
         List<String> faults = new ArrayList<>();
         Optional<String> split = split();
         split.ifPresent(faults::add);
-        for (Condition condition : Condition.values()) {
-            if (condition != Condition.UP && (condition != Condition.CUT_OFF || split.isEmpty())) {
+        for (NodeCondition condition : NodeCondition.values()) {
+            if (condition != NodeCondition.UP && (condition != NodeCondition.CUT_OFF || split.isEmpty())) {
                 List<String> nodes =
                         ids(
                                 snapshot.nodes().stream()
@@ -71,7 +71,7 @@ record Headline(ClusterSnapshot snapshot) {
         return faults;
     }
 
-    private static String phrase(Condition condition) {
+    private static String phrase(NodeCondition condition) {
         return switch (condition) {
             case SUSPECT -> "slow to answer";
             case DISK_FULL -> "out of disk space";
@@ -82,7 +82,7 @@ record Headline(ClusterSnapshot snapshot) {
 
     private static void clause(List<String> faults, List<String> nodes, String phrase) {
         if (!nodes.isEmpty()) {
-            faults.add(Words.list(nodes) + (nodes.size() == 1 ? " is " : " are ") + phrase);
+            faults.add(DisplayFormat.list(nodes) + (nodes.size() == 1 ? " is " : " are ") + phrase);
         }
     }
 
@@ -147,7 +147,7 @@ record Headline(ClusterSnapshot snapshot) {
             return snapshot.answersReads() ? "writes are refused" : "reads and writes are refused";
         }
         if (!snapshot.refusingWrites().isEmpty()) {
-            return "writes succeed only through " + Words.list(snapshot.takingWrites());
+            return "writes succeed only through " + DisplayFormat.list(snapshot.takingWrites());
         }
         if (!snapshot.answersReads()) {
             return "reads are refused";
@@ -166,7 +166,7 @@ record Headline(ClusterSnapshot snapshot) {
                         .flatMap(id -> snapshot.keepersFor(id).stream())
                         .distinct()
                         .toList();
-        String count = Words.count(snapshot.hints(), "hint");
+        String count = DisplayFormat.count(snapshot.hints(), "hint");
         if (targets.isEmpty()) {
             return "";
         }
@@ -174,7 +174,7 @@ record Headline(ClusterSnapshot snapshot) {
             return count + " wait";
         }
         String keep = keepers.size() == 1 ? " keeps " : " keep ";
-        return Words.list(keepers) + keep + count + " for " + targets.getFirst();
+        return DisplayFormat.list(keepers) + keep + count + " for " + targets.getFirst();
     }
 
     /** Describes a node that has just started and has received hints. */
@@ -193,8 +193,8 @@ record Headline(ClusterSnapshot snapshot) {
                                         report.start().snapshotKeys() == null
                                                 ? ""
                                                 : "loaded a snapshot and ",
-                                        Words.count(report.start().recovery().records(), "record"),
-                                        Words.count(report.hintsReceived(), "hint")));
+                                        DisplayFormat.count(report.start().recovery().records(), "record"),
+                                        DisplayFormat.count(report.hintsReceived(), "hint")));
             }
         }
         return Optional.empty();

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.cluster.Words;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
 
 /**
  * The state of the cluster as a list of facts, which All controls shows below the {@link Headline}.
@@ -52,18 +52,18 @@ public record HealthSentence(ClusterSnapshot snapshot) {
             if (!node.healthy()) {
                 String words = node.id() + " " + node.condition().word();
                 long lasted = snapshot.atMillis() - node.sinceMillis();
-                parts.add(moving ? words + " " + Words.duration(lasted) : words);
+                parts.add(moving ? words + " " + DisplayFormat.duration(lasted) : words);
             }
         }
         List<String> full = snapshot.shortOfMemory();
         if (!full.isEmpty()) {
-            parts.add(Words.list(full) + " almost out of memory for keys");
+            parts.add(DisplayFormat.list(full) + " almost out of memory for keys");
         }
         int disturbed = snapshot.links().size();
         if (disturbed > 0) {
-            parts.add(Words.count(disturbed, "link") + " cut or slow");
+            parts.add(DisplayFormat.count(disturbed, "link") + " cut or slow");
         }
-        String hints = moving ? Words.count(snapshot.hints(), "hint") : "hints";
+        String hints = moving ? DisplayFormat.count(snapshot.hints(), "hint") : "hints";
         parts.add((snapshot.hints() == 0 ? "no hints" : hints) + " waiting");
         parts.add(spare());
         return parts;
@@ -76,7 +76,7 @@ public record HealthSentence(ClusterSnapshot snapshot) {
         }
         return snapshot.refusingWrites().isEmpty()
                 ? "writes OK"
-                : "writes only through " + Words.list(snapshot.takingWrites());
+                : "writes only through " + DisplayFormat.list(snapshot.takingWrites());
     }
 
     /**
@@ -88,15 +88,15 @@ public record HealthSentence(ClusterSnapshot snapshot) {
         if (late.isEmpty() || snapshot.spareThen() <= spare) {
             return "";
         }
-        return " until " + Words.list(late) + (late.size() == 1 ? " has" : " have") + " caught up";
+        return " until " + DisplayFormat.list(late) + (late.size() == 1 ? " has" : " have") + " caught up";
     }
 
     private String spare() {
         int spare = snapshot.spare();
         if (spare < 0) {
-            return "needs " + Words.count(snapshot.missing(), "more node") + " to serve all keys";
+            return "needs " + DisplayFormat.count(snapshot.missing(), "more node") + " to serve all keys";
         }
         String node = snapshot.up() < snapshot.nodes().size() ? "more node" : "node";
-        return "can lose " + Words.count(spare, node) + until(spare);
+        return "can lose " + DisplayFormat.count(spare, node) + until(spare);
     }
 }

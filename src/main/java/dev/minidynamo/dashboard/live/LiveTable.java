@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.Words;
-import dev.minidynamo.dashboard.console.TypedKey;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.console.KeyText;
 
 /**
  * The table "What each node has" of one page, and the key that its ring shows.
@@ -39,7 +39,7 @@ public record LiveTable(
     private static final int MAX_LABEL = 14;
 
     /** One key; {@code angle} is its place on the ring. */
-    public record KeyRow(TypedKey key, String label, double angle, List<CopyCell> cells) {}
+    public record KeyRow(KeyText key, String label, double angle, List<CopyCell> cells) {}
 
     /**
      * What one node has of one key.
@@ -102,7 +102,7 @@ public record LiveTable(
     /** Returns the key that a client other than the traffic wrote last, or else the first key. */
     private static Key lastWritten(ClusterSnapshot snapshot, List<KeyComparison> keys) {
         return keys.stream()
-                .filter(row -> !row.key().toString().startsWith(Traffic.PREFIX))
+                .filter(row -> !row.key().toString().startsWith(TrafficGenerator.PREFIX))
                 .filter(row -> writtenMillis(snapshot, row) > 0)
                 .max(Comparator.comparingLong(row -> writtenMillis(snapshot, row)))
                 .orElse(keys.getFirst())
@@ -121,10 +121,10 @@ public record LiveTable(
     }
 
     private static KeyRow row(ClusterSnapshot snapshot, KeyComparison key) {
-        TypedKey typed = TypedKey.of(key.key());
+        KeyText typed = KeyText.of(key.key());
         return new KeyRow(
                 typed,
-                Words.shortened(typed.text(), MAX_LABEL),
+                DisplayFormat.shortened(typed.text(), MAX_LABEL),
                 RingPicture.degrees(key.key().token()),
                 key.holdings().stream().map(one -> cell(snapshot, key.owners(), one)).toList());
     }

@@ -7,7 +7,7 @@ import dev.minidynamo.dashboard.copies.NodeCopies;
 import java.util.List;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.cluster.Words;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
 
 /**
  * The cells of one node in the rows "Hints" and "Disk".
@@ -57,8 +57,8 @@ public record NodeColumn(
     private static KeptHints kept(HintStatus.Target target, long silentMillis) {
         return new KeptHints(
                 target.target().value(),
-                Words.number(target.count()),
-                Words.duration(target.oldestAgeMillis() + silentMillis));
+                DisplayFormat.number(target.count()),
+                DisplayFormat.duration(target.oldestAgeMillis() + silentMillis));
     }
 
     private static String waiting(ClusterSnapshot snapshot, NodeSnapshot node) {
@@ -68,9 +68,9 @@ public record NodeColumn(
         }
         return "%s %s for it on %s"
                 .formatted(
-                        Words.number(count),
+                        DisplayFormat.number(count),
                         count == 1 ? "waits" : "wait",
-                        Words.list(snapshot.keepersFor(node.id())));
+                        DisplayFormat.list(snapshot.keepersFor(node.id())));
     }
 
     private static String note(NodeSnapshot node, NodeCopies copies, boolean none) {
@@ -88,7 +88,7 @@ public record NodeColumn(
             return "none wait for it";
         }
         return report != null && copies.isCurrent() && report.hintsReceived() > 0
-                ? "received " + Words.number(report.hintsReceived()) + " since its start"
+                ? "received " + DisplayFormat.number(report.hintsReceived()) + " since its start"
                 : "keeps none";
     }
 
@@ -99,7 +99,7 @@ public record NodeColumn(
                     copies.report() == null
                             ? ""
                             : "last reported its copies "
-                                    + Words.ago(copies.atMillis(), snapshot.atMillis());
+                                    + DisplayFormat.ago(copies.atMillis(), snapshot.atMillis());
             case UNSUPPORTED -> "has an older version, which does not report its copies";
             case UNAUTHORIZED -> "reports its copies only if this dashboard has its API token";
         };

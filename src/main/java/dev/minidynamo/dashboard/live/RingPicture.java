@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.IntStream;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.cluster.Words;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
 
 /**
  * The geometry of the ring's picture. Tokens run clockwise from twelve o'clock, in degrees. A
@@ -40,7 +40,7 @@ public record RingPicture(List<Node> nodes, List<Line> lines) {
 
         /** Returns the name, shortened in the middle if it does not fit into the disc. */
         public String label() {
-            return Words.shortened(id, 8);
+            return DisplayFormat.shortened(id, 8);
         }
     }
 
@@ -64,7 +64,7 @@ public record RingPicture(List<Node> nodes, List<Line> lines) {
                             member.zone(),
                             dashes(ring.vnodes(), id),
                             ring.vnodes().stream().filter(v -> v.node().equals(id)).count(),
-                            Words.percent(ring.ownership(id)),
+                            DisplayFormat.percent(ring.ownership(id)),
                             CENTRE + radius * Math.sin(angle),
                             CENTRE - radius * Math.cos(angle)));
         }

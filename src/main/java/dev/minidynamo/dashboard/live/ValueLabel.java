@@ -4,7 +4,7 @@ import dev.minidynamo.client.CellPreview;
 
 import java.util.ArrayList;
 import java.util.List;
-import dev.minidynamo.dashboard.cluster.Words;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
 
 /**
  * A value as the table and the ring show it.
@@ -46,7 +46,7 @@ public record ValueLabel(String text, boolean literal) {
             return new ValueLabel("empty", false);
         }
         if (text == null) {
-            return new ValueLabel(Words.bytes(value.bytes()), false);
+            return new ValueLabel(DisplayFormat.bytes(value.bytes()), false);
         }
         String line = text.replaceAll("\r\n|\r|\n", "↵").replace('\t', '⇥');
         return new ValueLabel(line.isBlank() ? line.replace(' ', '␣') : line, true);

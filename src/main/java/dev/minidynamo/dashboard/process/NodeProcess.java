@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The process of one node on this machine, as a state machine. {@link Fleet} calls {@link #tick} at
+ * The process of one node on this machine, as a state machine. {@link ProcessSupervisor} calls {@link #tick} at
  * short intervals.
  *
  * <p>The state is what this class observes. If another program pauses the process, the state is
@@ -44,22 +44,22 @@ public final class NodeProcess implements NodeControl {
     private static final Duration OBSERVE = Duration.ofSeconds(5);
 
     /** The objects that a process needs; {@code log} receives each line of its output. */
-    record Surroundings(
-            OperatingSystem system,
+    record Dependencies(
+            ProcessOperations system,
             Predicate<String> answers,
             Duration longestPause,
             BiConsumer<NodeId, String> log,
             Consumer<AgentEvent> events) {}
 
     private final LaunchPlan plan;
-    private final Surroundings around;
-    private final OperatingSystem system;
+    private final Dependencies around;
+    private final ProcessOperations system;
     private volatile NodeProcessView view;
     private @Nullable Process process;
     private @Nullable ProcessOutput output;
 
     /** The state that the user wants: up, stopped or killed. */
-    private NodeState wish = NodeState.STOPPED;
+    private ProcessState wish = ProcessState.STOPPED;
 
     private long startedMillis;
     private long backoffMillis = FIRST_BACKOFF_MILLIS;
@@ -74,11 +74,11 @@ public final class NodeProcess implements NodeControl {
 
     private @Nullable Integer exitStatus;
 
-    NodeProcess(LaunchPlan plan, Surroundings around) {
+    NodeProcess(LaunchPlan plan, Dependencies around) {
         this.plan = plan;
         this.around = around;
         this.system = around.system();
-        this.view = viewOf(NodeState.STOPPED, "");
+        this.view = viewOf(ProcessState.STOPPED, "");
     }
 
     @Override
@@ -86,7 +86,7 @@ public final class NodeProcess implements NodeControl {
         return view;
     }
 
-    private NodeProcessView viewOf(NodeState state, String note) {
+    private NodeProcessView viewOf(ProcessState state, String note) {
         return new NodeProcessView(
                 plan.id(),
                 plan.address(),
@@ -99,7 +99,7 @@ public final class NodeProcess implements NodeControl {
                 system.canPause());
     }
 
-    private void enter(NodeState next, String note, String text) {
+    private void enter(ProcessState next, String note, String text) {
         view = viewOf(next, note);
         resumeAtMillis = Long.MAX_VALUE;
         around.events().accept(new AgentEvent(view.sinceMillis(), id(), next, text));
@@ -107,7 +107,7 @@ public final class NodeProcess implements NodeControl {
 
     @Override
     public synchronized void start() {
-        wish = NodeState.UP;
+        wish = ProcessState.UP;
         if (process == null) {
             spawn();
         }
@@ -116,10 +116,10 @@ public final class NodeProcess implements NodeControl {
     /** Stops the process cleanly, or with SIGKILL if it is paused or does not end in time. */
     @Override
     public synchronized void stop() {
-        wish = NodeState.STOPPED;
+        wish = ProcessState.STOPPED;
         Process current = process;
         if (current != null) {
-            if (view.state() != NodeState.PAUSED) {
+            if (view.state() != ProcessState.PAUSED) {
                 askToEnd(current);
                 boolean _ = hasEnded(current, GRACE);
             }
@@ -148,7 +148,7 @@ public final class NodeProcess implements NodeControl {
         switch (action) {
             case KILL -> {
                 Process current = expectRunning("killed");
-                wish = NodeState.KILLED;
+                wish = ProcessState.KILLED;
                 endForcibly(current);
             }
             case RESTART -> {
@@ -162,11 +162,11 @@ public final class NodeProcess implements NodeControl {
                     throw new ControlException(
                             id() + " cannot be paused, because this system has no SIGSTOP.");
                 }
-                signal(current, NodeState.PAUSED);
+                signal(current, ProcessState.PAUSED);
                 resumeAtMillis = System.currentTimeMillis() + around.longestPause().toMillis();
             }
             case RESUME -> {
-                if (process == null || view.state() != NodeState.PAUSED) {
+                if (process == null || view.state() != ProcessState.PAUSED) {
                     throw new ControlException(is() + ", not paused.");
                 }
                 signal(process, runningOn());
@@ -187,8 +187,8 @@ public final class NodeProcess implements NodeControl {
     }
 
     /** Pauses or resumes the process with a signal, and waits until the process has reacted. */
-    private void signal(Process current, NodeState goal) {
-        boolean stop = goal == NodeState.PAUSED;
+    private void signal(Process current, ProcessState goal) {
+        boolean stop = goal == ProcessState.PAUSED;
         String name = stop ? "STOP" : "CONT";
         try {
             system.signal(name, current.pid());
@@ -209,8 +209,8 @@ public final class NodeProcess implements NodeControl {
     }
 
     /** Returns the state of a resumed process: starting if it has never answered, otherwise up. */
-    private NodeState runningOn() {
-        return answered ? NodeState.UP : NodeState.STARTING;
+    private ProcessState runningOn() {
+        return answered ? ProcessState.UP : ProcessState.STARTING;
     }
 
     @Override
@@ -220,7 +220,7 @@ public final class NodeProcess implements NodeControl {
             restartIfDue();
         } else if (!current.isAlive()) {
             ended(current);
-        } else if (view.state() == NodeState.PAUSED) {
+        } else if (view.state() == ProcessState.PAUSED) {
             // macOS does not report whether a process is paused. There, an answer shows that
             // it runs again.
             if (!system.stopped(current.pid()).orElseGet(() -> !answers())) {
@@ -229,13 +229,13 @@ public final class NodeProcess implements NodeControl {
                 signal(current, runningOn());
             }
         } else if (system.stopped(current.pid()).orElse(false)) {
-            enter(NodeState.PAUSED, "", "was paused");
-        } else if (view.state() == NodeState.STARTING && answers()) {
+            enter(ProcessState.PAUSED, "", "was paused");
+        } else if (view.state() == ProcessState.STARTING && answers()) {
             answered = true;
             everUp = true;
             double seconds = (System.currentTimeMillis() - startedMillis) / 1000.0;
             String text = "is up after %.1f s, pid %d".formatted(seconds, current.pid());
-            enter(NodeState.UP, "", text);
+            enter(ProcessState.UP, "", text);
         }
     }
 
@@ -245,7 +245,7 @@ public final class NodeProcess implements NodeControl {
 
     private void restartIfDue() {
         long waited = System.currentTimeMillis() - view.sinceMillis();
-        if (view.state() == NodeState.CRASHED && wish == NodeState.UP && waited >= backoffMillis) {
+        if (view.state() == ProcessState.CRASHED && wish == ProcessState.UP && waited >= backoffMillis) {
             backoffMillis = Math.min(backoffMillis * 2, LAST_BACKOFF_MILLIS);
             restarts++;
             spawn();
@@ -258,12 +258,12 @@ public final class NodeProcess implements NodeControl {
         try {
             Process fresh = system.spawn(plan.command().get());
             process = fresh;
-            enter(NodeState.STARTING, "", "is starting, pid " + fresh.pid());
+            enter(ProcessState.STARTING, "", "is starting, pid " + fresh.pid());
             output =
                     new ProcessOutput(
                             fresh, "log-" + id(), line -> around.log().accept(id(), line));
         } catch (IOException e) {
-            enter(NodeState.CRASHED, "It could not be started: " + e.getMessage(), "did not start");
+            enter(ProcessState.CRASHED, "It could not be started: " + e.getMessage(), "did not start");
         }
     }
 
@@ -293,20 +293,20 @@ public final class NodeProcess implements NodeControl {
         if (System.currentTimeMillis() - startedMillis >= STABLE_MILLIS) {
             backoffMillis = FIRST_BACKOFF_MILLIS;
         }
-        if (wish == NodeState.KILLED) {
-            enter(NodeState.KILLED, "", "was killed");
-        } else if (wish == NodeState.STOPPED) {
-            enter(NodeState.STOPPED, "", "is stopped");
+        if (wish == ProcessState.KILLED) {
+            enter(ProcessState.KILLED, "", "was killed");
+        } else if (wish == ProcessState.STOPPED) {
+            enter(ProcessState.STOPPED, "", "is stopped");
         } else if (status == 0) {
-            wish = NodeState.STOPPED;
-            enter(NodeState.STOPPED, "It has left the ring.", "has left the ring and ended");
+            wish = ProcessState.STOPPED;
+            enter(ProcessState.STOPPED, "It has left the ring.", "has left the ring and ended");
         } else if (!everUp && (status == 1 || status == 2)) {
-            wish = NodeState.STOPPED;
+            wish = ProcessState.STOPPED;
             String told = why.isEmpty() ? ". See its log for the reason." : ": " + why;
-            enter(NodeState.CRASHED, "It could not start" + told, how);
+            enter(ProcessState.CRASHED, "It could not start" + told, how);
         } else {
             String told = why.isEmpty() ? "; it is" : ": " + why + " It is";
-            enter(NodeState.CRASHED, "It " + how + told + " started again.", how);
+            enter(ProcessState.CRASHED, "It " + how + told + " started again.", how);
         }
     }
 }

@@ -17,7 +17,7 @@ import tools.jackson.databind.ser.std.ToStringSerializer;
 public record NodeProcessView(
         @JsonSerialize(using = ToStringSerializer.class) NodeId id,
         String address,
-        NodeState state,
+        ProcessState state,
         @Nullable Long pid,
         long sinceMillis,
         @Nullable Integer exitStatus,
@@ -32,6 +32,6 @@ public record NodeProcessView(
 
     /** Whether the node can be killed and restarted, which needs an agent that answers. */
     public boolean controllable() {
-        return pid != null || (state != NodeState.UP && state != NodeState.UNKNOWN);
+        return pid != null || (state != ProcessState.UP && state != ProcessState.UNKNOWN);
     }
 }

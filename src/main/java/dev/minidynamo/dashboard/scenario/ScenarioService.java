@@ -2,11 +2,11 @@ package dev.minidynamo.dashboard.scenario;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 
-import dev.minidynamo.client.NodeHttp;
-import dev.minidynamo.dashboard.cluster.ClusterWatch;
+import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.control.ControlService;
-import dev.minidynamo.dashboard.live.EventHub;
-import dev.minidynamo.dashboard.process.Fleet;
+import dev.minidynamo.dashboard.live.EventStreamHub;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -26,24 +26,24 @@ public class ScenarioService {
     public record Entry(@JsonUnwrapped Scenario scenario, @Nullable ScenarioRun last) {}
 
     private final List<Scenario> scenarios;
-    private final Function<Cluster.Log, Cluster> drivers;
+    private final Function<ScenarioDriver.Log, ScenarioDriver> drivers;
     private final Consumer<String> changed;
     private final Map<String, ScenarioRun> runs = new HashMap<>();
     private @Nullable ScenarioRun current;
 
     @Autowired
     ScenarioService(
-            ClusterWatch watch, Fleet fleet, NodeHttp http, ControlService control, EventHub hub) {
+            ClusterPoller watch, ProcessSupervisor fleet, NodeClient http, ControlService control, EventStreamHub hub) {
         this(
-                Scenarios.ALL,
-                log -> new Cluster(watch, fleet, http, control, log),
+                ScenarioCatalog.ALL,
+                log -> new ScenarioDriver(watch, fleet, http, control, log),
                 name -> hub.changed("scenario/" + name));
     }
 
     /** {@code changed} receives the name of a scenario whenever its run has changed. */
     ScenarioService(
             List<Scenario> scenarios,
-            Function<Cluster.Log, Cluster> drivers,
+            Function<ScenarioDriver.Log, ScenarioDriver> drivers,
             Consumer<String> changed) {
         this.scenarios = scenarios;
         this.drivers = drivers;

@@ -4,7 +4,7 @@ import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.server.http.Problem;
+import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.storage.WalStore;
 
 import org.jspecify.annotations.Nullable;
@@ -17,14 +17,14 @@ import org.springframework.web.bind.annotation.RestController;
 
 import java.util.List;
 import java.util.Map;
-import dev.minidynamo.server.http.OnLoop;
+import dev.minidynamo.server.http.EventLoopCaller;
 
 /** {@code /admin}: commands to a node, for operators and scenarios. */
 @RestController
 @RequestMapping("/admin")
 class AdminController {
 
-    private final OnLoop loop;
+    private final EventLoopCaller loop;
     private final Ring ring;
     private final WalStore store;
     private final HintManager hints;
@@ -32,7 +32,7 @@ class AdminController {
     private final TimedSwitch antiEntropy;
 
     AdminController(
-            OnLoop loop,
+            EventLoopCaller loop,
             Ring ring,
             WalStore store,
             HintManager hints,
@@ -79,9 +79,9 @@ class AdminController {
                         .filter(id -> target == null || id.value().equals(target))
                         .toList();
         if (dropped.isEmpty()) {
-            throw Problem.badRequest(
+            throw ProblemException.badRequest(
                     "target is \""
-                            + Problem.excerpt(target)
+                            + ProblemException.excerpt(target)
                             + "\"; it must be one of "
                             + ring.nodes());
         }
@@ -97,7 +97,7 @@ class AdminController {
     private Map<String, Object> order(
             TimedSwitch what, String name, @Nullable Boolean value, @Nullable Integer seconds) {
         if (seconds != null && (seconds < 0 || seconds > TimedSwitch.MAX_SECONDS)) {
-            throw Problem.badRequest(
+            throw ProblemException.badRequest(
                     "seconds is " + seconds + "; it must be 0 to " + TimedSwitch.MAX_SECONDS);
         }
         if (seconds != null && seconds == 0) {
@@ -105,7 +105,7 @@ class AdminController {
             return Map.of();
         }
         if (value == null) {
-            throw Problem.badRequest(
+            throw ProblemException.badRequest(
                     name + " is missing; send {\"" + name + "\":true} or {\"" + name + "\":false}");
         }
         loop.run(seconds == null ? () -> what.set(value) : () -> what.setFor(seconds, value));

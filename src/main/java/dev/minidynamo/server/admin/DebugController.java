@@ -18,8 +18,8 @@ import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.server.kv.ExplainView;
-import dev.minidynamo.server.http.Problem;
-import dev.minidynamo.server.kv.Query;
+import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.server.kv.QueryParameters;
 import dev.minidynamo.server.kv.RawKey;
 import dev.minidynamo.server.http.RawRequest;
 
@@ -32,12 +32,12 @@ import org.springframework.web.bind.annotation.RestController;
 
 import java.util.List;
 import java.util.Map;
-import dev.minidynamo.server.http.OnLoop;
+import dev.minidynamo.server.http.EventLoopCaller;
 
 /** {@code /debug}: the internal state of one node. */
 @RestController
 @RequestMapping("/debug")
-record DebugController(OnLoop loop, Node node, LinkFaults faults) {
+record DebugController(EventLoopCaller loop, Node node, LinkFaults faults) {
 
     private static final String EXPLAIN = "/debug/explain/";
     private static final long INSPECT_MILLIS = 2_000;
@@ -74,17 +74,17 @@ record DebugController(OnLoop loop, Node node, LinkFaults faults) {
 
     @GetMapping("/hints")
     ResponseEntity<Map<String, @Nullable Object>> hints() {
-        return json(SeedViews.hints(loop.call(() -> node.hints().status())));
+        return json(DebugViews.hints(loop.call(() -> node.hints().status())));
     }
 
     @GetMapping("/ae")
     ResponseEntity<Map<String, @Nullable Object>> antiEntropy() {
-        return json(SeedViews.antiEntropy(loop.call(() -> node.antiEntropy().status())));
+        return json(DebugViews.antiEntropy(loop.call(() -> node.antiEntropy().status())));
     }
 
     @GetMapping("/persist")
     ResponseEntity<Map<String, @Nullable Object>> persistence() {
-        return json(SeedViews.persistence(loop.call(() -> node.store().status()), node.options()));
+        return json(DebugViews.persistence(loop.call(() -> node.store().status()), node.options()));
     }
 
     @GetMapping("/tombstones")
@@ -132,9 +132,9 @@ record DebugController(OnLoop loop, Node node, LinkFaults faults) {
 
     @GetMapping("/explain")
     ResponseEntity<KeyLookup> explainParameter(RawRequest request) {
-        byte[] key = new Query(request.query(), List.of("key")).bytes("key");
+        byte[] key = new QueryParameters(request.query(), List.of("key")).bytes("key");
         if (key == null) {
-            throw Problem.badRequest(
+            throw ProblemException.badRequest(
                     "the key is missing; use /debug/explain/{key} or /debug/explain?key=");
         }
         return explain(RawKey.of(key));
@@ -149,7 +149,7 @@ record DebugController(OnLoop loop, Node node, LinkFaults faults) {
         return json(
                 new KeyLookup(
                         new ExplainView(node.ring()).place(key),
-                        new InspectView(answers, copies).replicas()));
+                        new ReplicaContentsView(answers, copies).replicas()));
     }
 
     private Map<NodeId, Reply> askAll(Request request) {

@@ -1,7 +1,7 @@
 package dev.minidynamo.server.admin;
 
 import dev.minidynamo.store.ports.Scheduler;
-import dev.minidynamo.server.http.Problem;
+import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.storage.WalStore;
 
 import org.jspecify.annotations.Nullable;
@@ -10,7 +10,7 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
-import dev.minidynamo.server.http.OnLoop;
+import dev.minidynamo.server.http.EventLoopCaller;
 
 /** {@code /health}: whether the node answers. */
 @RestController public
@@ -18,11 +18,11 @@ class HealthController {
 
     private static final long PATIENCE_MILLIS = 1000;
 
-    private final OnLoop loop;
+    private final EventLoopCaller loop;
     private final @Nullable WalStore store;
 
     HealthController(Scheduler loop, ObjectProvider<WalStore> store) {
-        this.loop = new OnLoop(loop, PATIENCE_MILLIS);
+        this.loop = new EventLoopCaller(loop, PATIENCE_MILLIS);
         this.store = store.getIfAvailable();
     }
 
@@ -31,7 +31,7 @@ class HealthController {
     ResponseEntity<String> health() {
         try {
             return text(200, loop.call(this::condition));
-        } catch (Problem late) {
+        } catch (ProblemException late) {
             return text(503, "the event loop did not answer within a second");
         }
     }

@@ -4,7 +4,7 @@ import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.server.http.NodeContext;
-import dev.minidynamo.server.http.Problem;
+import dev.minidynamo.server.http.ProblemException;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -68,7 +68,7 @@ record LinkFaultController(LinkFaults faults, NodeContext node) {
                     rule.lossPercent(),
                     rule.seconds() == null ? 30 : rule.seconds());
         } catch (IllegalArgumentException e) {
-            throw Problem.badRequest(String.valueOf(e.getMessage()));
+            throw ProblemException.badRequest(String.valueOf(e.getMessage()));
         }
         return inForce();
     }
@@ -91,16 +91,16 @@ record LinkFaultController(LinkFaults faults, NodeContext node) {
                 .filter(id -> id.value().equals(name))
                 .findFirst()
                 .orElseThrow(() ->
-                        Problem.badRequest(
+                        ProblemException.badRequest(
                                 "peer is \""
-                                        + Problem.excerpt(name)
+                                        + ProblemException.excerpt(name)
                                         + "\"; it must be one of "
                                         + peers));
     }
 
     private void requireEnabled() {
         if (!faults.enabled()) {
-            throw new Problem(
+            throw new ProblemException(
                     404, "fault injection is disabled on this node; see --fault-injection");
         }
     }

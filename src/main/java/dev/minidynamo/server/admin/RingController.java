@@ -9,7 +9,7 @@ import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.server.http.Problem;
+import dev.minidynamo.server.http.ProblemException;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -27,12 +27,12 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import dev.minidynamo.server.http.OnLoop;
+import dev.minidynamo.server.http.EventLoopCaller;
 
 /** {@code /admin/ring}: shows the members of the ring, adds members and removes them. */
 @RestController
 @RequestMapping("/admin/ring")
-record RingController(OnLoop loop, Node node) {
+record RingController(EventLoopCaller loop, Node node) {
 
     private static final long ANSWER_MILLIS = 1_000;
 
@@ -105,7 +105,7 @@ record RingController(OnLoop loop, Node node) {
             @RequestBody Newcomer newcomer,
             @RequestParam(name = "dry-run", defaultValue = "false") boolean dryRun) {
         if (newcomer.id() == null || newcomer.addr() == null) {
-            throw Problem.badRequest(
+            throw ProblemException.badRequest(
                     "id or addr is missing; send {\"id\":\"n4\",\"addr\":\"host:port\"}");
         }
         ClusterConfig.Member member =
@@ -132,16 +132,16 @@ record RingController(OnLoop loop, Node node) {
         List<NodeId> members =
                 Stream.of(ids.split(",")).map(RingController::id).distinct().toList();
         if (members.isEmpty()) {
-            throw Problem.badRequest("the name of a member is missing");
+            throw ProblemException.badRequest("the name of a member is missing");
         }
         for (NodeId member : members) {
             if (!node.ring().members().contains(member)) {
-                throw new Problem(
+                throw new ProblemException(
                         404, member + " is not a member; the members are " + node.ring().nodes());
             }
         }
         if (members.size() > 1 && !dead) {
-            throw Problem.badRequest("only one node can leave at a time, unless dead=true");
+            throw ProblemException.badRequest("only one node can leave at a time, unless dead=true");
         }
         return change(
                 now ->
@@ -153,10 +153,10 @@ record RingController(OnLoop loop, Node node) {
 
     private static String address(String field, String text) {
         if (!ADDRESS.matcher(text).matches()) {
-            throw Problem.badRequest(
+            throw ProblemException.badRequest(
                     field
                             + " is \""
-                            + Problem.excerpt(text)
+                            + ProblemException.excerpt(text)
                             + "\"; it must be host:port, such as 127.0.0.1:9004");
         }
         return text;
@@ -166,7 +166,7 @@ record RingController(OnLoop loop, Node node) {
         try {
             return new NodeId(text);
         } catch (IllegalArgumentException e) {
-            throw Problem.badRequest(Problem.excerpt(e.getMessage()));
+            throw ProblemException.badRequest(ProblemException.excerpt(e.getMessage()));
         }
     }
 
@@ -175,7 +175,7 @@ record RingController(OnLoop loop, Node node) {
         try {
             next = change.apply(node.ring().members());
         } catch (IllegalArgumentException impossible) {
-            throw new Problem(409, String.valueOf(impossible.getMessage()));
+            throw new ProblemException(409, String.valueOf(impossible.getMessage()));
         }
         int owned = node.ring().ownedBy(node.options().self()).cardinality();
         double keys = (double) node.store().liveKeys() / Math.max(1, owned);
@@ -183,7 +183,7 @@ record RingController(OnLoop loop, Node node) {
         if (!dryRun) {
             String objection = loop.await(answer -> node.rings().changes().change(next, answer));
             if (!objection.isEmpty()) {
-                throw new Problem(409, objection);
+                throw new ProblemException(409, objection);
             }
         }
         long epoch = dryRun ? next.changes() : node.ring().members().changes();

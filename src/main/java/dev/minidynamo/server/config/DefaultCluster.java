@@ -34,7 +34,7 @@ public record DefaultCluster(int size, @Nullable Integer firstPort) {
 
     private static void requireWithin(String flag, int value, int least, int most) {
         if (value < least || value > most) {
-            throw StartRefused.value(
+            throw CommandException.value(
                     flag, String.valueOf(value), "a whole number from " + least + " to " + most);
         }
     }

@@ -71,10 +71,10 @@ public record HostPort(String host, int port) {
     void requireFree(String what, boolean guarded, Supplier<String> instead) {
         InetSocketAddress address = new InetSocketAddress(host, port);
         if (address.isUnresolved()) {
-            throw new StartRefused(what + " cannot listen on " + this + ": unknown host.");
+            throw new CommandException(what + " cannot listen on " + this + ": unknown host.");
         }
         if (!guarded && !address.getAddress().isLoopbackAddress()) {
-            throw new StartRefused(
+            throw new CommandException(
                     ("listen is \"%s\", which other machines can reach; set DYNAMO_SECRET, listen"
                                     + " on 127.0.0.1, or use --insecure.")
                             .formatted(this));
@@ -84,8 +84,8 @@ public record HostPort(String host, int port) {
         } catch (IOException e) {
             boolean taken = String.valueOf(e.getMessage()).contains("in use");
             String why = taken ? ": the port is in use by another program" : ": " + e.getMessage();
-            throw new StartRefused(
-                    StartRefused.UNAVAILABLE,
+            throw new CommandException(
+                    CommandException.UNAVAILABLE,
                     what + " cannot listen on " + this + why + (taken ? instead.get() : "."));
         }
     }

@@ -63,7 +63,7 @@ public final class NodesFile {
      * @param siblings the prefixes of the keys that keep both of two concurrent writes
      */
     @ConfigurationProperties(SettingsBinder.PREFIX)
-    record Facts(
+    record Fields(
             @DefaultValue("default") String cluster,
             @DefaultValue List<Node> nodes,
             @Nullable Integer vnodes,
@@ -130,12 +130,12 @@ public final class NodesFile {
         ClusterConfig cluster = read(settings.config(), environment);
         int nodes = cluster.nodes().size();
         if (asked != null && asked != nodes) {
-            throw new StartRefused(
+            throw new CommandException(
                     "--nodes=%d conflicts with %s, where the number of nodes is %d; edit that file, or start in a folder without one."
                             .formatted(asked, settings.config(), nodes));
         }
         if (settings.firstPort() != null) {
-            throw new StartRefused(
+            throw new CommandException(
                     "--port conflicts with %s, which sets the ports of the nodes; edit that file, and set the port of the dashboard with --listen."
                             .formatted(settings.config()));
         }
@@ -147,12 +147,12 @@ public final class NodesFile {
         try {
             return parse(file, Files.readAllBytes(Path.of(file)), environment);
         } catch (NoSuchFileException e) {
-            throw new StartRefused(
+            throw new CommandException(
                     "config is \"%s\", which does not exist; use --config=FILE.".formatted(file));
         } catch (IOException e) {
-            throw new StartRefused(
+            throw new CommandException(
                     "config is \"%s\", which cannot be read: %s."
-                            .formatted(file, StartRefused.cause(e)));
+                            .formatted(file, CommandException.cause(e)));
         }
     }
 
@@ -177,11 +177,11 @@ public final class NodesFile {
                 throw new IllegalArgumentException("the file is empty");
             }
             environment.getPropertySources().addLast(new MapPropertySource(file, fields));
-            return SettingsBinder.bind(environment, Facts.class).checked();
-        } catch (StartRefused e) {
-            throw new StartRefused(file + ": " + e.sentence());
+            return SettingsBinder.bind(environment, Fields.class).checked();
+        } catch (CommandException e) {
+            throw new CommandException(file + ": " + e.sentence());
         } catch (IllegalArgumentException e) {
-            throw new StartRefused(file + ": " + e.getMessage() + ".");
+            throw new CommandException(file + ": " + e.getMessage() + ".");
         }
     }
 
@@ -261,7 +261,7 @@ public final class NodesFile {
                 .filter(node -> node.id().value().equals(id))
                 .findFirst()
                 .orElseThrow(() ->
-                        StartRefused.value(
+                        CommandException.value(
                                 flag, id, "one of the nodes in nodes.json, " + cluster.ids()));
     }
 }

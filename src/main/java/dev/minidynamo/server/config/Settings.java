@@ -1,6 +1,6 @@
 package dev.minidynamo.server.config;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.storage.wal.SyncMode;
 
@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The settings from flags, the environment and application.yaml, which {@link FlagTable} and
+ * The settings from flags, the environment and application.yaml, which {@link FlagDefinitions} and
  * docs/using.md explain. {@link SettingsBinder} creates them.
  *
  * @param id the node to run, by its id in nodes.json; without it, the whole cluster runs
@@ -76,7 +76,7 @@ public record Settings(
         @Nullable String kvwal,
         @Nullable String heap,
         @DefaultValue("always") SyncMode sync,
-        @DefaultValue("sloppy") Mode mode,
+        @DefaultValue("sloppy") QuorumMode mode,
         @Nullable Duration snapInterval,
         @DefaultValue("true") boolean ae,
         @DefaultValue("5s") Duration aeInterval,
@@ -159,14 +159,14 @@ public record Settings(
                     ? List.of()
                     : Stream.of(join.strip().split("\\s*,\\s*")).map(HostPort::parse).toList();
         } catch (IllegalArgumentException e) {
-            throw StartRefused.value(
+            throw CommandException.value(
                     "join", join, e.getMessage() + "; separate several with commas");
         }
     }
 
     private static void require(boolean holds, String name, Object value, String accepted) {
         if (!holds) {
-            throw StartRefused.value(name, value.toString(), accepted);
+            throw CommandException.value(name, value.toString(), accepted);
         }
     }
 
@@ -184,7 +184,7 @@ public record Settings(
      */
     private static void requirePrintable(String name, @Nullable String token) {
         if (token != null && !token.matches("\\p{Print}+")) {
-            throw new StartRefused(
+            throw new CommandException(
                     name
                             + " contains a character that is not allowed in a header; use printable"
                             + " ASCII characters.");

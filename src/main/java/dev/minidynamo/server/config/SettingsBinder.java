@@ -1,6 +1,6 @@
 package dev.minidynamo.server.config;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.storage.wal.SyncMode;
 
 import org.springframework.boot.context.properties.bind.BindException;
@@ -59,10 +59,10 @@ public final class SettingsBinder {
     static {
         type(Boolean.class, SettingsBinder::truth);
         type(Integer.class, SettingsBinder::whole);
-        type(Duration.class, Durations::parse);
+        type(Duration.class, DurationParser::parse);
         type(HostPort.class, HostPort::parse);
         type(SyncMode.class, SettingsBinder::sync);
-        type(Mode.class, SettingsBinder::mode);
+        type(QuorumMode.class, SettingsBinder::mode);
     }
 
     /** A value in which {@code ${NAME}} is not replaced. */
@@ -140,11 +140,11 @@ public final class SettingsBinder {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof ConversionFailedException e && e.getCause() != null) {
                 String accepted = String.valueOf(e.getCause().getMessage());
-                return StartRefused.value(name, String.valueOf(e.getValue()), accepted);
+                return CommandException.value(name, String.valueOf(e.getValue()), accepted);
             }
         }
         return failure.getCause() instanceof ConverterNotFoundException
-                ? new StartRefused(name + " must not be a single value; see docs/using.md.")
+                ? new CommandException(name + " must not be a single value; see docs/using.md.")
                 : failure;
     }
 
@@ -175,7 +175,7 @@ public final class SettingsBinder {
 
     private static SyncMode sync(String text) {
         Matcher interval = INTERVAL.matcher(text);
-        long millis = interval.matches() ? Durations.parse(interval.group(1)).toMillis() : 0;
+        long millis = interval.matches() ? DurationParser.parse(interval.group(1)).toMillis() : 0;
         return switch (text) {
             case "always" -> SyncMode.ALWAYS;
             case "os" -> new SyncMode.Os();
@@ -184,10 +184,10 @@ public final class SettingsBinder {
         };
     }
 
-    private static Mode mode(String text) {
+    private static QuorumMode mode(String text) {
         return switch (text) {
-            case "sloppy" -> Mode.SLOPPY;
-            case "strict" -> Mode.STRICT;
+            case "sloppy" -> QuorumMode.SLOPPY;
+            case "strict" -> QuorumMode.STRICT;
             default -> throw new IllegalArgumentException("sloppy or strict");
         };
     }

@@ -2,12 +2,12 @@ package dev.minidynamo.server.copies;
 
 import dev.minidynamo.client.CopiesReport;
 import dev.minidynamo.client.HintPage;
-import dev.minidynamo.client.Json;
+import dev.minidynamo.client.JsonMapping;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.server.http.OnLoop;
-import dev.minidynamo.server.http.Problem;
+import dev.minidynamo.server.http.EventLoopCaller;
+import dev.minidynamo.server.http.ProblemException;
 
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -34,11 +34,11 @@ public final class CopiesController {
 
     private static final int MAX_CURSOR = 0xffff;
 
-    private final OnLoop loop;
+    private final EventLoopCaller loop;
     private final CopiesReader reader;
     private final Semaphore reads = new Semaphore(MAX_READS);
 
-    CopiesController(OnLoop loop, Node node) {
+    CopiesController(EventLoopCaller loop, Node node) {
         this.loop = loop;
         this.reader = loop.call(() -> new CopiesReader(node));
     }
@@ -53,7 +53,7 @@ public final class CopiesController {
     private static List<Key> keys(CopiesReport.Query query) {
         var keys = query.keys();
         if (keys == null || keys.size() > CopiesReport.Query.MAX_KEYS) {
-            throw Problem.badRequest(
+            throw ProblemException.badRequest(
                     "keys must be a list of at most %d keys in Base64"
                             .formatted(CopiesReport.Query.MAX_KEYS));
         }
@@ -62,7 +62,7 @@ public final class CopiesController {
                     .map(bytes -> Key.of(Objects.requireNonNullElse(bytes, new byte[0])))
                     .toList();
         } catch (IllegalArgumentException e) {
-            throw Problem.badRequest(String.valueOf(e.getMessage()));
+            throw ProblemException.badRequest(String.valueOf(e.getMessage()));
         }
     }
 
@@ -70,7 +70,7 @@ public final class CopiesController {
     ResponseEntity<String> hints(
             @RequestParam String target, @RequestParam(defaultValue = "0") int cursor) {
         if (cursor < 0 || cursor > MAX_CURSOR) {
-            throw Problem.badRequest("cursor must be the cursor of the page before");
+            throw ProblemException.badRequest("cursor must be the cursor of the page before");
         }
         NodeId node = node(target);
         return this.<HintPage>read(done -> reader.hints(node, cursor, done));
@@ -80,13 +80,13 @@ public final class CopiesController {
         try {
             return new NodeId(name);
         } catch (IllegalArgumentException e) {
-            throw Problem.badRequest("target must be the id of a node");
+            throw ProblemException.badRequest("target must be the id of a node");
         }
     }
 
     private <T> ResponseEntity<String> read(Consumer<Consumer<T>> read) {
         if (!reads.tryAcquire()) {
-            throw new Problem(503, "too many reads of copies wait for the disk");
+            throw new ProblemException(503, "too many reads of copies wait for the disk");
         }
         T result =
                 loop.<T>await(done ->
@@ -96,6 +96,6 @@ public final class CopiesController {
                         }));
         return ResponseEntity.ok()
                 .contentType(MediaType.APPLICATION_JSON)
-                .body(Json.MAPPER.writeValueAsString(result));
+                .body(JsonMapping.MAPPER.writeValueAsString(result));
     }
 }

@@ -13,7 +13,7 @@ import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.storage.CellLog;
 import dev.minidynamo.store.storage.EntryPage;
 import dev.minidynamo.store.storage.StoreStatus;
-import dev.minidynamo.store.storage.StoredMeta;
+import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.store.storage.wal.LogLayout;
 
 import org.jspecify.annotations.Nullable;
@@ -82,7 +82,7 @@ final class CopiesReader {
         logs.add(node.store().cells());
         for (CellLog log : logs) {
             if (keys.size() < RECENT_KEYS) {
-                for (StoredMeta entry : page(log, 0, RECENT_KEYS).entries()) {
+                for (IndexEntry entry : page(log, 0, RECENT_KEYS).entries()) {
                     if (keys.size() < RECENT_KEYS) {
                         keys.add(entry.key());
                     }
@@ -94,7 +94,7 @@ final class CopiesReader {
 
     /** Returns about {@code limit} entries; fewer only at the end of the index. */
     private static EntryPage page(CellLog log, int fromLeaf, int limit) {
-        List<StoredMeta> entries = new ArrayList<>();
+        List<IndexEntry> entries = new ArrayList<>();
         int leaf = fromLeaf;
         while (leaf != EntryPage.END && entries.size() < limit) {
             EntryPage part = log.page(Long.MAX_VALUE, leaf, limit - entries.size());
@@ -159,14 +159,14 @@ final class CopiesReader {
             Collection<Key> keys,
             Consumer<Map<Key, Held>> done) {
         long now = node.failureDetector().clusterMillis();
-        List<StoredMeta> entries = keys.stream().map(log::meta).filter(Objects::nonNull).toList();
+        List<IndexEntry> entries = keys.stream().map(log::meta).filter(Objects::nonNull).toList();
         Map<Key, Held> found = new LinkedHashMap<>();
-        for (StoredMeta entry : entries) {
+        for (IndexEntry entry : entries) {
             found.put(
                     entry.key(), new Held(unread(entry, now), changes.last(entry.key(), hintFor)));
         }
         log.peek(
-                entries.stream().filter(CopiesReader::isRead).map(StoredMeta::key).toList(),
+                entries.stream().filter(CopiesReader::isRead).map(IndexEntry::key).toList(),
                 cells -> {
                     found.replaceAll((key, held) -> {
                         Cell cell = cells.get(key);
@@ -178,12 +178,12 @@ final class CopiesReader {
                 });
     }
 
-    private static boolean isRead(StoredMeta entry) {
+    private static boolean isRead(IndexEntry entry) {
         return entry.siblings() || entry.valueBytes() <= MAX_READ_BYTES;
     }
 
     /** Returns what the index alone says about a cell that is too large or cannot be read. */
-    private static CellPreview unread(StoredMeta entry, long nowMillis) {
+    private static CellPreview unread(IndexEntry entry, long nowMillis) {
         boolean expired = nowMillis >= entry.deadSinceMillis();
         CellPreview.Value value =
                 new CellPreview.Value(entry.version(), null, entry.valueBytes(), expired, false);
@@ -203,7 +203,7 @@ final class CopiesReader {
         preview(
                 log,
                 target,
-                page.entries().stream().map(StoredMeta::key).toList(),
+                page.entries().stream().map(IndexEntry::key).toList(),
                 found -> {
                     List<HintPage.Entry> hints = new ArrayList<>();
                     found.forEach(

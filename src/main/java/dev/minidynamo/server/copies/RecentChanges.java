@@ -9,7 +9,7 @@ import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
 import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.storage.CellLog;
-import dev.minidynamo.store.storage.StoredMeta;
+import dev.minidynamo.store.storage.IndexEntry;
 
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +57,7 @@ final class RecentChanges {
     private Consumer<Reply> recording(NodeId from, Request.Write write, Consumer<Reply> onReply) {
         // A repair is also acknowledged if the node already had the cell.
         boolean repair = write.cause() != Cause.CLIENT && write.hintFor() == null;
-        StoredMeta before = repair ? store.meta(write.key()) : null;
+        IndexEntry before = repair ? store.meta(write.key()) : null;
         return reply -> {
             if (write.cause() == Cause.HINT && reply.isStored()) {
                 hintsReceived++;

@@ -5,7 +5,7 @@ import dev.minidynamo.server.http.KnownHosts;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.kv.KeyController;
 import dev.minidynamo.server.http.NodeContext;
-import dev.minidynamo.server.http.Problem;
+import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.kv.RawKey;
 
 import org.eclipse.jetty.http.HttpFields;
@@ -40,7 +40,7 @@ final class AccessCheck {
         this.hosts = new KnownHosts(names);
     }
 
-    /** Throws a {@link Problem} if a request, as it was sent, is not allowed. */
+    /** Throws a {@link ProblemException} if a request, as it was sent, is not allowed. */
     void check(Route route, Request request) {
         checkPath(route, request.getHttpURI().getPath());
         checkClient(route, request.getHeaders());
@@ -54,7 +54,7 @@ final class AccessCheck {
                 || path.contains(";")
                 || path.contains("//")
                 || RawKey.hasDotSegment(path)) {
-            throw Problem.badRequest(
+            throw ProblemException.badRequest(
                     "only the path of a key may contain percent-encoding, empty segments, ';' or"
                             + " '..'");
         }
@@ -75,7 +75,7 @@ final class AccessCheck {
             checkOrigin(headers);
         } else if (!Credentials.match(
                 tokens, Credentials.of(headers.get(HttpHeader.AUTHORIZATION), "Bearer"))) {
-            throw new Problem(401, "this path requires a bearer token in the Authorization header")
+            throw new ProblemException(401, "this path requires a bearer token in the Authorization header")
                     .header("WWW-Authenticate", "Bearer");
         }
     }
@@ -84,12 +84,12 @@ final class AccessCheck {
     private void checkHost(HttpFields headers) {
         String host = headers.get(HttpHeader.HOST);
         if (!hosts.allows(host)) {
-            throw new Problem(
+            throw new ProblemException(
                     403,
                     ("the host name %s in the Host header is not allowed; use localhost, an IP"
                          + " address or a host in nodes.json, or add the name with --hosts or"
                          + " DYNAMO_HOSTS; if the node requires a token, every name is allowed")
-                            .formatted(Problem.excerpt(host)));
+                            .formatted(ProblemException.excerpt(host)));
         }
     }
 
@@ -98,24 +98,24 @@ final class AccessCheck {
         if (origin != null
                 && !KnownHosts.isOwnPage(
                         origin, headers.get("Sec-Fetch-Site"), headers.get(HttpHeader.HOST))) {
-            throw new Problem(403, "requests from web pages of other origins are not allowed");
+            throw new ProblemException(403, "requests from web pages of other origins are not allowed");
         }
     }
 
     /** A servlet would answer {@code TRACE} with the headers of the request, such as its token. */
     private static void checkMethod(Route route, String method) {
         if (route == Route.KEYS && !KeyController.METHODS.contains(method)) {
-            throw new Problem(
+            throw new ProblemException(
                             405,
                             "the method %s is not supported on /kv; use GET, HEAD, PUT or DELETE"
-                                    .formatted(Problem.excerpt(method)))
+                                    .formatted(ProblemException.excerpt(method)))
                     .header("Allow", String.join(", ", KeyController.METHODS));
         }
         if (route == Route.BATCHES && !method.equals("POST")) {
-            throw new Problem(405, "batches must be sent with POST").header("Allow", "POST");
+            throw new ProblemException(405, "batches must be sent with POST").header("Allow", "POST");
         }
         if (method.equals("TRACE")) {
-            throw new Problem(405, "the method TRACE is not supported");
+            throw new ProblemException(405, "the method TRACE is not supported");
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.minidynamo.server.gate;
 
-import dev.minidynamo.server.http.Problem;
+import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.kv.RawKey;
 
 import jakarta.servlet.Filter;
@@ -34,7 +34,7 @@ public final class BadFormFilter implements Filter {
             throws IOException, ServletException {
         HttpServletResponse refusal = (HttpServletResponse) response;
         if (hasBrokenParts((HttpServletRequest) request)) {
-            Problem.badForm().send(refusal);
+            ProblemException.badForm().send(refusal);
             return;
         }
         try {
@@ -43,7 +43,7 @@ public final class BadFormFilter implements Filter {
             if (!isBadForm(failure)) {
                 throw failure;
             }
-            Problem.badForm().send(refusal);
+            ProblemException.badForm().send(refusal);
         }
     }
 

@@ -4,7 +4,7 @@ import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.kv.KeyService;
 import dev.minidynamo.server.http.MemoryBudget;
 import dev.minidynamo.server.http.NodeContext;
-import dev.minidynamo.server.http.Problem;
+import dev.minidynamo.server.http.ProblemException;
 
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
@@ -30,7 +30,7 @@ import java.util.Objects;
  *
  * <p>So the servlets never wait for a client, and no step blocks.
  */
-public final class NodeGate extends Gate {
+public final class NodeGate extends RequestGate {
 
     /** Caches must revalidate a response before each use, by its ETag. */
     private static final HttpField NO_CACHE =
@@ -89,7 +89,7 @@ public final class NodeGate extends Gate {
                 // Jetty can be set to replace the Host header by a forwarded one.
                 access.check(route, Request.unWrap(request));
                 checkForwardedPrefix(request);
-            } catch (Problem problem) {
+            } catch (ProblemException problem) {
                 refuse(problem);
                 return;
             }
@@ -145,15 +145,15 @@ public final class NodeGate extends Gate {
             }
         }
 
-        private void refuse(Problem problem) {
-            Problem refusal = problem.status() == 503 ? overloaded() : problem;
-            Gate.refuse(refusal, request, response, callback);
+        private void refuse(ProblemException problem) {
+            ProblemException refusal = problem.status() == 503 ? overloaded() : problem;
+            RequestGate.refuse(refusal, request, response, callback);
         }
 
-        private Problem overloaded() {
+        private ProblemException overloaded() {
             return route == Route.KEYS
                     ? keys.overloaded(request.getMethod(), request.getHttpURI().getQuery())
-                    : Problem.retryLater(
+                    : ProblemException.retryLater(
                             "the bodies of other requests or responses use all memory");
         }
     }

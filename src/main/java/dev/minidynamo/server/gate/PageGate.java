@@ -2,7 +2,7 @@ package dev.minidynamo.server.gate;
 
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.MemoryBudget;
-import dev.minidynamo.server.http.Problem;
+import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.kv.RawKey;
 
 import org.eclipse.jetty.ee11.servlet.ServletContextHandler;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The gate of a dashboard or agent. It refuses ambiguous paths and reads each body within limits,
  * so that no thread waits for a slow client. The filter {@code ControlGuard} decides who may enter.
  */
-public final class PageGate extends Gate {
+public final class PageGate extends RequestGate {
 
     /** The largest value that any node takes. The node applies its own limit. */
     private static final int MAX_VALUE_BYTES = 7 << 20;
@@ -44,7 +44,7 @@ public final class PageGate extends Gate {
         try {
             limits = check(request.getHttpURI());
             checkForwardedPrefix(request);
-        } catch (Problem problem) {
+        } catch (ProblemException problem) {
             refuse(problem, request, response, callback);
             return true;
         }
@@ -57,7 +57,7 @@ public final class PageGate extends Gate {
         return true;
     }
 
-    /** Returns the limits for a request; throws a {@link Problem} if its URI is not valid. */
+    /** Returns the limits for a request; throws a {@link ProblemException} if its URI is not valid. */
     private BodyLimits check(HttpURI uri) {
         String path = uri.getPath();
         if (path.startsWith(contextPath)
@@ -67,7 +67,7 @@ public final class PageGate extends Gate {
         }
         for (UriCompliance.Violation violation : uri.getViolations()) {
             if (!UriCompliance.DEFAULT.allows(violation)) {
-                throw Problem.badRequest("the path is not valid: " + violation.getDescription());
+                throw ProblemException.badRequest("the path is not valid: " + violation.getDescription());
             }
         }
         RawKey.checkEncoding(path);
@@ -82,7 +82,7 @@ public final class PageGate extends Gate {
                 UrlEncoded.decodeUtf8To(query, 0, query.length(), new Fields());
             }
         } catch (IllegalArgumentException e) {
-            throw Problem.badForm();
+            throw ProblemException.badForm();
         }
     }
 

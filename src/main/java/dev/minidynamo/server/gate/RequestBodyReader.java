@@ -1,7 +1,7 @@
 package dev.minidynamo.server.gate;
 
 import dev.minidynamo.server.http.MemoryBudget;
-import dev.minidynamo.server.http.Problem;
+import dev.minidynamo.server.http.ProblemException;
 
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
@@ -22,7 +22,7 @@ final class RequestBodyReader implements Invocable.Task {
     private final Request request;
     private final BodyLimits limits;
     private final Consumer<BufferedRequest> complete;
-    private final Consumer<Problem> refused;
+    private final Consumer<ProblemException> refused;
     private final MemoryBudget.Reservation memory;
     private byte[] bytes = EMPTY;
     private int length;
@@ -39,7 +39,7 @@ final class RequestBodyReader implements Invocable.Task {
             Request request,
             BodyLimits limits,
             Consumer<BufferedRequest> complete,
-            Consumer<Problem> refused) {
+            Consumer<ProblemException> refused) {
         this.request = request;
         this.limits = limits;
         this.complete = complete;
@@ -53,7 +53,7 @@ final class RequestBodyReader implements Invocable.Task {
         try {
             makeRoom(request.getLength()); // refuses an announced body before it is sent
             ended = readAvailable();
-        } catch (Problem problem) {
+        } catch (ProblemException problem) {
             cancelDeadline();
             memory.release();
             refused.accept(problem);
@@ -92,11 +92,11 @@ final class RequestBodyReader implements Invocable.Task {
             return;
         }
         if (size > limits.maxBytes()) {
-            throw Problem.tooLarge(limits.maxBytes());
+            throw ProblemException.tooLarge(limits.maxBytes());
         }
         int capacity = Math.clamp(2L * bytes.length, (int) size, limits.maxBytes());
         if (!memory.growTo(capacity)) {
-            throw Problem.retryLater(
+            throw ProblemException.retryLater(
                     "the bodies of other requests use all memory; the request was not executed");
         }
         bytes = Arrays.copyOf(bytes, capacity);
@@ -121,15 +121,15 @@ final class RequestBodyReader implements Invocable.Task {
         }
     }
 
-    private Problem incomplete(Throwable failure) {
+    private ProblemException incomplete(Throwable failure) {
         if (failure instanceof TimeoutException) {
-            return new Problem(
+            return new ProblemException(
                     408,
                     "the body did not arrive within %d ms; nothing was stored"
                             .formatted(limits.timeoutMillis()));
         }
         String announced = request.getLength() < 0 ? "" : " of " + request.getLength();
-        return Problem.badRequest(
+        return ProblemException.badRequest(
                 "the body ended after " + length + announced + " bytes; nothing was stored");
     }
 

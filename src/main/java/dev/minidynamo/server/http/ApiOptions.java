@@ -1,6 +1,6 @@
 package dev.minidynamo.server.http;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 
 /** The settings of a node's HTTP API. */
-public record ApiOptions(Bounds bounds, Times times, Mode defaultMode, Access access) {
+public record ApiOptions(Bounds bounds, Times times, QuorumMode defaultMode, Access access) {
 
     /**
      * The limits for concurrent client requests. Requests beyond them are refused.

@@ -1,6 +1,6 @@
 package dev.minidynamo.server.http;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Membership;
@@ -28,8 +28,8 @@ public record NodeContext(
     }
 
     /** Returns the settings whose R and W are the defaults of a request in this mode. */
-    public ClusterConfig config(Mode mode) {
-        return mode == Mode.SLOPPY ? sloppyConfig.get() : config();
+    public ClusterConfig config(QuorumMode mode) {
+        return mode == QuorumMode.SLOPPY ? sloppyConfig.get() : config();
     }
 
     public boolean isMember() {

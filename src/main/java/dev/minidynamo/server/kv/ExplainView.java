@@ -1,12 +1,11 @@
 package dev.minidynamo.server.kv;
 
-import dev.minidynamo.client.Explained;
-import dev.minidynamo.client.KeyPlace;
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.client.ExplainResponse;
+import dev.minidynamo.client.KeyPlacement;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.ReplicaAnswer;
-import dev.minidynamo.store.coordinator.ReplicaAnswer.Answer;
-import dev.minidynamo.store.coordinator.Rounds;
+import dev.minidynamo.store.coordinator.RoundsReport;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.ring.PreferenceList;
 import dev.minidynamo.store.ring.Ring;
@@ -48,7 +47,7 @@ public record ExplainView(Ring ring) {
         }
     }
 
-    Explained explain(KeyRequest asked, WriteOutcome outcome, long micros) {
+    ExplainResponse explain(KeyRequest asked, WriteOutcome outcome, long micros) {
         Result result =
                 switch (outcome) {
                     case WriteOutcome.Written is ->
@@ -62,7 +61,7 @@ public record ExplainView(Ring ring) {
         return explained(asked, micros, result, outcome.rounds(), outcome.replicas());
     }
 
-    Explained explain(KeyRequest asked, ReadOutcome outcome, long micros) {
+    ExplainResponse explain(KeyRequest asked, ReadOutcome outcome, long micros) {
         Result result =
                 switch (outcome) {
                     case ReadOutcome.Value(Cell.Live cell, _) ->
@@ -86,23 +85,23 @@ public record ExplainView(Ring ring) {
         return explained(asked, micros, result, outcome.rounds(), outcome.replicas());
     }
 
-    private Explained explained(
+    private ExplainResponse explained(
             KeyRequest asked,
             long micros,
             Result result,
-            Rounds rounds,
+            RoundsReport rounds,
             List<ReplicaAnswer> replicas) {
-        boolean reads = asked.what() == KeyRequest.What.GET;
+        boolean reads = asked.what() == KeyRequest.Kind.GET;
         List<Cell.Live> values = result.values();
         Cell.Live one = values.size() == 1 ? values.getFirst() : null;
         long bytes = values.stream().mapToLong(value -> value.value().length).sum();
         boolean isShown = bytes <= MAX_SHOWN_BYTES;
         Siblings held = isShown ? result.held() : null;
         Version version = result.version();
-        return new Explained(
+        return new ExplainResponse(
                 null,
                 place(asked.key()),
-                asked.how().mode() == Mode.STRICT ? "strict" : "sloppy",
+                asked.how().mode() == QuorumMode.STRICT ? "strict" : "sloppy",
                 asked.how().quorum(),
                 rounds.strict() ? "strict" : "sloppy",
                 micros,
@@ -112,22 +111,22 @@ public record ExplainView(Ring ring) {
                 one == null ? null : one.contentType(),
                 one == null && isShown ? null : (Long) bytes,
                 one == null || !isShown ? null : one.value(),
-                one == null ? null : SiblingAnswers.expiry(one),
-                held == null ? List.of() : SiblingAnswers.json(values),
-                held == null ? null : SiblingAnswers.context(asked.key(), held),
+                one == null ? null : SiblingResponses.expiry(one),
+                held == null ? List.of() : SiblingResponses.json(values),
+                held == null ? null : SiblingResponses.context(asked.key(), held),
                 version == null ? null : version.toString(),
                 version == null ? null : version.writer().value(),
                 version == null ? null : (Long) version.wallMillis(),
-                Answers.replicas(replicas),
+                KeyResponses.replicas(replicas),
                 rounds(rounds),
-                having(replicas, reads ? null : Answer.HINTED),
-                having(replicas, reads ? Answer.STALE : null));
+                having(replicas, reads ? null : ReplicaAnswer.Kind.HINTED),
+                having(replicas, reads ? ReplicaAnswer.Kind.STALE : null));
     }
 
-    public KeyPlace place(Key key) {
+    public KeyPlacement place(Key key) {
         long token = key.token();
         PreferenceList nodes = ring.preferenceList(key);
-        return new KeyPlace(
+        return new KeyPlacement(
                 key.toString(),
                 RawKey.encode(key.bytes()),
                 String.format("%016x", token),
@@ -137,14 +136,14 @@ public record ExplainView(Ring ring) {
     }
 
     /** Returns the rounds of the request in their order, without those that were not necessary. */
-    private static List<Explained.Round> rounds(Rounds rounds) {
+    private static List<ExplainResponse.Round> rounds(RoundsReport rounds) {
         return Stream.of(round("ask", rounds.asked()), round("store", rounds.stored()))
                 .filter(round -> round.required() > 0)
                 .toList();
     }
 
-    private static Explained.Round round(String name, Rounds.Round round) {
-        return new Explained.Round(name, round.required(), Answers.replicas(round.replicas()));
+    private static ExplainResponse.Round round(String name, RoundsReport.Round round) {
+        return new ExplainResponse.Round(name, round.required(), KeyResponses.replicas(round.replicas()));
     }
 
     private static String whyNothing(@Nullable Cell winner) {
@@ -156,7 +155,7 @@ public record ExplainView(Ring ring) {
         };
     }
 
-    private static List<String> having(List<ReplicaAnswer> answers, @Nullable Answer answer) {
+    private static List<String> having(List<ReplicaAnswer> answers, ReplicaAnswer.@Nullable Kind answer) {
         return answers.stream()
                 .filter(one -> one.answer() == answer)
                 .map(one -> one.node().value())

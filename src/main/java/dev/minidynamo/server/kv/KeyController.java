@@ -10,11 +10,11 @@ import org.springframework.web.bind.annotation.RestController;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import dev.minidynamo.server.http.HttpAnswer;
+import dev.minidynamo.server.http.BufferedResponse;
 
 /**
  * {@code /kv}: reads, writes, deletes and lists keys. The key is everything after {@code /kv/}, or
- * the parameter {@code key}; {@link KeyArguments} creates the arguments.
+ * the parameter {@code key}; {@link KeyArgumentResolver} creates the arguments.
  *
  * <p>The methods run on the event loop, so they must not wait.
  */
@@ -31,26 +31,26 @@ public class KeyController {
     }
 
     @GetMapping(ANY_KEY)
-    CompletableFuture<HttpAnswer> get(KeyRequest request) {
+    CompletableFuture<BufferedResponse> get(KeyRequest request) {
         return keys.get(request);
     }
 
     @PutMapping(ANY_KEY)
-    CompletableFuture<HttpAnswer> put(KeyRequest request) {
+    CompletableFuture<BufferedResponse> put(KeyRequest request) {
         return keys.put(request);
     }
 
     @DeleteMapping(ANY_KEY)
-    CompletableFuture<HttpAnswer> delete(KeyRequest request) {
+    CompletableFuture<BufferedResponse> delete(KeyRequest request) {
         return keys.delete(request);
     }
 
     /** Lists keys page by page, or reads the key that the query names. */
     @GetMapping("/kv")
-    CompletableFuture<HttpAnswer> list(ReadRequest request) {
+    CompletableFuture<BufferedResponse> list(ReadRequest request) {
         return switch (request) {
             case KeyRequest key -> keys.get(key);
-            case Listing listing -> keys.list(listing);
+            case ListKeysRequest listing -> keys.list(listing);
         };
     }
 
@@ -60,5 +60,5 @@ public class KeyController {
     }
 
     /** What {@code GET /kv} asks for: a page of keys, or one key. */
-    sealed interface ReadRequest permits KeyRequest, Listing {}
+    sealed interface ReadRequest permits KeyRequest, ListKeysRequest {}
 }

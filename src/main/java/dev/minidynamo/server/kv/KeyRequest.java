@@ -1,8 +1,8 @@
 package dev.minidynamo.server.kv;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.OperationOptions;
-import dev.minidynamo.store.coordinator.Value;
+import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.NodeContext;
-import dev.minidynamo.server.http.Problem;
+import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.http.RawRequest;
 
 /**
@@ -24,7 +24,7 @@ import dev.minidynamo.server.http.RawRequest;
  * @param ttlMillis the time until the value expires, or 0 if it does not expire
  */
 public record KeyRequest(
-        What what,
+        Kind what,
         Key key,
         OperationOptions how,
         boolean explained,
@@ -34,7 +34,7 @@ public record KeyRequest(
         byte[] body)
         implements KeyController.ReadRequest {
 
-    enum What {
+    enum Kind {
         GET,
         PUT,
         DELETE
@@ -51,30 +51,30 @@ public record KeyRequest(
 
     static KeyRequest of(RawRequest request, NodeContext node, ApiOptions options) {
         HttpFields headers = request.headers();
-        What what = what(request.method());
-        Query query = new Query(request.query(), what == What.PUT ? PUT_PARAMETERS : PARAMETERS);
+        Kind what = what(request.method());
+        QueryParameters query = new QueryParameters(request.query(), what == Kind.PUT ? PUT_PARAMETERS : PARAMETERS);
         Key key = key(request.path(), query);
-        Mode mode = query.mode(options.defaultMode());
+        QuorumMode mode = query.mode(options.defaultMode());
         ClusterConfig config = node.config(mode);
         // Both quorums are parsed, so that a wrong value is refused in every request.
         int r = (int) query.number("r", 1, config.n(), config.r());
         int w = (int) query.number("w", 1, config.n(), config.w());
         OperationOptions how =
                 new OperationOptions(
-                        what == What.GET ? r : w,
+                        what == Kind.GET ? r : w,
                         mode,
                         query.timeoutMillis(options),
-                        what == What.GET ? null : SiblingAnswers.contextOf(headers, key));
+                        what == Kind.GET ? null : SiblingResponses.contextOf(headers, key));
         long ttlSeconds = query.number("ttl", 1, MAX_TTL_SECONDS, 0);
-        if (what != What.GET) {
-            Conditions.refuseOnWrite(headers);
+        if (what != Kind.GET) {
+            ConditionalRequests.refuseOnWrite(headers);
         }
         return new KeyRequest(
                 what,
                 key,
                 how,
                 query.flag("explain"),
-                what == What.PUT ? contentType(headers.get(HttpHeader.CONTENT_TYPE)) : "",
+                what == Kind.PUT ? contentType(headers.get(HttpHeader.CONTENT_TYPE)) : "",
                 ttlSeconds * 1000,
                 headers,
                 request.body());
@@ -86,40 +86,40 @@ public record KeyRequest(
      */
     void requireContext(boolean siblings) {
         if (how.context() != null && !siblings) {
-            throw Problem.badRequest(
+            throw ProblemException.badRequest(
                     "this key does not use Dynamo-Context: the last write wins; only keys with a"
                             + " prefix in siblings of nodes.json keep concurrent values");
         }
-        if (what == What.DELETE && how.context() == null && siblings) {
-            throw Problem.badRequest(
+        if (what == Kind.DELETE && how.context() == null && siblings) {
+            throw ProblemException.badRequest(
                     "this key can have several values, and a delete removes only those that you"
                             + " have read; read the key first, and send the Dynamo-Context of the"
                             + " answer");
         }
     }
 
-    Value value() {
-        return new Value(body, contentType, ttlMillis);
+    ClientValue value() {
+        return new ClientValue(body, contentType, ttlMillis);
     }
 
-    private static What what(String method) {
+    private static Kind what(String method) {
         return switch (method) {
-            case "GET", "HEAD" -> What.GET;
-            case "PUT" -> What.PUT;
-            default -> What.DELETE;
+            case "GET", "HEAD" -> Kind.GET;
+            case "PUT" -> Kind.PUT;
+            default -> Kind.DELETE;
         };
     }
 
-    private static Key key(String path, Query query) {
+    private static Key key(String path, QueryParameters query) {
         byte[] key = query.bytes("key");
         if (!path.equals(PARAMETER_PATH)) {
             if (key != null) {
-                throw Problem.badRequest("the key is given twice: in the path and as a parameter");
+                throw ProblemException.badRequest("the key is given twice: in the path and as a parameter");
             }
             return RawKey.fromPath(path, PATH);
         }
         if (key == null) {
-            throw Problem.badRequest(
+            throw ProblemException.badRequest(
                     "the key is missing; use /kv/{key} or /kv?key={key}, or GET /kv?prefix= to list"
                             + " keys");
         }
@@ -132,7 +132,7 @@ public record KeyRequest(
         }
         if (type.length() > MAX_CONTENT_TYPE_CHARS
                 || type.chars().anyMatch(c -> c < ' ' || c > '~')) {
-            throw Problem.badRequest(
+            throw ProblemException.badRequest(
                     "Content-Type is not valid; it must be at most 255 characters of printable"
                             + " ASCII");
         }

@@ -1,7 +1,7 @@
 package dev.minidynamo.server.kv;
 
 import dev.minidynamo.store.coordinator.ListOutcome;
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.ReadOutcome;
@@ -20,9 +20,9 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import dev.minidynamo.server.http.ApiOptions;
-import dev.minidynamo.server.http.HttpAnswer;
+import dev.minidynamo.server.http.BufferedResponse;
 import dev.minidynamo.server.http.NodeContext;
-import dev.minidynamo.server.http.Problem;
+import dev.minidynamo.server.http.ProblemException;
 
 /**
  * Carries out the requests of clients with the {@link QuorumCoordinator}. Any thread may call it.
@@ -41,8 +41,8 @@ public class KeyService {
     private final Scheduler loop;
     private final Clock clock;
     private final NodeContext node;
-    private final Mode defaultMode;
-    private final Answers answers;
+    private final QuorumMode defaultMode;
+    private final KeyResponses answers;
     private final Semaphore permits;
 
     KeyService(
@@ -56,32 +56,32 @@ public class KeyService {
         this.clock = clock;
         this.node = node;
         this.defaultMode = options.defaultMode();
-        this.answers = new Answers(node.ring(), clock);
+        this.answers = new KeyResponses(node.ring(), clock);
         this.permits = new Semaphore(options.bounds().operations());
     }
 
-    public CompletableFuture<HttpAnswer> get(KeyRequest request) {
+    public CompletableFuture<BufferedResponse> get(KeyRequest request) {
         return this.<ReadOutcome>run(
                 request.how(),
                 done -> coordinator.get(request.key(), request.how(), done),
                 (outcome, micros) -> answers.read(request, outcome, micros));
     }
 
-    public CompletableFuture<HttpAnswer> put(KeyRequest request) {
+    public CompletableFuture<BufferedResponse> put(KeyRequest request) {
         return this.<WriteOutcome>run(
                 request.how(),
                 done -> coordinator.put(request.key(), request.value(), request.how(), done),
                 (outcome, micros) -> answers.written(request, outcome, micros));
     }
 
-    public CompletableFuture<HttpAnswer> delete(KeyRequest request) {
+    public CompletableFuture<BufferedResponse> delete(KeyRequest request) {
         return this.<WriteOutcome>run(
                 request.how(),
                 done -> coordinator.delete(request.key(), request.how(), done),
                 (outcome, micros) -> answers.written(request, outcome, micros));
     }
 
-    CompletableFuture<HttpAnswer> list(Listing request) {
+    CompletableFuture<BufferedResponse> list(ListKeysRequest request) {
         return this.<ListOutcome>run(
                 request.how(),
                 done -> coordinator.list(request.page(), request.how(), done),
@@ -94,15 +94,15 @@ public class KeyService {
      * @param operation starts the operation, and passes its outcome to the given consumer
      * @param answer creates the answer from the outcome and the duration in microseconds
      */
-    private <T> CompletableFuture<HttpAnswer> run(
+    private <T> CompletableFuture<BufferedResponse> run(
             OperationOptions options,
             Consumer<Consumer<T>> operation,
-            BiFunction<T, Long, HttpAnswer> answer) {
+            BiFunction<T, Long, BufferedResponse> answer) {
         if (!permits.tryAcquire()) {
             return CompletableFuture.completedFuture(overloaded(options.quorum()).answer());
         }
         long began = clock.monotonicNanos();
-        CompletableFuture<HttpAnswer> result = new CompletableFuture<>();
+        CompletableFuture<BufferedResponse> result = new CompletableFuture<>();
         var _ = result.whenComplete((_, _) -> permits.release());
         Consumer<T> done =
                 outcome -> {
@@ -113,9 +113,9 @@ public class KeyService {
         return result;
     }
 
-    private void attempt(Runnable task, CompletableFuture<HttpAnswer> result) {
+    private void attempt(Runnable task, CompletableFuture<BufferedResponse> result) {
         if (!loop.attempt(task)) {
-            result.complete(Problem.bug().answer());
+            result.complete(ProblemException.bug().answer());
         }
     }
 
@@ -125,7 +125,7 @@ public class KeyService {
     }
 
     /** Returns the refusal of a request that has not been parsed, with its required quorum. */
-    public Problem overloaded(String method, @Nullable String query) {
+    public ProblemException overloaded(String method, @Nullable String query) {
         ClusterConfig config = node.config(defaultMode);
         boolean reads = method.equals("GET") || method.equals("HEAD");
         Matcher given = (reads ? R : W).matcher(query == null ? "" : query);
@@ -133,7 +133,7 @@ public class KeyService {
         return overloaded(given.find() ? Integer.parseInt(given.group(1)) : usual);
     }
 
-    private static Problem overloaded(int required) {
-        return Problem.rejected("this node is overloaded; the request was not executed", required);
+    private static ProblemException overloaded(int required) {
+        return ProblemException.rejected("this node is overloaded; the request was not executed", required);
     }
 }

@@ -6,7 +6,7 @@ import org.springframework.web.util.UriUtils;
 
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
-import dev.minidynamo.server.http.Problem;
+import dev.minidynamo.server.http.ProblemException;
 
 /**
  * Reads the key of a request as bytes, from the URI as it was sent. Clients and servers normalise
@@ -36,7 +36,7 @@ public final class RawKey {
     /** Throws 400 if a raw path cannot name a key. */
     public static void checkPath(String path) {
         if (hasDotSegment(path)) {
-            throw Problem.badRequest(
+            throw ProblemException.badRequest(
                     "the path contains a segment \".\" or \"..\", which clients and servers change;"
                             + " "
                             + KEY_HINT);
@@ -58,10 +58,10 @@ public final class RawKey {
 
     public static Key of(byte[] bytes) {
         if (bytes.length == 0) {
-            throw Problem.badRequest("the key is empty; it must have 1 to 1,024 bytes");
+            throw ProblemException.badRequest("the key is empty; it must have 1 to 1,024 bytes");
         }
         if (bytes.length > Key.MAX_BYTES) {
-            throw new Problem(414, "the key has " + bytes.length + " bytes; the limit is 1,024");
+            throw new ProblemException(414, "the key has " + bytes.length + " bytes; the limit is 1,024");
         }
         return Key.of(bytes);
     }
@@ -78,7 +78,7 @@ public final class RawKey {
      */
     static byte[] decode(String raw) {
         if (raw.indexOf(NOT_UTF8) >= 0) {
-            throw Problem.badRequest(
+            throw ProblemException.badRequest(
                     "the URL contains bytes that are not UTF-8; percent-encode them");
         }
         try {
@@ -86,7 +86,7 @@ public final class RawKey {
             return UriUtils.decode(bytes, StandardCharsets.ISO_8859_1)
                     .getBytes(StandardCharsets.ISO_8859_1);
         } catch (IllegalArgumentException e) {
-            throw Problem.badRequest(
+            throw ProblemException.badRequest(
                     "a % in the URL is not followed by two hexadecimal digits; write a percent sign"
                             + " as %25");
         }

@@ -2,7 +2,7 @@ package dev.minidynamo.server.metrics;
 
 import dev.minidynamo.store.coordinator.CoordinatorStatus;
 import dev.minidynamo.store.coordinator.CoordinatorStatus.ModeStatus;
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.NodeStatus;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.storage.StoreStatus;
@@ -20,33 +20,33 @@ final class NodeMetrics {
     private static final double NANOS = 1e9;
     private static final double MILLIS = 1e3;
 
-    private static final Metric OPERATIONS =
-            new Metric(
+    private static final MetricDefinition OPERATIONS =
+            new MetricDefinition(
                     "dynamo.operations",
                     "operations",
                     "Reads and writes coordinated by this node, by outcome and mode");
-    private static final Metric KEYS =
-            new Metric("dynamo.keys", "keys", "Keys in the store, live or deleted (tombstone)");
-    private static final Metric LOG_BYTES =
-            new Metric(
+    private static final MetricDefinition KEYS =
+            new MetricDefinition("dynamo.keys", "keys", "Keys in the store, live or deleted (tombstone)");
+    private static final MetricDefinition LOG_BYTES =
+            new MetricDefinition(
                     "dynamo.log",
                     "bytes",
                     "Bytes of the store's log that are still needed (live) or obsolete"
                             + " (dead)");
-    private static final Metric SYNC_LATENCY =
-            new Metric(
+    private static final MetricDefinition SYNC_LATENCY =
+            new MetricDefinition(
                     "dynamo.log.force.latency",
                     "seconds",
                     "Duration of the latest syncs of the log to disk");
 
     private NodeMetrics() {}
 
-    static void register(MeterRegistry registry, Samples samples) {
-        Meters<NodeStatus> node = new Meters<>(registry, samples, Tags.empty(), Sample::status);
-        for (Mode mode : Mode.values()) {
+    static void register(MeterRegistry registry, StatusSampler samples) {
+        StatusMeterRegistrar<NodeStatus> node = new StatusMeterRegistrar<>(registry, samples, Tags.empty(), StatusSample::status);
+        for (QuorumMode mode : QuorumMode.values()) {
             Tags tags = Tags.of("mode", mode.name().toLowerCase(Locale.ROOT));
             operations(
-                    new Meters<>(
+                    new StatusMeterRegistrar<>(
                             registry,
                             samples,
                             tags,
@@ -59,7 +59,7 @@ final class NodeMetrics {
         synchronisation(node);
     }
 
-    private static void operations(Meters<ModeStatus> mode) {
+    private static void operations(StatusMeterRegistrar<ModeStatus> mode) {
         operation(mode, "write", "written", ModeStatus::written);
         operation(mode, "write", "rejected", ModeStatus::rejected);
         operation(mode, "write", "indeterminate", ModeStatus::indeterminate);
@@ -69,62 +69,62 @@ final class NodeMetrics {
     }
 
     private static void operation(
-            Meters<ModeStatus> mode,
+            StatusMeterRegistrar<ModeStatus> mode,
             String operation,
             String outcome,
             ToDoubleFunction<ModeStatus> count) {
         mode.counter(OPERATIONS, count, "operation", operation, "outcome", outcome);
     }
 
-    private static void coordinator(Meters<CoordinatorStatus> coordinator) {
+    private static void coordinator(StatusMeterRegistrar<CoordinatorStatus> coordinator) {
         coordinator.counter(
-                new Metric("dynamo.read.repairs", "repairs", "Stale replicas repaired by reads"),
+                new MetricDefinition("dynamo.read.repairs", "repairs", "Stale replicas repaired by reads"),
                 CoordinatorStatus::repairs);
         coordinator.counter(
-                new Metric(
+                new MetricDefinition(
                         "dynamo.skipped.read.repairs",
                         "repairs",
                         "Repairs left to anti-entropy because too many were in progress"),
                 CoordinatorStatus::repairsSkipped);
         coordinator.counter(
-                new Metric(
+                new MetricDefinition(
                         "dynamo.restamped.writes",
                         "writes",
                         "Always 0; kept for existing dashboards"),
                 _ -> 0);
         coordinator.gauge(
-                new Metric(
+                new MetricDefinition(
                         "dynamo.unfinished.requests",
                         "bytes",
                         "Bytes of values in unfinished requests"),
                 CoordinatorStatus::inFlightBytes);
     }
 
-    private static void store(Meters<StoreStatus> store) {
+    private static void store(StatusMeterRegistrar<StoreStatus> store) {
         store.gauge(KEYS, StoreStatus::liveKeys, "state", "live");
         store.gauge(KEYS, StoreStatus::tombstones, "state", "tombstone");
         store.gauge(LOG_BYTES, StoreStatus::liveBytes, "state", "live");
         store.gauge(LOG_BYTES, StoreStatus::deadBytes, "state", "dead");
         store.gauge(
-                new Metric(
+                new MetricDefinition(
                         "dynamo.damaged.leaves",
                         "leaves",
                         "Damaged ranges of keys that have not been repaired yet"),
                 StoreStatus::damagedLeaves);
         store.gauge(
-                new Metric("dynamo.snapshot.age", "seconds", "Time since the last index snapshot"),
+                new MetricDefinition("dynamo.snapshot.age", "seconds", "Time since the last index snapshot"),
                 status -> age(status.snapshot().atMillis()));
         store.gauge(
-                new Metric(
+                new MetricDefinition(
                         "dynamo.recovery",
                         "seconds",
                         "Time that recovering the store took at the last start"),
                 status -> status.start().millis() / MILLIS);
         store.gauge(
-                new Metric("dynamo.key.memory", "bytes", "Memory used by the index of keys"),
+                new MetricDefinition("dynamo.key.memory", "bytes", "Memory used by the index of keys"),
                 StoreStatus::indexBytes);
         store.gauge(
-                new Metric(
+                new MetricDefinition(
                         "dynamo.key.memory.limit",
                         "bytes",
                         "Memory limit of the index; new keys are refused beyond it"),
@@ -135,36 +135,36 @@ final class NodeMetrics {
         return atMillis == 0 ? Double.NaN : (System.currentTimeMillis() - atMillis) / MILLIS;
     }
 
-    private static void log(Meters<LogStatus> log) {
+    private static void log(StatusMeterRegistrar<LogStatus> log) {
         log.gauge(
-                new Metric("dynamo.log.segments", "segments", "Files of the store's log"),
+                new MetricDefinition("dynamo.log.segments", "segments", "Files of the store's log"),
                 LogStatus::segments);
         log.gauge(SYNC_LATENCY, status -> status.syncP50Nanos() / NANOS, "quantile", "0.5");
         log.gauge(SYNC_LATENCY, status -> status.syncP99Nanos() / NANOS, "quantile", "0.99");
         log.gauge(
-                new Metric(
+                new MetricDefinition(
                         "dynamo.disk.full",
                         "boolean",
                         "1 while writes are refused because the disk is full"),
                 status -> status.spaceShort() ? 1 : 0);
         log.counter(
-                new Metric("dynamo.log.forces", "forces", "Syncs of the store's log to disk"),
+                new MetricDefinition("dynamo.log.forces", "forces", "Syncs of the store's log to disk"),
                 LogStatus::syncs);
         log.counter(
-                new Metric("dynamo.log.records", "records", "Records appended to the store's log"),
+                new MetricDefinition("dynamo.log.records", "records", "Records appended to the store's log"),
                 LogStatus::appended);
     }
 
-    private static void clocks(Meters<NodeStatus.ClockStatus> clock) {
+    private static void clocks(StatusMeterRegistrar<NodeStatus.ClockStatus> clock) {
         clock.gauge(
-                new Metric(
+                new MetricDefinition(
                         "dynamo.clock.offset",
                         "seconds",
                         "Offset of this node's clock from the majority's;"
                                 + " positive if it is ahead"),
                 status -> status.offsetMillis() / MILLIS);
         clock.gauge(
-                new Metric(
+                new MetricDefinition(
                         "dynamo.hlc.drift",
                         "seconds",
                         "Lead of the hybrid logical clock over this node's clock"),
@@ -176,27 +176,27 @@ final class NodeMetrics {
         return Math.max(0, ahead / (double) Version.timestampOf(1)) / MILLIS;
     }
 
-    private static void synchronisation(Meters<NodeStatus> node) {
+    private static void synchronisation(StatusMeterRegistrar<NodeStatus> node) {
         node.gauge(
-                new Metric(
+                new MetricDefinition(
                         "dynamo.synchronised",
                         "boolean",
                         "1 if this node's replica counts toward read quorums"),
                 status -> status.synchronised() ? 1 : 0);
         node.gauge(
-                new Metric(
+                new MetricDefinition(
                         "dynamo.strays",
                         "keys",
                         "Copies of keys on this node that it no longer owns"),
                 status -> status.antiEntropy().strays());
         node.gauge(
-                new Metric(
+                new MetricDefinition(
                         "dynamo.pending",
                         "partitions",
                         "Partitions that this node owns but has not received completely"),
                 status -> status.antiEntropy().partitionsToSynchronise());
         node.gauge(
-                new Metric(
+                new MetricDefinition(
                         "dynamo.ring",
                         "changes",
                         "Number of changes of the ring, by added and removed members"),

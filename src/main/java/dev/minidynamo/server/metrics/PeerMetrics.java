@@ -5,7 +5,7 @@ import dev.minidynamo.store.hints.HintStatus;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.server.replication.Traffic;
+import dev.minidynamo.server.replication.PeerTrafficStats;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -23,25 +23,25 @@ final class PeerMetrics {
 
     private static final String PEER = "peer";
     private static final double MILLIS = 1e3;
-    private static final Metric HINTS =
-            new Metric("dynamo.processed.hints", "hints", "Hints for a peer, by outcome");
-    private static final Metric TRANSFERRED =
-            new Metric(
+    private static final MetricDefinition HINTS =
+            new MetricDefinition("dynamo.processed.hints", "hints", "Hints for a peer, by outcome");
+    private static final MetricDefinition TRANSFERRED =
+            new MetricDefinition(
                     "dynamo.antientropy.keys",
                     "keys",
                     "Keys that anti-entropy copied from a peer (pulled) or to it (pushed)");
 
-    private static final Metric BODIES =
-            new Metric(
+    private static final MetricDefinition BODIES =
+            new MetricDefinition(
                     "dynamo.peer",
                     "bytes",
                     "Bytes of the batches sent to a peer and of its answers");
 
     private final MeterRegistry registry;
-    private final Samples samples;
+    private final StatusSampler samples;
     private final Set<NodeId> known = new TreeSet<>();
 
-    PeerMetrics(MeterRegistry registry, Samples samples) {
+    PeerMetrics(MeterRegistry registry, StatusSampler samples) {
         this.registry = registry;
         this.samples = samples;
     }
@@ -60,8 +60,8 @@ final class PeerMetrics {
     }
 
     private void add(NodeId peer) {
-        Meters<Traffic> sent =
-                new Meters<>(
+        StatusMeterRegistrar<PeerTrafficStats> sent =
+                new StatusMeterRegistrar<>(
                         registry,
                         samples,
                         Tags.of(PEER, peer.value()),
@@ -85,61 +85,61 @@ final class PeerMetrics {
         return all.stream().filter(wanted).findFirst().orElse(null);
     }
 
-    private static void traffic(Meters<Traffic> sent) {
+    private static void traffic(StatusMeterRegistrar<PeerTrafficStats> sent) {
         sent.gauge(
-                new Metric("dynamo.queue", "bytes", "Bytes waiting to be sent to a peer"),
-                Traffic::queuedBytes);
+                new MetricDefinition("dynamo.queue", "bytes", "Bytes waiting to be sent to a peer"),
+                PeerTrafficStats::queuedBytes);
         sent.counter(
-                new Metric("dynamo.peer.batches", "batches", "Batches that a peer answered"),
-                Traffic::batches);
+                new MetricDefinition("dynamo.peer.batches", "batches", "Batches that a peer answered"),
+                PeerTrafficStats::batches);
         sent.counter(
-                new Metric(
+                new MetricDefinition(
                         "dynamo.peer.requests",
                         "requests",
                         "Requests that a peer answered; a batch carries one or more"),
-                Traffic::requests);
-        sent.counter(BODIES, Traffic::sentBytes, "direction", "sent");
-        sent.counter(BODIES, Traffic::receivedBytes, "direction", "received");
+                PeerTrafficStats::requests);
+        sent.counter(BODIES, PeerTrafficStats::sentBytes, "direction", "sent");
+        sent.counter(BODIES, PeerTrafficStats::receivedBytes, "direction", "received");
     }
 
-    private static void liveness(Meters<FailureDetectorStatus.Peer> member) {
+    private static void liveness(StatusMeterRegistrar<FailureDetectorStatus.Peer> member) {
         member.gauge(
-                new Metric(
+                new MetricDefinition(
                         "dynamo.peer.phi",
                         "phi",
                         "Suspicion that a peer is down: a suspicion of 1 is wrong"
                                 + " once in 10 times, 2 once in 100"),
                 FailureDetectorStatus.Peer::phi);
         member.gauge(
-                new Metric("dynamo.peer.up", "boolean", "1 if this node considers the peer up"),
+                new MetricDefinition("dynamo.peer.up", "boolean", "1 if this node considers the peer up"),
                 peer -> peer.liveness() == FailureDetector.Liveness.UP ? 1 : 0);
         member.gauge(
-                new Metric(
+                new MetricDefinition(
                         "dynamo.peer.silence",
                         "seconds",
                         "Time since the last message from a peer"),
                 peer -> peer.silentMillis() / MILLIS);
         member.gauge(
-                new Metric(
+                new MetricDefinition(
                         "dynamo.peer.round.trip", "seconds", "Round trip of a peer's heartbeats"),
                 peer -> peer.roundTripMillis() / MILLIS);
         member.gauge(
-                new Metric(
+                new MetricDefinition(
                         "dynamo.peer.clock.offset",
                         "seconds",
                         "Lead of a peer's clock over this node's clock"),
                 peer -> peer.clockOffsetMillis() / MILLIS);
     }
 
-    private static void hints(Meters<HintStatus.Target> held) {
+    private static void hints(StatusMeterRegistrar<HintStatus.Target> held) {
         held.gauge(
-                new Metric("dynamo.hints", "hints", "Hints held for a peer"),
+                new MetricDefinition("dynamo.hints", "hints", "Hints held for a peer"),
                 HintStatus.Target::count);
         held.gauge(
-                new Metric("dynamo.hint", "bytes", "Bytes of the hints held for a peer"),
+                new MetricDefinition("dynamo.hint", "bytes", "Bytes of the hints held for a peer"),
                 HintStatus.Target::bytes);
         held.gauge(
-                new Metric(
+                new MetricDefinition(
                         "dynamo.hint.oldest", "seconds", "Age of the oldest hint held for a peer"),
                 target -> target.oldestAgeMillis() / MILLIS);
         held.counter(HINTS, HintStatus.Target::stored, "outcome", "stored");
@@ -151,9 +151,9 @@ final class PeerMetrics {
         held.counter(HINTS, HintStatus.Target::failed, "outcome", "failed");
     }
 
-    private static void antiEntropy(Meters<AntiEntropyStatus.Peer> compared) {
+    private static void antiEntropy(StatusMeterRegistrar<AntiEntropyStatus.Peer> compared) {
         compared.gauge(
-                new Metric(
+                new MetricDefinition(
                         "dynamo.divergence",
                         "entries",
                         "Entries that differed from a peer's in the last comparison"),
@@ -161,13 +161,13 @@ final class PeerMetrics {
         compared.counter(TRANSFERRED, AntiEntropyStatus.Peer::pulled, "direction", "pulled");
         compared.counter(TRANSFERRED, AntiEntropyStatus.Peer::pushed, "direction", "pushed");
         compared.counter(
-                new Metric(
+                new MetricDefinition(
                         "dynamo.antientropy",
                         "bytes",
                         "Bytes exchanged with a peer for comparisons"),
                 AntiEntropyStatus.Peer::bytes);
         compared.counter(
-                new Metric(
+                new MetricDefinition(
                         "dynamo.antientropy.errors",
                         "errors",
                         "Comparisons with a peer that failed"),

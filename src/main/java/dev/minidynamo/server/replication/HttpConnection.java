@@ -45,7 +45,7 @@ public final class HttpConnection implements AutoCloseable {
     private final InputStream in;
     private final OutputStream out;
     private final byte[] buffer = new byte[32 * 1024];
-    private final Answer answer = new Answer();
+    private final ResponseReader answer = new ResponseReader();
     private final HttpParser parser = new HttpParser(answer, MAX_HEAD_BYTES); // caches headers
     private boolean reusable = true;
     private int waitMillis;
@@ -166,7 +166,7 @@ public final class HttpConnection implements AutoCloseable {
     }
 
     /** The part of an answer that has been read. */
-    private static final class Answer implements HttpParser.ResponseHandler {
+    private static final class ResponseReader implements HttpParser.ResponseHandler {
 
         private int status;
         private boolean keepsOpen;

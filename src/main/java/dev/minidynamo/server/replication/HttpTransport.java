@@ -7,7 +7,7 @@ import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
-import dev.minidynamo.store.protocol.WireIdentity;
+import dev.minidynamo.store.protocol.BatchHeaderSource;
 
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +45,7 @@ public final class HttpTransport implements Transport, AutoCloseable {
     private final List<PendingRequest> outstanding = new ArrayList<>();
     private final @Nullable String secret;
     private final @Nullable SSLContext tls;
-    private final OtherRings otherRings = new OtherRings(System::nanoTime);
+    private final RingMismatchTracker otherRings = new RingMismatchTracker(System::nanoTime);
     private PeerQueue.@Nullable Context context;
     private boolean sweepArranged;
     private boolean closed;
@@ -73,7 +73,7 @@ public final class HttpTransport implements Transport, AutoCloseable {
     }
 
     /** Creates the queues to all other nodes; called before the first {@link #send}. */
-    public void connect(ClusterConfig config, WireIdentity identity, LinkFaults faults) {
+    public void connect(ClusterConfig config, BatchHeaderSource identity, LinkFaults faults) {
         context = new PeerQueue.Context(loop, identity, faults, otherRings, secret, tls);
         reach(config);
     }
@@ -146,12 +146,12 @@ public final class HttpTransport implements Transport, AutoCloseable {
     }
 
     /** Returns the traffic to each peer, and the bytes that wait to be sent to it. */
-    public Map<NodeId, Traffic> traffic() {
-        Map<NodeId, Traffic> all = new TreeMap<>();
+    public Map<NodeId, PeerTrafficStats> traffic() {
+        Map<NodeId, PeerTrafficStats> all = new TreeMap<>();
         peers.forEach((id, queues) ->
                 all.put(
                         id,
-                        queues.all().map(PeerQueue::traffic).reduce(Traffic.NONE, Traffic::plus)));
+                        queues.all().map(PeerQueue::traffic).reduce(PeerTrafficStats.NONE, PeerTrafficStats::plus)));
         return all;
     }
 

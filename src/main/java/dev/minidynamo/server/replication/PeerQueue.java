@@ -10,7 +10,7 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Failure;
 import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Transport.Priority;
-import dev.minidynamo.store.protocol.WireIdentity;
+import dev.minidynamo.store.protocol.BatchHeaderSource;
 import dev.minidynamo.server.replication.PeerConnection.Result.Answered;
 import dev.minidynamo.server.replication.PeerConnection.Result.Unanswered;
 
@@ -67,9 +67,9 @@ final class PeerQueue {
     /** The objects that all queues of a node share. */
     record Context(
             EventLoop loop,
-            WireIdentity identity,
+            BatchHeaderSource identity,
             LinkFaults faults,
-            OtherRings otherRings,
+            RingMismatchTracker otherRings,
             @Nullable String secret,
             @Nullable SSLContext tls) {}
 
@@ -95,8 +95,8 @@ final class PeerQueue {
         return true;
     }
 
-    Traffic traffic() {
-        return new Traffic(batches, carried, sentBytes, receivedBytes, queuedBytes);
+    PeerTrafficStats traffic() {
+        return new PeerTrafficStats(batches, carried, sentBytes, receivedBytes, queuedBytes);
     }
 
     /** Aborts the current POST if all its requests have been answered or have timed out. */

@@ -44,7 +44,7 @@ public final class EventLoop implements Scheduler, AutoCloseable {
     private final Selector sockets;
     private final LinkedBlockingQueue<Runnable> handedIn = new LinkedBlockingQueue<>();
     private final List<Runnable> round = new ArrayList<>();
-    private final PriorityQueue<Later> timers = new PriorityQueue<>();
+    private final PriorityQueue<ScheduledTask> timers = new PriorityQueue<>();
     private final ArrayDeque<Runnable> whenIdle = new ArrayDeque<>();
     private int busyRounds;
 
@@ -99,7 +99,7 @@ public final class EventLoop implements Scheduler, AutoCloseable {
 
     @Override
     public Timer after(long delayMillis, Runnable task) {
-        Later timer = new Later(System.nanoTime() + Math.max(0, delayMillis) * 1_000_000L, task);
+        ScheduledTask timer = new ScheduledTask(System.nanoTime() + Math.max(0, delayMillis) * 1_000_000L, task);
         if (onLoop()) {
             timers.add(timer);
         } else {
@@ -198,7 +198,7 @@ public final class EventLoop implements Scheduler, AutoCloseable {
     private boolean awaitWork() throws IOException {
         // Set before the queue is checked, so that execute() wakes the loop for every later task.
         waits = true;
-        Later next = timers.peek();
+        ScheduledTask next = timers.peek();
         long nanos = next == null ? Long.MAX_VALUE : next.dueNanos - System.nanoTime();
         long millis = Math.ceilDiv(nanos, 1_000_000L);
         int served =
@@ -216,12 +216,12 @@ public final class EventLoop implements Scheduler, AutoCloseable {
         }
     }
 
-    private final class Later implements Timer, Comparable<Later> {
+    private final class ScheduledTask implements Timer, Comparable<ScheduledTask> {
 
         private final long dueNanos;
         private Runnable task;
 
-        Later(long dueNanos, Runnable task) {
+        ScheduledTask(long dueNanos, Runnable task) {
             this.dueNanos = dueNanos;
             this.task = task;
         }
@@ -233,7 +233,7 @@ public final class EventLoop implements Scheduler, AutoCloseable {
         }
 
         @Override
-        public int compareTo(Later other) {
+        public int compareTo(ScheduledTask other) {
             return Long.signum(dueNanos - other.dueNanos);
         }
     }

@@ -220,7 +220,7 @@ public final class FileDisk implements Disk, AutoCloseable {
             channel.force(true);
             return true;
         } catch (IOException e) {
-            if (String.valueOf(e.getMessage()).contains(FullDisk.words(INVALID_ARGUMENT))) {
+            if (String.valueOf(e.getMessage()).contains(DiskFullDetector.words(INVALID_ARGUMENT))) {
                 return false;
             }
             throw e;
@@ -249,7 +249,7 @@ public final class FileDisk implements Disk, AutoCloseable {
         try {
             return action.run();
         } catch (IOException e) {
-            throw FullDisk.translated(e, root);
+            throw DiskFullDetector.translated(e, root);
         }
     }
 
@@ -281,7 +281,7 @@ public final class FileDisk implements Disk, AutoCloseable {
                     next += channel.write(from, next);
                 }
             } catch (IOException e) {
-                throw FullDisk.translated(e, path);
+                throw DiskFullDetector.translated(e, path);
             }
         }
 
@@ -290,7 +290,7 @@ public final class FileDisk implements Disk, AutoCloseable {
             try {
                 channel.force(false);
             } catch (IOException e) {
-                throw FullDisk.translatedAtSync(e);
+                throw DiskFullDetector.translatedAtSync(e);
             }
         }
 
@@ -299,7 +299,7 @@ public final class FileDisk implements Disk, AutoCloseable {
             try {
                 channel.truncate(bytes);
             } catch (IOException e) {
-                throw FullDisk.translated(e, path);
+                throw DiskFullDetector.translated(e, path);
             }
         }
 

@@ -1,7 +1,7 @@
 package dev.minidynamo.server.runtime;
 
 import dev.minidynamo.store.ports.Scheduler;
-import dev.minidynamo.store.ports.Worker;
+import dev.minidynamo.store.ports.DiskWorker;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * <p>If a job throws anything but {@link IOException}, there is a bug or the heap is exhausted. The
  * worker then calls {@code fatal} and accepts no more jobs.
  */
-public final class WorkerThread implements Worker, AutoCloseable {
+public final class WorkerThread implements DiskWorker, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(WorkerThread.class);
 

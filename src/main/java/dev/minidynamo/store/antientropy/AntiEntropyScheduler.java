@@ -1,17 +1,17 @@
 package dev.minidynamo.store.antientropy;
 
-import dev.minidynamo.store.hints.CellsForOthers;
+import dev.minidynamo.store.hints.HandoffSource;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
-import dev.minidynamo.store.replica.MayAnswer;
-import dev.minidynamo.store.ring.Partitions;
+import dev.minidynamo.store.replica.ReadEligibility;
+import dev.minidynamo.store.ring.PartitionSets;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.Scheduler.Timer;
-import dev.minidynamo.store.ports.Worker;
-import dev.minidynamo.store.protocol.DataMark;
+import dev.minidynamo.store.ports.DiskWorker;
+import dev.minidynamo.store.protocol.DataWatermark;
 import dev.minidynamo.store.protocol.Reply.LeafEntry;
 
 import org.jspecify.annotations.Nullable;
@@ -22,14 +22,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import dev.minidynamo.store.catchup.CatchUp;
-import dev.minidynamo.store.catchup.DeletedElsewhere;
+import dev.minidynamo.store.catchup.CatchUpManager;
+import dev.minidynamo.store.catchup.ResurrectionGuard;
 import dev.minidynamo.store.catchup.OwnershipHandoff;
-import dev.minidynamo.store.catchup.StartCheck;
+import dev.minidynamo.store.catchup.StaleDataCheck;
 import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.merkle.MerkleWalk;
-import dev.minidynamo.store.merkle.OwnNode;
-import dev.minidynamo.store.merkle.Round;
+import dev.minidynamo.store.merkle.RepairContext;
+import dev.minidynamo.store.merkle.MerkleSync;
 
 /**
  * Runs the anti-entropy of one node (Dynamo, SOSP 2007, §4.7). At each interval it compares this
@@ -44,27 +44,27 @@ public class AntiEntropyScheduler {
     /** The minimum pause after a round that has reached its limit of keys. */
     private static final long PAUSE_MILLIS = 10;
 
-    private final OwnNode node;
+    private final RepairContext node;
     private final MerkleTree tree;
-    private final StartCheck start;
-    private final CatchUp catchUp;
-    private final AntiEntropyAnswers answers;
+    private final StaleDataCheck start;
+    private final CatchUpManager catchUp;
+    private final AntiEntropyHandler answers;
     private final OwnershipHandoff handoff;
-    private final DeletedElsewhere deleted;
+    private final ResurrectionGuard deleted;
     private final Map<NodeId, PeerRounds> peers = new TreeMap<>();
 
     private boolean enabled;
     private boolean running;
     private Timer timer = () -> {};
     private int turn;
-    private @Nullable Round last;
+    private @Nullable MerkleSync last;
     private long lastDurationMillis;
     private String lastError = "";
 
     /** The results of the rounds with one peer. */
     private static final class PeerRounds {
-        @Nullable Round underWay;
-        @Nullable Round last;
+        @Nullable MerkleSync underWay;
+        @Nullable MerkleSync last;
         long lastMillis;
         long rounds;
         long pulled;
@@ -81,14 +81,14 @@ public class AntiEntropyScheduler {
 
     /** Creates the scheduler; {@code hints} supplies the hints of this node, by target. */
     @SuppressWarnings("this-escape")
-    public AntiEntropyScheduler(OwnNode node, Supplier<List<? extends CellsForOthers>> hints) {
+    public AntiEntropyScheduler(RepairContext node, Supplier<List<? extends HandoffSource>> hints) {
         this.node = node;
         tree = new MerkleTree(node.self(), node.ring());
         node.store().onChange(tree);
-        start = new StartCheck(node);
-        deleted = new DeletedElsewhere(node, tree, hints);
-        catchUp = new CatchUp(node, tree, start, deleted);
-        answers = new AntiEntropyAnswers(node, tree, start, catchUp, new TreeMap<>());
+        start = new StaleDataCheck(node);
+        deleted = new ResurrectionGuard(node, tree, hints);
+        catchUp = new CatchUpManager(node, tree, start, deleted);
+        answers = new AntiEntropyHandler(node, tree, start, catchUp, new TreeMap<>());
         handoff = new OwnershipHandoff(node, tree);
         enabled = node.options().enabled();
         node.failureDetector()
@@ -117,7 +117,7 @@ public class AntiEntropyScheduler {
     }
 
     /** Returns a job that writes down what this node has, before it adopts the next ring. */
-    public Worker.Job<Boolean> noteBefore(Membership next) {
+    public DiskWorker.Job<Boolean> noteBefore(Membership next) {
         return catchUp.partitions.earlier.noteBefore(next);
     }
 
@@ -141,12 +141,12 @@ public class AntiEntropyScheduler {
     }
 
     /** Whether this node may answer reads at all, list its keys, and repair other nodes. */
-    public MayAnswer mayAnswer() {
+    public ReadEligibility mayAnswer() {
         return start.mayAnswer();
     }
 
     /** Whether this node, if it owns the key, may answer reads of it; if not, why. */
-    public MayAnswer mayAnswer(Key key) {
+    public ReadEligibility mayAnswer(Key key) {
         return catchUp.mayAnswer(Ring.partitionOf(key.token()));
     }
 
@@ -169,19 +169,19 @@ public class AntiEntropyScheduler {
     }
 
     /**
-     * Returns the milliseconds since this node was last {@link MayAnswer#BLANK} and held nothing;
+     * Returns the milliseconds since this node was last {@link ReadEligibility#BLANK} and held nothing;
      * -1 if it never was since its start.
      */
     public long blankMillisAgo() {
         return start.blankMillisAgo();
     }
 
-    /** Returns how much data this node has; {@link DataMark#NONE} if it may not answer. */
-    public DataMark mark() {
-        return start.isPassed() ? node.dataMark() : DataMark.NONE;
+    /** Returns how much data this node has; {@link DataWatermark#NONE} if it may not answer. */
+    public DataWatermark mark() {
+        return start.isPassed() ? node.dataMark() : DataWatermark.NONE;
     }
 
-    public AntiEntropyAnswers answers() {
+    public AntiEntropyHandler answers() {
         return answers;
     }
 
@@ -218,10 +218,10 @@ public class AntiEntropyScheduler {
 
     private void begin(NodeId peer) {
         // New partitions are left to PartitionTransfer, or their keys would be fetched twice.
-        BitSet inTransfer = Partitions.and(catchUp.partitions.toCopy, catchUp.partitions.gained);
-        BitSet wanted = Partitions.without(tree.shared(peer), inTransfer);
+        BitSet inTransfer = PartitionSets.and(catchUp.partitions.toCopy, catchUp.partitions.gained);
+        BitSet wanted = PartitionSets.without(tree.shared(peer), inTransfer);
         MerkleWalk walk = new MerkleWalk(tree, peer, node.store()::leaf, wanted);
-        Round round = new Round(node, peer, walk, this::isRipe);
+        MerkleSync round = new MerkleSync(node, peer, walk, this::isRipe);
         with(peer).underWay = round;
         round.start(() -> ended(round));
     }
@@ -233,7 +233,7 @@ public class AntiEntropyScheduler {
         return Math.abs(age) >= node.options().youngMillis();
     }
 
-    private void ended(Round round) {
+    private void ended(MerkleSync round) {
         PeerRounds peer = with(round.peer);
         last = round;
         lastDurationMillis = round.durationMillis();
@@ -285,7 +285,7 @@ public class AntiEntropyScheduler {
 
     private AntiEntropyStatus.Peer statusOf(NodeId id) {
         PeerRounds peer = with(id);
-        Round round = peer.last;
+        MerkleSync round = peer.last;
         return new AntiEntropyStatus.Peer(
                 id,
                 peer.rounds,

@@ -1,6 +1,6 @@
 package dev.minidynamo.store.catchup;
 
-import dev.minidynamo.store.ring.Partitions;
+import dev.minidynamo.store.ring.PartitionSets;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.OwnNode;
-import dev.minidynamo.store.merkle.Round;
+import dev.minidynamo.store.merkle.RepairContext;
+import dev.minidynamo.store.merkle.MerkleSync;
 
 /**
  * Copies a partition when it is read, so that a cluster stays as available as before while the ring
@@ -24,14 +24,14 @@ final class CopyOnRead {
     /** The maximum number of partitions that are copied at the same time. */
     private static final int AT_ONCE = 256;
 
-    private final OwnNode node;
+    private final RepairContext node;
     private final MerkleTree tree;
-    private final OwnPartitions partitions;
+    private final PartitionTracker partitions;
 
     /** The actions that wait for a partition that is being copied, by partition. */
     private final Map<Integer, List<Runnable>> waiting = new TreeMap<>();
 
-    CopyOnRead(OwnNode node, MerkleTree tree, OwnPartitions partitions) {
+    CopyOnRead(RepairContext node, MerkleTree tree, PartitionTracker partitions) {
         this.node = node;
         this.tree = tree;
         this.partitions = partitions;
@@ -57,25 +57,25 @@ final class CopyOnRead {
     }
 
     private void begin(int partition) {
-        BitSet one = Partitions.range(partition, partition + 1);
+        BitSet one = PartitionSets.range(partition, partition + 1);
         long changes = partitions.changes;
-        List<Round> open = new ArrayList<>();
+        List<MerkleSync> open = new ArrayList<>();
         partitions
                 .earlier
                 .sources(one)
                 .keySet()
-                .forEach(peer -> open.add(Round.ofAllEntries(node, tree, peer, one)));
+                .forEach(peer -> open.add(MerkleSync.ofAllEntries(node, tree, peer, one)));
         if (open.isEmpty()) {
             end(partition);
         }
-        for (Round round : List.copyOf(open)) {
+        for (MerkleSync round : List.copyOf(open)) {
             round.start(() -> {
                 open.remove(round);
                 if (changes == partitions.changes) {
                     partitions.noteCopied(List.of(round), one);
                 }
                 if (open.isEmpty() || !partitions.isToCopy(partition)) {
-                    open.forEach(Round::cancel);
+                    open.forEach(MerkleSync::cancel);
                     end(partition);
                 }
             });

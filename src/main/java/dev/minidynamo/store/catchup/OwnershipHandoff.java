@@ -2,13 +2,13 @@ package dev.minidynamo.store.catchup;
 
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
-import dev.minidynamo.store.storage.EntryRef;
+import dev.minidynamo.store.storage.EntryDigest;
 
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Deque;
 import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.OwnNode;
+import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.merkle.ReadPacer;
 
 /**
@@ -20,7 +20,7 @@ public final class OwnershipHandoff {
     private static final int AT_ONCE = 256;
     private static final long PAUSE_MILLIS = 20;
 
-    private final OwnNode node;
+    private final RepairContext node;
     private final MerkleTree tree;
     private final Deque<Long> tokens = new ArrayDeque<>();
     private int cursor;
@@ -32,7 +32,7 @@ public final class OwnershipHandoff {
     /** The number of copies that this node has handed over and deleted since it started. */
     public long handedOver;
 
-    public OwnershipHandoff(OwnNode node, MerkleTree tree) {
+    public OwnershipHandoff(RepairContext node, MerkleTree tree) {
         this.node = node;
         this.tree = tree;
     }
@@ -55,7 +55,7 @@ public final class OwnershipHandoff {
             int partition = leaf / MerkleTree.LEAVES_PER_PARTITION;
             if (strays.get(partition)
                     && node.owners(partition).stream().allMatch(node.failureDetector()::isUp)) {
-                node.store().leaf(leaf).stream().map(EntryRef::token).forEach(tokens::add);
+                node.store().leaf(leaf).stream().map(EntryDigest::token).forEach(tokens::add);
             }
         }
         progressed = false;
@@ -77,7 +77,7 @@ public final class OwnershipHandoff {
             underWay++;
             node.askAll(
                     node.owners(stored.key()),
-                    _ -> OwnNode.write(stored),
+                    _ -> RepairContext.write(stored),
                     replies -> dropIf(replies.values().stream().allMatch(Reply::isStored), stored));
         }
         pacer.next(() -> next(pacer));

@@ -1,6 +1,6 @@
 package dev.minidynamo.store.catchup;
 
-import dev.minidynamo.store.ring.Partitions;
+import dev.minidynamo.store.ring.PartitionSets;
 import dev.minidynamo.store.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
@@ -10,15 +10,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.OwnNode;
-import dev.minidynamo.store.merkle.Round;
+import dev.minidynamo.store.merkle.RepairContext;
+import dev.minidynamo.store.merkle.MerkleSync;
 
 /**
  * Copies the partitions that this node has taken over from their earlier owners, a slice at a time.
  *
  * <p>The earlier owners take turns, so that nothing is fetched twice and clients are not slowed
  * down. A slow owner does not hold up the others, because any N-W+1 of them suffice ({@link
- * Copies}). The others go on beside it, and in the end copy its slice too.
+ * TransferProgress}). The others go on beside it, and in the end copy its slice too.
  */
 final class PartitionTransfer {
 
@@ -29,9 +29,9 @@ final class PartitionTransfer {
 
     private static final long RETRY_MILLIS = 1_000;
 
-    private final OwnNode node;
+    private final RepairContext node;
     private final MerkleTree tree;
-    private final OwnPartitions partitions;
+    private final PartitionTracker partitions;
     private final Runnable roundEnded;
 
     /** The earlier owners; the one whose last turn is longest ago comes first. */
@@ -41,7 +41,7 @@ final class PartitionTransfer {
 
     /** The state of the copy from one earlier owner. */
     private static final class Source {
-        @Nullable Round round;
+        @Nullable MerkleSync round;
 
         /** The partitions of the current round; empty between rounds. */
         BitSet slice = new BitSet();
@@ -56,7 +56,7 @@ final class PartitionTransfer {
      * @param roundEnded runs when {@link #proceed} should be called again
      */
     PartitionTransfer(
-            OwnNode node, MerkleTree tree, OwnPartitions partitions, Runnable roundEnded) {
+            RepairContext node, MerkleTree tree, PartitionTracker partitions, Runnable roundEnded) {
         this.node = node;
         this.tree = tree;
         this.partitions = partitions;
@@ -84,7 +84,7 @@ final class PartitionTransfer {
         }
         Map<NodeId, BitSet> wanted =
                 partitions.earlier.sources(
-                        Partitions.without(partitions.toCopy, partitions.toCompare));
+                        PartitionSets.without(partitions.toCopy, partitions.toCompare));
         wanted.keySet().forEach(peer -> sources.computeIfAbsent(peer, _ -> new Source()));
         for (Map.Entry<NodeId, Source> next : sources.entrySet()) {
             Source source = next.getValue();
@@ -92,7 +92,7 @@ final class PartitionTransfer {
             if (these == null || source.round != null || now < source.retryMillis) {
                 continue;
             }
-            source.slice = nextSlice(Partitions.without(these, source.tried));
+            source.slice = nextSlice(PartitionSets.without(these, source.tried));
             if (!source.slice.isEmpty()) {
                 begin(next.getKey(), source);
                 return;
@@ -124,7 +124,7 @@ final class PartitionTransfer {
         sources.remove(peer);
         sources.put(peer, source);
         long changes = partitions.changes;
-        Round round = Round.ofAllEntries(node, tree, peer, source.slice);
+        MerkleSync round = MerkleSync.ofAllEntries(node, tree, peer, source.slice);
         round.endAfter(MAX_KEYS_PER_ROUND);
         source.round = round;
         round.start(() -> {
@@ -137,7 +137,7 @@ final class PartitionTransfer {
         });
     }
 
-    private void end(Source source, Round round) {
+    private void end(Source source, MerkleSync round) {
         long now = node.monotonicMillis();
         source.round = null;
         source.slice = new BitSet();

@@ -4,7 +4,7 @@ import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Transport;
-import dev.minidynamo.store.version.Stamps;
+import dev.minidynamo.store.version.VersionSource;
 
 import java.util.random.RandomGenerator;
 
@@ -14,5 +14,5 @@ public record CoordinatorPorts(
         Scheduler scheduler,
         Transport transport,
         FailureDetector failureDetector,
-        Stamps stamps,
+        VersionSource stamps,
         RandomGenerator random) {}

@@ -30,9 +30,9 @@ public record CoordinatorStatus(
      */
     public record Latency(long count, long p50Micros, long p99Micros) {}
 
-    /** The numbers of operations that clients requested in one {@link Mode}, by outcome. */
+    /** The numbers of operations that clients requested in one {@link QuorumMode}, by outcome. */
     public record ModeStatus(
-            Mode mode,
+            QuorumMode mode,
             long written,
             long rejected,
             long indeterminate,

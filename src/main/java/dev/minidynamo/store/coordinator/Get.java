@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * <p>A strict read answers only when W replicas hold its answer, so that no later strict read finds
  * anything older (P5).
  */
-final class Get extends Operation<ReadOutcome> {
+final class Get extends KeyOperation<ReadOutcome> {
 
     private ReadRound read;
-    private @Nullable StoreRound store;
+    private @Nullable WriteRound store;
 
     Get(QuorumCoordinator coordinator, Call<ReadOutcome> call) {
         super(coordinator, call);
@@ -37,8 +37,8 @@ final class Get extends Operation<ReadOutcome> {
 
     private void hold(@Nullable Cell newest) {
         if (quorums.strict() && newest != null) {
-            store = new StoreRound(this, newest, Cause.READ_REPAIR, read);
-            if (store.state() != Quorum.State.REACHED) {
+            store = new WriteRound(this, newest, Cause.READ_REPAIR, read);
+            if (store.state() != VoteCount.State.REACHED) {
                 begin(store, () -> answer(outcome(newest)));
                 return;
             }
@@ -52,7 +52,7 @@ final class Get extends Operation<ReadOutcome> {
     }
 
     @Override
-    void onFailure(Round failed) {
+    void onFailure(RequestRound failed) {
         refuse(
                 store == null
                         ? "too few of the key's replicas answer"
@@ -68,7 +68,7 @@ final class Get extends Operation<ReadOutcome> {
         answer(new ReadOutcome.Unavailable(why, read.answered(), quorums.r(), rounds()));
     }
 
-    private Rounds rounds() {
+    private RoundsReport rounds() {
         return report(read, store);
     }
 

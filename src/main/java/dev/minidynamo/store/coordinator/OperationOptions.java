@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  *     replaces them. Null for a read, or if the client sent no context
  */
 public record OperationOptions(
-        int quorum, Mode mode, long timeoutMillis, @Nullable Siblings context) {
+        int quorum, QuorumMode mode, long timeoutMillis, @Nullable Siblings context) {
 
-    public OperationOptions(int quorum, Mode mode, long timeoutMillis) {
+    public OperationOptions(int quorum, QuorumMode mode, long timeoutMillis) {
         this(quorum, mode, timeoutMillis, null);
     }
 }

@@ -15,25 +15,25 @@ import org.jspecify.annotations.Nullable;
  *       answers. The write then gets a higher version (P5).
  *   <li>This node assigns a version to the write.
  *   <li>The cell goes to all N replicas. The client gets its answer when W copies are on disk. A
- *       hint that a fallback keeps for an owner can be one of them, see {@link StoreRound}.
+ *       hint that a fallback keeps for an owner can be one of them, see {@link WriteRound}.
  * </ol>
  *
  * <p>{@link SiblingPut} adds what shopping carts need. The promises, such as P5, are in {@code
  * docs/promises.md}.
  */
-sealed class Put extends Operation<WriteOutcome> permits SiblingPut {
+sealed class Put extends KeyOperation<WriteOutcome> permits SiblingPut {
 
     /** The value to write, or null for a delete. */
-    final @Nullable Value value;
+    final @Nullable ClientValue value;
 
     @Nullable Cell cell;
     @Nullable ReadRound read;
-    private @Nullable StoreRound store;
+    private @Nullable WriteRound store;
 
     /** Whether replicas may have stored the write before the ring changed. */
     private boolean mayBeStored;
 
-    Put(QuorumCoordinator coordinator, @Nullable Value value, Call<WriteOutcome> call) {
+    Put(QuorumCoordinator coordinator, @Nullable ClientValue value, Call<WriteOutcome> call) {
         super(coordinator, call);
         this.value = value;
     }
@@ -89,8 +89,8 @@ sealed class Put extends Operation<WriteOutcome> permits SiblingPut {
         cell = stamped;
         store =
                 quorums.siblings()
-                        ? new SiblingStoreRound(this, stamped)
-                        : new StoreRound(
+                        ? new SiblingWriteRound(this, stamped)
+                        : new WriteRound(
                                 this, stamped, Cause.CLIENT, quorums.strict() ? read : null);
         begin(store, () -> answer(new WriteOutcome.Written(stamped.version(), rounds())));
     }
@@ -98,7 +98,7 @@ sealed class Put extends Operation<WriteOutcome> permits SiblingPut {
     // ---- errors
 
     @Override
-    final void onFailure(Round failed) {
+    final void onFailure(RequestRound failed) {
         if (store == null) {
             onReadFailure();
         } else if (store.isRefusedByAll() && !mayBeStored) {
@@ -132,7 +132,7 @@ sealed class Put extends Operation<WriteOutcome> permits SiblingPut {
         return null;
     }
 
-    final Rounds rounds() {
+    final RoundsReport rounds() {
         return report(read, store);
     }
 }

@@ -36,9 +36,9 @@ public class QuorumCoordinator {
     final Ring ring;
     final CoordinatorPorts ports;
     final CoordinatorOptions options;
-    final Counters counters = new Counters();
+    final CoordinatorCounters counters = new CoordinatorCounters();
     final BytesInFlight inFlight;
-    final ChainMemory chains;
+    final DotChainCache chains;
     private Scheduler.Timer latencyTimer = () -> {};
     boolean stopped;
 
@@ -49,7 +49,7 @@ public class QuorumCoordinator {
         this.ports = ports;
         this.options = options;
         this.inFlight = new BytesInFlight(options.maxInFlightBytes());
-        this.chains = new ChainMemory(ports.random(), options.siblingLimits());
+        this.chains = new DotChainCache(ports.random(), options.siblingLimits());
     }
 
     public void start() {
@@ -63,7 +63,7 @@ public class QuorumCoordinator {
     }
 
     /** Stores a value; {@code done} is called once, on the event loop. */
-    public void put(Key key, Value value, OperationOptions how, Consumer<WriteOutcome> done) {
+    public void put(Key key, ClientValue value, OperationOptions how, Consumer<WriteOutcome> done) {
         write(key, value, how, done);
     }
 
@@ -73,16 +73,16 @@ public class QuorumCoordinator {
     }
 
     private void write(
-            Key key, @Nullable Value value, OperationOptions how, Consumer<WriteOutcome> done) {
-        Supplier<Quorums> quorums =
-                () -> Quorums.ofWrite(how, ring.members().config(), ring.keepsSiblings(key));
+            Key key, @Nullable ClientValue value, OperationOptions how, Consumer<WriteOutcome> done) {
+        Supplier<RequiredQuorums> quorums =
+                () -> RequiredQuorums.ofWrite(how, ring.members().config(), ring.keepsSiblings(key));
         int bytes = key.bytes().length + (value == null ? 0 : value.bytes().length);
         ObjLongConsumer<WriteOutcome> counted =
                 (outcome, nanos) -> {
                     counters.wrote(how.mode(), outcome, nanos);
                     done.accept(outcome);
                 };
-        Operation.Call<WriteOutcome> call = new Operation.Call<>(key, how, quorums, counted);
+        KeyOperation.Call<WriteOutcome> call = new KeyOperation.Call<>(key, how, quorums, counted);
         Put put =
                 ring.keepsSiblings(key)
                         ? new SiblingPut(this, value, call)
@@ -91,14 +91,14 @@ public class QuorumCoordinator {
     }
 
     public void get(Key key, OperationOptions how, Consumer<ReadOutcome> done) {
-        Supplier<Quorums> quorums =
-                () -> Quorums.ofRead(how, ring.members().config(), ring.keepsSiblings(key));
+        Supplier<RequiredQuorums> quorums =
+                () -> RequiredQuorums.ofRead(how, ring.members().config(), ring.keepsSiblings(key));
         ObjLongConsumer<ReadOutcome> counted =
                 (outcome, nanos) -> {
                     counters.read(how.mode(), outcome, nanos);
                     done.accept(outcome);
                 };
-        new Get(this, new Operation.Call<>(key, how, quorums, counted)).start(0);
+        new Get(this, new KeyOperation.Call<>(key, how, quorums, counted)).start(0);
     }
 
     /**
@@ -121,12 +121,12 @@ public class QuorumCoordinator {
         ports.transport().send(stale, newest, Priority.CLIENT, how.timeoutMillis(), onReply);
     }
 
-    Replicas replicas(Key key, OperationOptions how) {
-        return new Replicas(
+    ReplicaSelector replicas(Key key, OperationOptions how) {
+        return new ReplicaSelector(
                 self,
                 ring.preferenceList(key),
                 ring.members().leaving(),
-                how.mode() == Mode.STRICT,
+                how.mode() == QuorumMode.STRICT,
                 ports.failureDetector());
     }
 

@@ -1,6 +1,6 @@
 package dev.minidynamo.store.coordinator;
 
-import dev.minidynamo.store.coordinator.ReplicaAnswer.Answer;
+import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
@@ -32,7 +32,7 @@ import java.util.function.Predicate;
  *       does not know whether the key was written (P3).
  * </ul>
  */
-final class ReadRound extends Round {
+final class ReadRound extends RequestRound {
 
     private final int neededForNothing;
     private final List<NodeId> fallbacks;
@@ -42,19 +42,19 @@ final class ReadRound extends Round {
     /**
      * @param neededForNothing the number of replicas that must answer if none of them holds a copy
      */
-    ReadRound(Operation<?> operation, int needed, int neededForNothing) {
+    ReadRound(KeyOperation<?> operation, int needed, int neededForNothing) {
         super(operation, needed);
         this.neededForNothing = neededForNothing;
         this.fallbacks = replicas.fallbacksToAsk();
-        List.copyOf(participants).stream().filter(Participant::hasFailed).forEach(this::replace);
+        List.copyOf(participants).stream().filter(RoundParticipant::hasFailed).forEach(this::replace);
     }
 
     @Override
     void start() {
-        Participant self = of(replicas.self());
+        RoundParticipant self = of(replicas.self());
         if (self == null || !self.isOpen()) {
             askOthers();
-        } else if (quorum() != Quorum.State.IMPOSSIBLE) {
+        } else if (quorum() != VoteCount.State.IMPOSSIBLE) {
             read(self);
             // The own replica answers in the next task, unless it has to copy the key first.
             operation.after(0, this::askOthers);
@@ -63,24 +63,24 @@ final class ReadRound extends Round {
 
     private void askOthers() {
         if (!isExpired()) {
-            participants.stream().filter(one -> one.answer == Answer.UNASKED).forEach(this::read);
+            participants.stream().filter(one -> one.answer == Kind.UNASKED).forEach(this::read);
         }
     }
 
-    private void read(Participant node) {
+    private void read(RoundParticipant node) {
         Version known = own == null || own instanceof Siblings ? null : own.version();
         ask(node, new Request.Read(operation.key, known, !replicas.ownersOnly()));
     }
 
     @Override
-    void on(Participant from, Reply reply) {
+    void on(RoundParticipant from, Reply reply) {
         switch (reply) {
             case Reply.Found(Cell cell) -> tells(from, cell);
             case Reply.Same() -> tells(from, own);
             case Reply.Missing() -> tells(from, null);
             default -> from.failed(reply);
         }
-        if (from.hasFailed() && !operation.isAnswered() && quorum() == Quorum.State.IMPOSSIBLE) {
+        if (from.hasFailed() && !operation.isAnswered() && quorum() == VoteCount.State.IMPOSSIBLE) {
             replace(from);
         }
         if (from.node.equals(replicas.self())) {
@@ -89,15 +89,15 @@ final class ReadRound extends Round {
         askOthers();
     }
 
-    private void tells(Participant from, @Nullable Cell cell) {
+    private void tells(RoundParticipant from, @Nullable Cell cell) {
         from.tells(cell);
         if (cell != null) {
             newest = newest == null ? cell : CellMerge.join(newest, cell);
         }
     }
 
-    private void replace(Participant failed) {
-        Participant next = replicas.standIn(failed.owner, fallbacks);
+    private void replace(RoundParticipant failed) {
+        RoundParticipant next = replicas.standIn(failed.owner, fallbacks);
         if (next != null) {
             participants.add(next);
         }
@@ -112,13 +112,13 @@ final class ReadRound extends Round {
     // ---- which answers count
 
     @Override
-    Quorum.State quorum() {
+    VoteCount.State quorum() {
         int counted = answered();
         int open = isOver() ? 0 : mayCount() - counted;
-        Quorum.State state =
-                new Quorum(counted, open, newest == null ? neededForNothing : needed).state();
-        return state == Quorum.State.REACHED && !foundValue() && hintMayCome()
-                ? Quorum.State.PENDING
+        VoteCount.State state =
+                new VoteCount(counted, open, newest == null ? neededForNothing : needed).state();
+        return state == VoteCount.State.REACHED && !foundValue() && hintMayCome()
+                ? VoteCount.State.PENDING
                 : state;
     }
 
@@ -127,7 +127,7 @@ final class ReadRound extends Round {
         return count(one -> one.hasTold() && (one.isOwner() || counts(one)));
     }
 
-    private boolean counts(Participant fallback) {
+    private boolean counts(RoundParticipant fallback) {
         return fallbacksCount() && (fallback.cell != null || foundValue());
     }
 
@@ -135,9 +135,9 @@ final class ReadRound extends Round {
         return count(one -> !one.hasFailed());
     }
 
-    private int count(Predicate<Participant> which) {
+    private int count(Predicate<RoundParticipant> which) {
         int count = 0;
-        for (Participant one : participants) {
+        for (RoundParticipant one : participants) {
             count += which.test(one) ? 1 : 0;
         }
         return count;
@@ -159,7 +159,7 @@ final class ReadRound extends Round {
     }
 
     boolean isAwaited() {
-        return participants.stream().anyMatch(one -> one.answer == Answer.PENDING);
+        return participants.stream().anyMatch(one -> one.answer == Kind.PENDING);
     }
 
     // ---- what the replicas hold
@@ -183,8 +183,8 @@ final class ReadRound extends Round {
         participants.forEach(one -> one.cell = null);
     }
 
-    @Nullable Participant of(NodeId node) {
-        for (Participant one : participants) {
+    @Nullable RoundParticipant of(NodeId node) {
+        for (RoundParticipant one : participants) {
             if (one.node.equals(node)) {
                 return one;
             }
@@ -193,18 +193,18 @@ final class ReadRound extends Round {
     }
 
     /** Returns the owners that have answered and lack the newest cell. */
-    List<Participant> stale() {
+    List<RoundParticipant> stale() {
         return participants.stream()
-                .filter(one -> one.isOwner() && answerOf(one) == Answer.STALE)
+                .filter(one -> one.isOwner() && answerOf(one) == Kind.STALE)
                 .toList();
     }
 
     @Override
-    Answer answerOf(Participant one) {
+    Kind answerOf(RoundParticipant one) {
         if (!one.hasTold() || (newest != null && one.holds(newest))) {
             return one.answer;
         }
         boolean behind = newest != null && (one.isOwner() || one.cell != null);
-        return behind ? Answer.STALE : Answer.MISSING;
+        return behind ? Kind.STALE : Kind.MISSING;
     }
 }

@@ -17,12 +17,12 @@ import java.util.Locale;
 public record ReplicaAnswer(
         NodeId node,
         @Nullable NodeId fallbackFor,
-        Answer answer,
+        Kind answer,
         @Nullable Version version,
         long elapsedMicros,
         String detail) {
 
-    public enum Answer {
+    public enum Kind {
         /** The node has stored the write durably. */
         ACK,
         /** The node holds a newer version than the write. */

@@ -4,7 +4,7 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 
-import dev.minidynamo.store.version.Stamps;
+import dev.minidynamo.store.version.VersionSource;
 
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A write of a key that keeps {@link Siblings}, such as a shopping cart (Dynamo §4.4). It replaces
  * the values that its client has read, and no others.
  *
- * <p>{@link Chains} decide about its version, and its cell contains the client's context. If a
+ * <p>{@link DotChains} decide about its version, and its cell contains the client's context. If a
  * change of the ring makes the key an ordinary one, the write goes on like any {@link Put}.
  */
 final class SiblingPut extends Put {
@@ -22,14 +22,14 @@ final class SiblingPut extends Put {
     /** The versions that the client has read. */
     private final Siblings context;
 
-    SiblingPut(QuorumCoordinator coordinator, @Nullable Value value, Call<WriteOutcome> call) {
+    SiblingPut(QuorumCoordinator coordinator, @Nullable ClientValue value, Call<WriteOutcome> call) {
         super(coordinator, value, call);
         this.context = options.context() == null ? Siblings.NONE : options.context();
     }
 
     @Override
     void prepare() {
-        Stamps stamps = coordinator.ports.stamps();
+        VersionSource stamps = coordinator.ports.stamps();
         if (!quorums.siblings() || cell != null) {
             super.prepare();
         } else if (stamps.isTooFarAhead(context.version())) {
@@ -40,7 +40,7 @@ final class SiblingPut extends Put {
         }
     }
 
-    /** Reads the key first if {@link Chains} need to know which writes have been replaced. */
+    /** Reads the key first if {@link DotChains} need to know which writes have been replaced. */
     private void findChain() {
         if (!coordinator.chains.of(key).areTooMany(context, coordinator.options.siblingLimits())) {
             assignVersion();
@@ -59,7 +59,7 @@ final class SiblingPut extends Put {
                 });
     }
 
-    /** Returns the whole copy, because {@link Chains} need to know which values are left. */
+    /** Returns the whole copy, because {@link DotChains} need to know which values are left. */
     @Override
     Cell keep(Cell found) {
         return found;

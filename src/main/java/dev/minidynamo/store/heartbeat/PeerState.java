@@ -3,7 +3,7 @@ package dev.minidynamo.store.heartbeat;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.BatchHeader;
-import dev.minidynamo.store.protocol.DataMark;
+import dev.minidynamo.store.protocol.DataWatermark;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Failure;
 
@@ -32,7 +32,7 @@ public final class PeerState {
 
     final NodeId id;
     final PeerClock clock = new PeerClock();
-    private final SecondProcess second = new SecondProcess();
+    private final DuplicateNodeDetector second = new DuplicateNodeDetector();
     private final long startNanos;
 
     Liveness liveness = Liveness.SUSPECT;
@@ -51,8 +51,8 @@ public final class PeerState {
     boolean mayAnswer;
     private long markTimestamp;
     private long ringFingerprint;
-    private DataMark mark = DataMark.NONE;
-    private @Nullable DataMark markSeen;
+    private DataWatermark mark = DataWatermark.NONE;
+    private @Nullable DataWatermark markSeen;
     private boolean blank;
     private boolean seenBlank;
 
@@ -75,10 +75,10 @@ public final class PeerState {
         }
         // Messages with the same timestamp may arrive in the wrong order. Then the data seems to
         // shrink although there is no second process.
-        DataMark before = header.timestamp() > markTimestamp ? mark : DataMark.NONE;
+        DataWatermark before = header.timestamp() > markTimestamp ? mark : DataWatermark.NONE;
         markTimestamp = header.timestamp();
         ringFingerprint = header.ringFingerprint();
-        mayAnswer = !header.mark().equals(DataMark.NONE);
+        mayAnswer = !header.mark().equals(DataWatermark.NONE);
         mark = mayAnswer ? header.mark() : mark;
         return second.observe(process, before, header.mark(), nowNanos);
     }
@@ -88,8 +88,8 @@ public final class PeerState {
         return ringFingerprint;
     }
 
-    /** Returns how much data the peer last reported; {@link DataMark#NONE} before that. */
-    public DataMark mark() {
+    /** Returns how much data the peer last reported; {@link DataWatermark#NONE} before that. */
+    public DataWatermark mark() {
         return mark;
     }
 
@@ -97,7 +97,7 @@ public final class PeerState {
      * Returns the last mark that the peer has received from this node; null until it answers a
      * heartbeat. A node that may not answer sends no marks, so this one is from before its start.
      */
-    public @Nullable DataMark markSeen() {
+    public @Nullable DataWatermark markSeen() {
         return markSeen;
     }
 

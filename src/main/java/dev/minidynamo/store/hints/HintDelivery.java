@@ -1,7 +1,7 @@
 package dev.minidynamo.store.hints;
 
 import dev.minidynamo.store.hints.HintManager.Loss;
-import dev.minidynamo.store.hints.TargetHints.Ending;
+import dev.minidynamo.store.hints.TargetHintQueue.Disposal;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
@@ -12,7 +12,7 @@ import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport.Priority;
 import dev.minidynamo.store.storage.EntryPage;
-import dev.minidynamo.store.storage.StoredMeta;
+import dev.minidynamo.store.storage.IndexEntry;
 
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +36,7 @@ final class HintDelivery {
     private static final long TIMEOUT_MILLIS = 2_000;
 
     final DeliveryWindow window = new DeliveryWindow();
-    private final TargetHints hints;
+    private final TargetHintQueue hints;
     private final HintManager manager;
     private final HintPorts node;
 
@@ -55,7 +55,7 @@ final class HintDelivery {
     private boolean turnedAway;
     private long sentNanos;
 
-    HintDelivery(TargetHints hints, HintManager manager) {
+    HintDelivery(TargetHintQueue hints, HintManager manager) {
         this.hints = hints;
         this.manager = manager;
         this.node = manager.node;
@@ -100,7 +100,7 @@ final class HintDelivery {
         List<Key> due =
                 page.entries().stream()
                         .filter(hint -> isDue(hint, up))
-                        .map(StoredMeta::key)
+                        .map(IndexEntry::key)
                         .toList();
         if (!due.isEmpty()) {
             outstanding = 1;
@@ -110,7 +110,7 @@ final class HintDelivery {
         }
     }
 
-    private boolean isDue(StoredMeta hint, boolean up) {
+    private boolean isDue(IndexEntry hint, boolean up) {
         return switch (hints.endingOf(hint.key(), hint.version())) {
             case DELIVERED ->
                     up
@@ -127,7 +127,7 @@ final class HintDelivery {
         sentNanos = node.clock().monotonicNanos();
         outstanding += cells.size();
         for (KeyCell hint : cells) {
-            Ending how = hints.endingOf(hint.key(), hint.cell().version());
+            Disposal how = hints.endingOf(hint.key(), hint.cell().version());
             switch (how) {
                 case DELIVERED -> deliver(hint);
                 case ADOPTED -> node.take(hint.key(), hint.cell(), held -> endIf(held, hint, how));
@@ -149,7 +149,7 @@ final class HintDelivery {
 
     private void answered(KeyCell hint, Reply reply) {
         switch (reply) {
-            case Reply.Written _, Reply.Superseded _ -> endIf(true, hint, Ending.DELIVERED);
+            case Reply.Written _, Reply.Superseded _ -> endIf(true, hint, Disposal.DELIVERED);
             case Reply.Refused refusal -> {
                 hints.refused(refusal);
                 boolean unreadable =
@@ -172,7 +172,7 @@ final class HintDelivery {
      * is on disk, a crash can bring the hint back. So the hint stays in the index until then, which
      * prevents the removal of newer tombstones of its key (P7).
      */
-    private void endIf(boolean may, KeyCell hint, Ending how) {
+    private void endIf(boolean may, KeyCell hint, Disposal how) {
         if (may) {
             hints.cells.giveUp(hint, gone -> ended(gone, hint.key(), how));
         } else {
@@ -180,7 +180,7 @@ final class HintDelivery {
         }
     }
 
-    private void ended(boolean gone, Key key, Ending how) {
+    private void ended(boolean gone, Key key, Disposal how) {
         if (gone) {
             hints.ended(key, how);
             taken++;

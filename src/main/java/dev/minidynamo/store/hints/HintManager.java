@@ -8,12 +8,12 @@ import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.DiskFullException;
 import dev.minidynamo.store.ports.Scheduler;
-import dev.minidynamo.store.ports.Worker;
+import dev.minidynamo.store.ports.DiskWorker;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.version.CellMerge;
 import dev.minidynamo.store.storage.CellLog;
-import dev.minidynamo.store.storage.StoredMeta;
+import dev.minidynamo.store.storage.IndexEntry;
 
 import org.jspecify.annotations.Nullable;
 
@@ -50,8 +50,8 @@ public final class HintManager {
     /** The number of hints moved to this node's store, because their target left the ring. */
     long adopted;
 
-    private final Worker worker;
-    private final Map<NodeId, TargetHints> targets = new TreeMap<>();
+    private final DiskWorker worker;
+    private final Map<NodeId, TargetHintQueue> targets = new TreeMap<>();
 
     /** The hints for targets whose log is being opened or deleted. They are stored afterwards. */
     private final Map<NodeId, List<Waiting>> waiting = new TreeMap<>();
@@ -129,7 +129,7 @@ public final class HintManager {
                 continue;
             }
             try {
-                found.put(target, TargetHints.read(target, node, options));
+                found.put(target, TargetHintQueue.read(target, node, options));
             } catch (DiskFullException full) {
                 if (!disk.list(directory(target)).isEmpty()) {
                     throw full;
@@ -147,8 +147,8 @@ public final class HintManager {
         }
     }
 
-    private TargetHints add(NodeId target, CellLog found) {
-        TargetHints hints = new TargetHints(target, this, found);
+    private TargetHintQueue add(NodeId target, CellLog found) {
+        TargetHintQueue hints = new TargetHintQueue(target, this, found);
         targets.put(target, hints);
         return hints;
     }
@@ -156,7 +156,7 @@ public final class HintManager {
     private void begin() {
         node.failureDetector()
                 .onChange((peer, liveness) -> {
-                    TargetHints hints = targets.get(peer);
+                    TargetHintQueue hints = targets.get(peer);
                     if (hints != null && liveness == Liveness.UP && !closed) {
                         hints.delivery.targetUp();
                     }
@@ -165,7 +165,7 @@ public final class HintManager {
     }
 
     private void keepHouse() {
-        for (TargetHints hints : List.copyOf(targets.values())) {
+        for (TargetHintQueue hints : List.copyOf(targets.values())) {
             hints.keepHouse();
             if (hints.isDoneWith()) {
                 targets.remove(hints.target);
@@ -221,7 +221,7 @@ public final class HintManager {
      * the disk has failed.
      */
     public void store(NodeId target, Key key, Cell cell, Consumer<Reply> done) {
-        TargetHints hints = targets.get(target);
+        TargetHintQueue hints = targets.get(target);
         if (closed) {
             return;
         }
@@ -229,7 +229,7 @@ public final class HintManager {
             hints.store(key, cell, done);
             return;
         }
-        if (waitingBytes >= TargetHints.MOST_PENDING_BYTES) { // P12
+        if (waitingBytes >= TargetHintQueue.MOST_PENDING_BYTES) { // P12
             lost(target, key, Loss.OVERFLOWED);
             done.accept(new Reply.Refused(Reason.OVERLOADED, "too much waits for the disk"));
             return;
@@ -237,15 +237,15 @@ public final class HintManager {
         if (!waiting.containsKey(target)) {
             open(target);
         }
-        waitingBytes += TargetHints.bytesOf(key, cell);
+        waitingBytes += TargetHintQueue.bytesOf(key, cell);
         waiting.computeIfAbsent(target, _ -> new ArrayList<>()).add(new Waiting(key, cell, done));
     }
 
     private void open(NodeId target) {
         worker.submit(
-                () -> TargetHints.read(target, node, options),
+                () -> TargetHintQueue.read(target, node, options),
                 found -> {
-                    TargetHints opened = add(target, found);
+                    TargetHintQueue opened = add(target, found);
                     takeWaiting(target)
                             .forEach(hint -> opened.store(hint.key, hint.cell, hint.done));
                 },
@@ -263,7 +263,7 @@ public final class HintManager {
 
     private List<Waiting> takeWaiting(NodeId target) {
         List<Waiting> hints = Objects.requireNonNullElse(waiting.remove(target), List.of());
-        hints.forEach(hint -> waitingBytes -= TargetHints.bytesOf(hint.key, hint.cell));
+        hints.forEach(hint -> waitingBytes -= TargetHintQueue.bytesOf(hint.key, hint.cell));
         return hints;
     }
 
@@ -273,7 +273,7 @@ public final class HintManager {
      */
     public @Nullable Cell find(Key key) {
         Cell found = null;
-        for (TargetHints hints : targets.values()) {
+        for (TargetHintQueue hints : targets.values()) {
             Cell cell = hints.cells.read(key);
             if (cell != null && !node.mayBeReaped(cell.version())) {
                 found = found == null ? cell : CellMerge.join(found, cell);
@@ -289,15 +289,15 @@ public final class HintManager {
         return logs;
     }
 
-    public List<CellsForOthers> all() {
+    public List<HandoffSource> all() {
         return List.copyOf(targets.values());
     }
 
     /** Returns the durable hints for a key, in the order of their targets. */
     public List<Reply.HeldHint> heldFor(Key key) {
         List<Reply.HeldHint> held = new ArrayList<>();
-        for (TargetHints hints : targets.values()) {
-            StoredMeta hint = hints.cells.meta(key);
+        for (TargetHintQueue hints : targets.values()) {
+            IndexEntry hint = hints.cells.meta(key);
             if (hint != null) {
                 long age = hints.ageOf(hint.version().wallMillis());
                 held.add(new Reply.HeldHint(hints.target, hint.version(), hint.tombstone(), age));
@@ -317,14 +317,14 @@ public final class HintManager {
     }
 
     public void dropAll(NodeId target) {
-        TargetHints hints = targets.get(target);
+        TargetHintQueue hints = targets.get(target);
         if (hints != null) {
             hints.dropAll();
         }
     }
 
     public HintStatus status() {
-        List<HintStatus.Target> list = targets.values().stream().map(TargetHints::status).toList();
+        List<HintStatus.Target> list = targets.values().stream().map(TargetHintQueue::status).toList();
         return new HintStatus(
                 list.stream().mapToLong(HintStatus.Target::count).sum(),
                 list.stream().mapToLong(HintStatus.Target::bytes).sum(),

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Example for the reason, with N=3: R=W=2 becomes R=1 and W=3. n1 and n2 have stored a write,
  * and n3 has the new file. If n3 read with R=1 at once, it could miss the write. So only sloppy
- * requests follow the file at once ({@link RingKeeper#sloppyConfig}).
+ * requests follow the file at once ({@link RingGossip#sloppyConfig}).
  */
 public record NodesFileChange(ClusterConfig file, long fingerprint) {
 

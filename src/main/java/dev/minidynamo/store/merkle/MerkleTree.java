@@ -1,9 +1,9 @@
 package dev.minidynamo.store.merkle;
 
-import dev.minidynamo.store.ring.Partitions;
+import dev.minidynamo.store.ring.PartitionSets;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.store.storage.LeafListener;
+import dev.minidynamo.store.storage.IndexChangeListener;
 
 import java.util.BitSet;
 import java.util.HashMap;
@@ -20,7 +20,7 @@ import java.util.Map;
  * <p>Two nodes compare only the partitions that both own. So the hashes of groups and of the root
  * differ from peer to peer, and are computed when they are needed.
  */
-public final class MerkleTree implements LeafListener {
+public final class MerkleTree implements IndexChangeListener {
 
     /** The number of upper bits of a token that identify its leaf. */
     public static final int LEAF_BITS = 16;
@@ -57,7 +57,7 @@ public final class MerkleTree implements LeafListener {
     public void arrange(Ring ring) {
         owned = ring.ownedBy(self);
         shared.clear();
-        ring.nodes().forEach(node -> shared.put(node, Partitions.and(owned, ring.ownedBy(node))));
+        ring.nodes().forEach(node -> shared.put(node, PartitionSets.and(owned, ring.ownedBy(node))));
         notOwned = strays().stream().mapToLong(p -> entries[p]).sum();
     }
 
@@ -155,7 +155,7 @@ public final class MerkleTree implements LeafListener {
 
     /** Returns the partitions in which this node has entries although it does not own them. */
     public BitSet strays() {
-        return Partitions.without(filled, owned);
+        return PartitionSets.without(filled, owned);
     }
 
     /** Returns the number of entries in partitions that this node does not own. */

@@ -1,13 +1,13 @@
 package dev.minidynamo.store.merkle;
 
-import dev.minidynamo.store.ring.Partitions;
+import dev.minidynamo.store.ring.PartitionSets;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.LeafEntry;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.store.version.Winner;
-import dev.minidynamo.store.storage.EntryRef;
+import dev.minidynamo.store.version.LastWriteWinsRule;
+import dev.minidynamo.store.storage.EntryDigest;
 
 import org.jspecify.annotations.Nullable;
 
@@ -65,8 +65,8 @@ public final class MerkleWalk {
         /** A peer may answer for the partitions that it owns, unless it sends a {@link #mark}. */
         private Differences(BitSet partitions, BitSet shared) {
             this.partitions = partitions;
-            this.answeredFor = Partitions.and(partitions, shared);
-            this.whole = Partitions.and(partitions, shared);
+            this.answeredFor = PartitionSets.and(partitions, shared);
+            this.whole = PartitionSets.and(partitions, shared);
         }
 
         /**
@@ -74,7 +74,7 @@ public final class MerkleWalk {
          * this node has several, they belong to different keys. Keys with the same token are
          * fetched together.
          */
-        private void compare(List<EntryRef> own, LeafEntry theirs) {
+        private void compare(List<EntryDigest> own, LeafEntry theirs) {
             missing.remove(theirs.token());
             if (own.stream().noneMatch(entry -> entry.hash() == theirs.hash())) {
                 count++;
@@ -84,14 +84,14 @@ public final class MerkleWalk {
             }
         }
 
-        private static boolean mayReplace(LeafEntry theirs, EntryRef held) {
-            return held.siblings() || Winner.mayReplace(theirs.timestamp(), held.timestamp());
+        private static boolean mayReplace(LeafEntry theirs, EntryDigest held) {
+            return held.siblings() || LastWriteWinsRule.mayReplace(theirs.timestamp(), held.timestamp());
         }
     }
 
     private final NodeId peer;
     private final MerkleTree tree;
-    private final IntFunction<List<EntryRef>> ownEntries;
+    private final IntFunction<List<EntryDigest>> ownEntries;
 
     /** The partitions that both nodes own. Hashes cover only these. */
     private final BitSet hashed;
@@ -113,12 +113,12 @@ public final class MerkleWalk {
 
     /** Prepares a walk; {@code ownEntries} returns this node's entries of a leaf. */
     public MerkleWalk(
-            MerkleTree tree, NodeId peer, IntFunction<List<EntryRef>> ownEntries, BitSet wanted) {
+            MerkleTree tree, NodeId peer, IntFunction<List<EntryDigest>> ownEntries, BitSet wanted) {
         this.tree = tree;
         this.peer = peer;
         this.ownEntries = ownEntries;
-        this.hashed = Partitions.and(wanted, tree.shared(peer));
-        this.unlisted = Partitions.without(wanted, hashed);
+        this.hashed = PartitionSets.and(wanted, tree.shared(peer));
+        this.unlisted = PartitionSets.without(wanted, hashed);
     }
 
     /**
@@ -190,10 +190,10 @@ public final class MerkleWalk {
 
     private @Nullable Differences compareEntries(List<LeafEntry> theirs) {
         BitSet partitions = new BitSet();
-        Map<Long, List<EntryRef>> own = new HashMap<>();
+        Map<Long, List<EntryDigest>> own = new HashMap<>();
         for (int leaf : leaves) {
             partitions.set(leaf / MerkleTree.LEAVES_PER_PARTITION);
-            for (EntryRef entry : ownEntries.apply(leaf)) {
+            for (EntryDigest entry : ownEntries.apply(leaf)) {
                 own.computeIfAbsent(entry.token(), _ -> new ArrayList<>(1)).add(entry);
             }
         }

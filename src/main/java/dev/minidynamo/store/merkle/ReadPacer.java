@@ -10,11 +10,11 @@ public final class ReadPacer {
     private static final int MAX_READS_PER_TASK = 64;
     private static final long MAX_NANOS_PER_TASK = 1_000_000;
 
-    private final OwnNode node;
+    private final RepairContext node;
     private long startedNanos;
     private int reads;
 
-    public ReadPacer(OwnNode node) {
+    public ReadPacer(RepairContext node) {
         this.node = node;
         this.startedNanos = node.clock().monotonicNanos();
     }

@@ -79,7 +79,7 @@ public final class Key implements Comparable<Key> {
         StringBuilder out = new StringBuilder();
         for (byte b : bytes) {
             boolean plain = b >= 0x20 && b < 0x7f && b != '\\';
-            out.append(plain ? (char) b + "" : "\\x" + Digits.hex(b & 0xff, 2));
+            out.append(plain ? (char) b + "" : "\\x" + NumberPadding.hex(b & 0xff, 2));
         }
         return out.toString();
     }

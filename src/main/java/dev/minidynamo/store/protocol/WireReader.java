@@ -166,8 +166,8 @@ final class WireReader {
         return new Version(i64(), node(), i32());
     }
 
-    DataMark mark() {
-        return new DataMark(i32(), i64());
+    DataWatermark mark() {
+        return new DataWatermark(i32(), i64());
     }
 
     Cell cell() {

@@ -134,7 +134,7 @@ final class WireWriter {
         return i64(version.timestamp()).node(version.writer()).i32(version.incarnation());
     }
 
-    WireWriter mark(DataMark mark) {
+    WireWriter mark(DataWatermark mark) {
         return i32(mark.incarnation()).i64(mark.records());
     }
 

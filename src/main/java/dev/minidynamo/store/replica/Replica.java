@@ -10,9 +10,9 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.version.CellMerge;
-import dev.minidynamo.store.version.Stamps;
-import dev.minidynamo.store.version.Winner;
-import dev.minidynamo.store.storage.StoredMeta;
+import dev.minidynamo.store.version.VersionSource;
+import dev.minidynamo.store.version.LastWriteWinsRule;
+import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.store.storage.WalStore;
 
 import org.jspecify.annotations.Nullable;
@@ -31,9 +31,9 @@ import java.util.function.Supplier;
 public record Replica(
         WalStore store,
         HintManager hints,
-        Supplier<MayAnswer> mayList,
-        Function<Key, MayAnswer> mayAnswer,
-        Stamps stamps,
+        Supplier<ReadEligibility> mayList,
+        Function<Key, ReadEligibility> mayAnswer,
+        VersionSource stamps,
         SiblingLimits siblingLimits) {
 
     static final Reply DISK_HANGS =
@@ -102,7 +102,7 @@ public record Replica(
     /**
      * Replies with this node's copy of a key. If the request allows it, merges the copy with the
      * hints that this node holds for the key. Refuses if the node may lack writes ({@link
-     * MayAnswer}), or if its disk hangs.
+     * ReadEligibility}), or if its disk hangs.
      */
     public void read(Request.Read read, Consumer<Reply> onReply) {
         store.onceReadable(
@@ -112,18 +112,18 @@ public record Replica(
     private Reply read(Request.Read read) {
         Cell hinted = read.hints() ? hints.find(read.key()) : null;
         boolean sloppy = read.hints();
-        MayAnswer may = mayAnswer.apply(read.key());
-        if (may == MayAnswer.NOT_COMPARED) {
+        ReadEligibility may = mayAnswer.apply(read.key());
+        if (may == ReadEligibility.NOT_COMPARED) {
             // This node may hold only an old hint, from the time before it became an owner. The
             // coordinator would count this hint as the copy of an owner.
             return MAY_NOT_ANSWER;
         }
         if (!may.allows(sloppy)) {
-            StoredMeta held = store.meta(read.key());
+            IndexEntry held = store.meta(read.key());
             boolean outdated =
                     hinted == null
                             || (held != null
-                                    && Winner.compare(held.version(), hinted.version()) > 0);
+                                    && LastWriteWinsRule.compare(held.version(), hinted.version()) > 0);
             return outdated ? MAY_NOT_ANSWER : toReply(hinted, read.known());
         }
         if (hinted == null && read.known() != null && store.holds(read.key(), read.known())) {
@@ -155,7 +155,7 @@ public record Replica(
 
     /** Returns what this node holds for a key, including hints. */
     public Reply inspect(Key key) {
-        StoredMeta meta = store.meta(key);
+        IndexEntry meta = store.meta(key);
         return new Reply.Inspected(
                 meta == null ? null : meta.entry(meta.deadSinceMillis()),
                 meta != null && meta.tombstone(),

@@ -5,17 +5,17 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.NodePorts;
-import dev.minidynamo.store.ports.Worker;
+import dev.minidynamo.store.ports.DiskWorker;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
-import dev.minidynamo.store.storage.Bucket.Slot;
+import dev.minidynamo.store.storage.IndexBucket.Slot;
 import dev.minidynamo.store.storage.KeyIndex.Place;
 import dev.minidynamo.store.storage.wal.LogLayout;
 import dev.minidynamo.store.storage.wal.LogLayoutBuilder;
-import dev.minidynamo.store.storage.wal.LogMark;
+import dev.minidynamo.store.storage.wal.LogPosition;
 import dev.minidynamo.store.storage.wal.LogOptions;
 import dev.minidynamo.store.storage.wal.LogStatus;
-import dev.minidynamo.store.storage.wal.OpenRequest;
+import dev.minidynamo.store.storage.wal.LogOpenRequest;
 import dev.minidynamo.store.storage.wal.SegmentedLog;
 import dev.minidynamo.store.storage.wal.SpaceReserve;
 
@@ -48,13 +48,13 @@ public final class CellLog {
     final SegmentedLog log;
     final KeyIndex index;
     final CellRecord.Form form;
-    final Applier applier = new Applier(this);
+    final CellWriter applier = new CellWriter(this);
     final Compactor compactor = new Compactor(this);
-    private Consumer<StoredMeta> damaged = entry -> {};
+    private Consumer<IndexEntry> damaged = entry -> {};
     boolean closed;
 
     /** The point up to which a snapshot of the index covers the log. */
-    LogMark snapshotMark = LogMark.START;
+    LogPosition snapshotMark = LogPosition.START;
 
     /** The number of intact records whose format this program does not know. */
     long unknownRecords;
@@ -64,7 +64,7 @@ public final class CellLog {
      * records that the event loop should not read itself, for example those that compaction copies.
      */
     public record Ports(
-            NodePorts node, Worker writer, Worker reader, IndexMemory memory, SpaceReserve space) {}
+            NodePorts node, DiskWorker writer, DiskWorker reader, IndexMemory memory, SpaceReserve space) {}
 
     /**
      * Opens the log of a directory, which is created if it does not exist. Runs on the log's
@@ -72,7 +72,7 @@ public final class CellLog {
      */
     public static CellLog read(Ports ports, LogOptions options, CellRecord.Form form)
             throws IOException {
-        CellLog cells = new CellLog(ports, options, form, new KeyIndex(), OpenRequest.ALL);
+        CellLog cells = new CellLog(ports, options, form, new KeyIndex(), LogOpenRequest.ALL);
         cells.log.acknowledgeDamage();
         return cells;
     }
@@ -86,7 +86,7 @@ public final class CellLog {
             LogOptions options,
             CellRecord.Form form,
             KeyIndex index,
-            OpenRequest request)
+            LogOpenRequest request)
             throws IOException {
         this.ports = ports;
         this.form = form;
@@ -108,7 +108,7 @@ public final class CellLog {
     /**
      * Starts to accept cells; {@code damaged} is called for entries that turn out to be unreadable.
      */
-    public void start(Consumer<StoredMeta> damaged) {
+    public void start(Consumer<IndexEntry> damaged) {
         this.damaged = damaged;
         ports.memory.include(index);
         log.start();
@@ -162,12 +162,12 @@ public final class CellLog {
      * may be older.
      */
     public boolean holdsOlderThan(Key key, Version delete) {
-        StoredMeta held = meta(key);
+        IndexEntry held = meta(key);
         return (held != null && held.mayBeHiddenBy(delete)) || applier.holdsOlderThan(key, delete);
     }
 
     /** Returns the entry of a key in the index, or null. */
-    public @Nullable StoredMeta meta(Key key) {
+    public @Nullable IndexEntry meta(Key key) {
         Slot slot = index.find(key);
         return slot == null ? null : index.meta(slot);
     }

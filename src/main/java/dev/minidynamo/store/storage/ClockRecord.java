@@ -2,9 +2,9 @@ package dev.minidynamo.store.storage;
 
 import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.DiskFile;
-import dev.minidynamo.store.storage.wal.CheckedFile;
-import dev.minidynamo.store.storage.wal.FilePart;
-import dev.minidynamo.store.storage.wal.LogMark;
+import dev.minidynamo.store.storage.wal.ChecksummedFile;
+import dev.minidynamo.store.storage.wal.FileChunk;
+import dev.minidynamo.store.storage.wal.LogPosition;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,14 +28,14 @@ record ClockRecord(
         long aliveMillis,
         boolean synchronised,
         boolean blank,
-        LogMark durable) {
+        LogPosition durable) {
 
     static final String PATH = "clock";
 
-    static final ClockRecord NONE = new ClockRecord(0, 0, false, false, LogMark.START);
+    static final ClockRecord NONE = new ClockRecord(0, 0, false, false, LogPosition.START);
 
     /** The record of a new data directory. */
-    static final ClockRecord BLANK = new ClockRecord(0, 0, false, true, LogMark.START);
+    static final ClockRecord BLANK = new ClockRecord(0, 0, false, true, LogPosition.START);
 
     private static final int MAGIC = 0x4d44434b; // MDCK
     private static final int BYTES = 41;
@@ -43,7 +43,7 @@ record ClockRecord(
 
     /** Writes a record that {@link #encode} has encoded. */
     static void write(Disk disk, byte[] record) throws IOException {
-        byte[] bytes = CheckedFile.encode(MAGIC, CheckedFile.VERSION, record);
+        byte[] bytes = ChecksummedFile.encode(MAGIC, ChecksummedFile.VERSION, record);
         try (DiskFile file = disk.open(PATH)) {
             if (file.size() < 2 * SECTOR) {
                 file.write(0, ByteBuffer.allocate(2 * SECTOR));
@@ -69,10 +69,10 @@ record ClockRecord(
     }
 
     private static @Nullable ClockRecord read(DiskFile file, long from) {
-        int length = CheckedFile.encode(MAGIC, CheckedFile.VERSION, new byte[BYTES]).length;
-        byte[] bytes = FilePart.read(file, from, from + length).bytes();
-        CheckedFile.Contents contents = CheckedFile.decode(MAGIC, bytes);
-        return contents == null || contents.version() != CheckedFile.VERSION
+        int length = ChecksummedFile.encode(MAGIC, ChecksummedFile.VERSION, new byte[BYTES]).length;
+        byte[] bytes = FileChunk.read(file, from, from + length).bytes();
+        ChecksummedFile.Contents contents = ChecksummedFile.decode(MAGIC, bytes);
+        return contents == null || contents.version() != ChecksummedFile.VERSION
                 ? null
                 : decode(contents.body());
     }
@@ -91,10 +91,10 @@ record ClockRecord(
         long upperBound = in.getLong();
         long alive = in.getLong();
         byte state = in.get();
-        return new ClockRecord(upperBound, alive, state == 1, state == 2, LogMark.read(in));
+        return new ClockRecord(upperBound, alive, state == 1, state == 2, LogPosition.read(in));
     }
 
-    ClockRecord withDurable(LogMark mark) {
+    ClockRecord withDurable(LogPosition mark) {
         return new ClockRecord(hlcUpperBound, aliveMillis, synchronised, blank, mark);
     }
 

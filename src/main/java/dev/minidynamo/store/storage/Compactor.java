@@ -2,9 +2,9 @@ package dev.minidynamo.store.storage;
 
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.SiblingsCodec;
-import dev.minidynamo.store.storage.Bucket.Slot;
+import dev.minidynamo.store.storage.IndexBucket.Slot;
 import dev.minidynamo.store.storage.KeyIndex.Place;
-import dev.minidynamo.store.storage.wal.LogMark;
+import dev.minidynamo.store.storage.wal.LogPosition;
 
 import org.jspecify.annotations.Nullable;
 
@@ -138,7 +138,7 @@ final class Compactor {
         int to = Math.min(leaf + LEAVES_PER_STEP, KeyIndex.LEAVES);
         for (; leaf < to && bytes < CHUNK_BYTES; leaf = cells.index.nextLeaf(leaf + 1)) {
             for (Slot slot : cells.index.slots(leaf)) {
-                if (LogMark.segmentOf(slot.position()) == segment) {
+                if (LogPosition.segmentOf(slot.position()) == segment) {
                     chunk.add(Place.of(slot));
                     bytes += slot.frameBytes();
                 }

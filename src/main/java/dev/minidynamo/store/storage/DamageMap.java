@@ -1,6 +1,6 @@
 package dev.minidynamo.store.storage;
 
-import dev.minidynamo.store.storage.Bucket.Slot;
+import dev.minidynamo.store.storage.IndexBucket.Slot;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.protocol.MalformedMessageException;
 import dev.minidynamo.store.protocol.MembershipCodec;
-import dev.minidynamo.store.storage.wal.CheckedFile;
+import dev.minidynamo.store.storage.wal.ChecksummedFile;
 
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
@@ -26,7 +26,7 @@ public final class EarlierRingsFile {
     /** One bit for each partition. */
     private static final int PARTITION_BYTES = 2_048;
 
-    private final CheckedFile file;
+    private final ChecksummedFile file;
 
     /**
      * The content of the file.
@@ -37,7 +37,7 @@ public final class EarlierRingsFile {
     public record Contents(BitSet lost, List<Membership> rings) {}
 
     public EarlierRingsFile(Disk disk) {
-        file = new CheckedFile(disk, "", NAME, MAGIC);
+        file = new ChecksummedFile(disk, "", NAME, MAGIC);
     }
 
     /** Whether the file exists. Folders of earlier versions do not have it. */
@@ -60,8 +60,8 @@ public final class EarlierRingsFile {
 
     public Contents read() {
         try {
-            CheckedFile.Contents found = file.read();
-            if (found != null && found.version() == CheckedFile.VERSION) {
+            ChecksummedFile.Contents found = file.read();
+            if (found != null && found.version() == ChecksummedFile.VERSION) {
                 return decode(ByteBuffer.wrap(found.body()));
             }
         } catch (IOException | MalformedMessageException | BufferUnderflowException damaged) {

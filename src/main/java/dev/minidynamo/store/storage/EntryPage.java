@@ -3,7 +3,7 @@ package dev.minidynamo.store.storage;
 import java.util.List;
 
 /** A page of index entries, and the leaf at which the next page begins, or {@link #END}. */
-public record EntryPage(List<StoredMeta> entries, int nextLeaf) {
+public record EntryPage(List<IndexEntry> entries, int nextLeaf) {
 
     public static final int END = -1;
 

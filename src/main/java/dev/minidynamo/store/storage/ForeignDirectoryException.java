@@ -7,7 +7,7 @@ public final class ForeignDirectoryException extends IOException {
 
     private static final long serialVersionUID = 1L;
 
-    ForeignDirectoryException(NodeFile found, NodeFile wanted) {
+    ForeignDirectoryException(NodeIdentityFile found, NodeIdentityFile wanted) {
         super(
                 "the data directory belongs to "
                         + found

@@ -4,9 +4,9 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.Invariants;
-import dev.minidynamo.store.version.Winner;
-import dev.minidynamo.store.storage.Bucket.Slot;
-import dev.minidynamo.store.storage.wal.LogMark;
+import dev.minidynamo.store.version.LastWriteWinsRule;
+import dev.minidynamo.store.storage.IndexBucket.Slot;
+import dev.minidynamo.store.storage.wal.LogPosition;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,14 +32,14 @@ final class KeyIndex {
 
     private static final int BUCKET_BYTES = 96;
     private static final int PAGE_LEAVES = 8192;
-    private static final Bucket EMPTY = new Bucket();
+    private static final IndexBucket EMPTY = new IndexBucket();
 
-    private final Bucket[] buckets = new Bucket[LEAVES];
+    private final IndexBucket[] buckets = new IndexBucket[LEAVES];
     private final BitSet occupied = new BitSet(LEAVES);
     final WriterTable writers = new WriterTable();
-    private final List<LeafListener> listeners = new ArrayList<>();
+    private final List<IndexChangeListener> listeners = new ArrayList<>();
     private final Map<Long, Integer> recordsBySegment = new HashMap<>();
-    private final Expiries expiries = new Expiries();
+    private final ExpiryCounts expiries = new ExpiryCounts();
     private long entryBytes;
     long entries;
     long tombstones;
@@ -88,7 +88,7 @@ final class KeyIndex {
     }
 
     /** Adds a listener. It is called now for every existing entry, and later for every change. */
-    void listen(LeafListener next) {
+    void listen(IndexChangeListener next) {
         listeners.add(next);
         for (int leaf = nextLeaf(0); leaf < LEAVES; leaf = nextLeaf(leaf + 1)) {
             for (Slot slot : slots(leaf)) {
@@ -97,7 +97,7 @@ final class KeyIndex {
         }
     }
 
-    Bucket bucket(int leaf) {
+    IndexBucket bucket(int leaf) {
         return buckets[leaf];
     }
 
@@ -106,12 +106,12 @@ final class KeyIndex {
         return buckets[leaf].slots();
     }
 
-    List<EntryRef> entries(int leaf) {
-        List<EntryRef> entries = new ArrayList<>();
+    List<EntryDigest> entries(int leaf) {
+        List<EntryDigest> entries = new ArrayList<>();
         for (Slot slot : slots(leaf)) {
             if (!slot.damaged()) {
                 entries.add(
-                        new EntryRef(slot.token(), slot.timestamp(), slot.hash(), slot.siblings()));
+                        new EntryDigest(slot.token(), slot.timestamp(), slot.hash(), slot.siblings()));
             }
         }
         return entries;
@@ -131,7 +131,7 @@ final class KeyIndex {
      * shorter, because it covers a limited number of leaves.
      */
     EntryPage page(Predicate<Slot> wanted, int fromLeaf, int limit) {
-        List<StoredMeta> found = new ArrayList<>();
+        List<IndexEntry> found = new ArrayList<>();
         int end = Math.min(LEAVES, fromLeaf + PAGE_LEAVES);
         int leaf = Math.min(end, nextLeaf(fromLeaf));
         while (leaf < end && found.size() < limit) {
@@ -182,8 +182,8 @@ final class KeyIndex {
         return writers.version(slot.writer(), slot.timestamp());
     }
 
-    StoredMeta meta(Slot slot) {
-        return new StoredMeta(
+    IndexEntry meta(Slot slot) {
+        return new IndexEntry(
                 slot.key(),
                 version(slot),
                 slot.valueBytes(),
@@ -196,12 +196,12 @@ final class KeyIndex {
         return slot.damaged() ? 0 : slot.hash();
     }
 
-    void load(int leaf, Bucket bucket) {
+    void load(int leaf, IndexBucket bucket) {
         setBucket(leaf, bucket);
         bucket.slots().forEach(slot -> count(slot, 1));
     }
 
-    private void setBucket(int leaf, Bucket bucket) {
+    private void setBucket(int leaf, IndexBucket bucket) {
         buckets[leaf] = bucket;
         occupied.set(leaf, bucket != EMPTY);
     }
@@ -214,7 +214,7 @@ final class KeyIndex {
         long token = record.key().token();
         int leaf = leafOf(token);
         if (buckets[leaf] == EMPTY) {
-            setBucket(leaf, new Bucket());
+            setBucket(leaf, new IndexBucket());
         }
         byte[] key = record.key().bytes();
         Slot slot = buckets[leaf].find(token, key);
@@ -255,7 +255,7 @@ final class KeyIndex {
         maxTimestamp = Math.max(maxTimestamp, slot.timestamp());
         liveBytes += (long) sign * slot.frameBytes();
         recordsBySegment.merge(
-                LogMark.segmentOf(slot.position()), sign, (a, b) -> a + b == 0 ? null : a + b);
+                LogPosition.segmentOf(slot.position()), sign, (a, b) -> a + b == 0 ? null : a + b);
     }
 
     /** Points an entry at another copy of its record. */
@@ -306,7 +306,7 @@ final class KeyIndex {
         boolean siblings = held != null && held.siblings() && record.cell() instanceof Siblings;
         if (held != null
                 && !siblings
-                && Winner.compare(version(held), record.cell().version()) > 0) {
+                && LastWriteWinsRule.compare(version(held), record.cell().version()) > 0) {
             return;
         }
         if (!record.givenUp()) {

@@ -4,7 +4,7 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.store.storage.Bucket.Slot;
+import dev.minidynamo.store.storage.IndexBucket.Slot;
 
 import java.util.List;
 import java.util.TreeMap;

@@ -4,7 +4,7 @@ import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.protocol.MalformedMessageException;
 import dev.minidynamo.store.protocol.MembershipCodec;
-import dev.minidynamo.store.storage.wal.CheckedFile;
+import dev.minidynamo.store.storage.wal.ChecksummedFile;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,10 +21,10 @@ public final class RingFile {
 
     private static final int MAGIC = 0x4d445247; // MDRG
 
-    private final CheckedFile file;
+    private final ChecksummedFile file;
 
     public RingFile(Disk disk) {
-        file = new CheckedFile(disk, "", NAME, MAGIC);
+        file = new ChecksummedFile(disk, "", NAME, MAGIC);
     }
 
     public void write(Membership members) throws IOException {
@@ -45,12 +45,12 @@ public final class RingFile {
 
     /** Decodes the content of a ring file; returns null if it is damaged or has another version. */
     public static @Nullable Membership decode(byte[] bytes) {
-        return decode(CheckedFile.decode(MAGIC, bytes));
+        return decode(ChecksummedFile.decode(MAGIC, bytes));
     }
 
-    private static @Nullable Membership decode(CheckedFile.@Nullable Contents contents) {
+    private static @Nullable Membership decode(ChecksummedFile.@Nullable Contents contents) {
         try {
-            return contents == null || contents.version() != CheckedFile.VERSION
+            return contents == null || contents.version() != ChecksummedFile.VERSION
                     ? null
                     : MembershipCodec.decode(contents.body());
         } catch (MalformedMessageException damaged) {

@@ -5,8 +5,8 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.DiskFile;
 import dev.minidynamo.store.protocol.SiblingsCodec;
-import dev.minidynamo.store.storage.wal.CheckedFile.DamagedException;
-import dev.minidynamo.store.storage.wal.LogMark;
+import dev.minidynamo.store.storage.wal.ChecksummedFile.DamagedException;
+import dev.minidynamo.store.storage.wal.LogPosition;
 
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
@@ -36,11 +36,11 @@ final class SnapshotFormat {
      * Loads a snapshot into an index, and returns the point of the log at which the replay begins.
      * After an exception, the index is incomplete and must not be used.
      */
-    static LogMark load(Disk disk, String path, KeyIndex index) throws IOException {
+    static LogPosition load(Disk disk, String path, KeyIndex index) throws IOException {
         try (DiskFile file = disk.open(path)) {
             long size = file.size();
             byte[] body = block(file, 0, size, 0);
-            LogMark mark = readHead(body);
+            LogPosition mark = readHead(body);
             long at = (long) FRAME + body.length;
             for (int number = 1; at < size; number++) {
                 body = block(file, at, size, number);
@@ -79,18 +79,18 @@ final class SnapshotFormat {
         return Bytes.checksum(head, bytes, 0, bytes.length);
     }
 
-    static byte[] head(LogMark mark) {
+    static byte[] head(LogPosition mark) {
         ByteBuffer out = ByteBuffer.allocate(HEAD_BYTES);
         mark.write(out.putInt(MAGIC).putShort((short) VERSION));
         return out.array();
     }
 
-    private static LogMark readHead(byte[] body) throws DamagedException {
+    private static LogPosition readHead(byte[] body) throws DamagedException {
         ByteBuffer in = ByteBuffer.wrap(body);
         if (body.length != HEAD_BYTES || in.getInt() != MAGIC || in.getShort() != VERSION) {
             throw new DamagedException("its head is not of this version");
         }
-        return LogMark.read(in);
+        return LogPosition.read(in);
     }
 
     /** Loads the buckets of a block into {@code index}. */
@@ -99,7 +99,7 @@ final class SnapshotFormat {
         try {
             while (in.hasRemaining()) {
                 int leaf = in.getShort() & 0xffff;
-                Bucket bucket = Bucket.read(in);
+                IndexBucket bucket = IndexBucket.read(in);
                 if (!bucket.consistent() || index.bucket(leaf).count > 0) {
                     throw new DamagedException("a bucket contradicts itself");
                 }

@@ -2,8 +2,8 @@ package dev.minidynamo.store.storage;
 
 import dev.minidynamo.store.ports.DiskFile;
 import dev.minidynamo.store.ports.NodePorts;
-import dev.minidynamo.store.ports.Worker;
-import dev.minidynamo.store.storage.wal.LogMark;
+import dev.minidynamo.store.ports.DiskWorker;
+import dev.minidynamo.store.storage.wal.LogPosition;
 import dev.minidynamo.store.storage.wal.SegmentedLog;
 
 import java.io.IOException;
@@ -27,7 +27,7 @@ final class Snapshotter {
     private static final int SYNC_EVERY_BLOCKS = 32;
 
     private final NodePorts ports;
-    private final Worker worker;
+    private final DiskWorker worker;
     private final StoreOptions options;
     private final CellLog cells;
     private final SegmentedLog log;
@@ -35,7 +35,7 @@ final class Snapshotter {
     private final String path;
     private final List<Consumer<String>> waiting = new ArrayList<>();
     private boolean running;
-    private LogMark mark = LogMark.START;
+    private LogPosition mark = LogPosition.START;
     private int leaf;
     private int blocks;
     private long bytes;
@@ -50,7 +50,7 @@ final class Snapshotter {
     /**
      * @param lastMark the point up to which the existing snapshot covers the log
      */
-    Snapshotter(CellLog cells, StoreOptions options, LogMark lastMark) {
+    Snapshotter(CellLog cells, StoreOptions options, LogPosition lastMark) {
         this.ports = cells.ports.node();
         this.worker = ports.backgroundWorker();
         this.options = options;
@@ -78,7 +78,7 @@ final class Snapshotter {
     }
 
     /**
-     * Writes a snapshot if one is due according to {@link StoreOptions.Upkeep}: the log has grown
+     * Writes a snapshot if one is due according to {@link StoreOptions.Maintenance}: the log has grown
      * by {@code snapshotBytes}, or it has grown at all and the last snapshot is older than {@code
      * snapshotMillis}.
      */

@@ -3,12 +3,12 @@ package dev.minidynamo.store.storage;
 import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.DiskFullException;
 import dev.minidynamo.store.ports.NodePorts;
-import dev.minidynamo.store.storage.Bucket.Slot;
-import dev.minidynamo.store.storage.wal.CheckedFile;
-import dev.minidynamo.store.storage.wal.LogMark;
-import dev.minidynamo.store.storage.wal.OpenRequest;
-import dev.minidynamo.store.storage.wal.Quarantine;
-import dev.minidynamo.store.storage.wal.Recovery.Damage;
+import dev.minidynamo.store.storage.IndexBucket.Slot;
+import dev.minidynamo.store.storage.wal.ChecksummedFile;
+import dev.minidynamo.store.storage.wal.LogPosition;
+import dev.minidynamo.store.storage.wal.LogOpenRequest;
+import dev.minidynamo.store.storage.wal.DamageQuarantine;
+import dev.minidynamo.store.storage.wal.RecoveryResult.Damage;
 import dev.minidynamo.store.storage.wal.SegmentedLog;
 
 import org.jspecify.annotations.Nullable;
@@ -33,16 +33,16 @@ final class StoreOpener {
     private final String directory;
     private final List<String> notes = new ArrayList<>();
     private KeyIndex index = new KeyIndex();
-    private LogMark from = LogMark.START;
+    private LogPosition from = LogPosition.START;
 
     /**
      * The contents of a data directory. The snapshot of the index covers the log up to {@code
      * snapshotMark}.
      */
     record Found(
-            NodeFile identity,
+            NodeIdentityFile identity,
             ClockRecord clock,
-            LogMark snapshotMark,
+            LogPosition snapshotMark,
             CellLog cells,
             DamageMap damage,
             BitSet complete,
@@ -59,25 +59,25 @@ final class StoreOpener {
     Found open() throws IOException {
         long begun = ports.clock().monotonicNanos();
         boolean hasLog = disk.exists(directory + "/manifest") || hasSegments();
-        NodeFile identity = hasLog ? identity() : newIdentity();
+        NodeIdentityFile identity = hasLog ? identity() : newIdentity();
         ClockRecord clock = hasLog ? clock() : blankClock();
         if (!hasLog) {
             for (String name : List.of("damage", "complete", "snapshot")) {
                 setAside(directory + "/" + name);
             }
         }
-        CheckedFile damageFile = damageFile(disk, options);
+        ChecksummedFile damageFile = damageFile(disk, options);
         DamageMap damage =
                 read(damageFile, DamageMap::decode, new DamageMap(), DamageMap.ofUnknown());
         BitSet complete = // empty if the file is damaged, so all partitions are compared again
                 read(
-                        CompletePartitions.file(disk, options),
-                        CompletePartitions::decode,
+                        CompletePartitionsFile.file(disk, options),
+                        CompletePartitionsFile::decode,
                         new BitSet(),
                         new BitSet());
         readSnapshot();
-        Long snapshotKeys = from.equals(LogMark.START) ? null : index.entries;
-        OpenRequest request = new OpenRequest(from, clock.durable(), ports.progress());
+        Long snapshotKeys = from.equals(LogPosition.START) ? null : index.entries;
+        LogOpenRequest request = new LogOpenRequest(from, clock.durable(), ports.progress());
         CellLog found = new CellLog(cells, options.log(), new CellRecord.Form() {}, index, request);
         if (!judge(found.log, damage) || isWritten(damageFile, damage)) {
             found.log.acknowledgeDamage();
@@ -107,31 +107,31 @@ final class StoreOpener {
 
     // ---- identity and clock
 
-    private NodeFile identity() throws IOException {
-        NodeFile found = NodeFile.read(disk);
+    private NodeIdentityFile identity() throws IOException {
+        NodeIdentityFile found = NodeIdentityFile.read(disk);
         if (found == null) {
-            String copy = setAside(NodeFile.PATH);
+            String copy = setAside(NodeIdentityFile.PATH);
             notes.add(
                     "node.json was "
                             + (copy.isEmpty() ? "missing" : "damaged and is now " + copy)
                             + ", so this is a new incarnation.");
             return newIdentity();
         }
-        NodeFile wanted = identity(found.incarnation());
+        NodeIdentityFile wanted = identity(found.incarnation());
         if (!wanted.equals(found)) {
             throw new ForeignDirectoryException(found, wanted);
         }
         return found;
     }
 
-    private NodeFile newIdentity() throws IOException {
-        NodeFile drawn = identity((int) ports.random().nextLong());
+    private NodeIdentityFile newIdentity() throws IOException {
+        NodeIdentityFile drawn = identity((int) ports.random().nextLong());
         drawn.write(disk);
         return drawn;
     }
 
-    private NodeFile identity(int incarnation) {
-        return NodeFile.of(options.cluster(), options.node().value(), incarnation);
+    private NodeIdentityFile identity(int incarnation) {
+        return NodeIdentityFile.of(options.cluster(), options.node().value(), incarnation);
     }
 
     private ClockRecord clock() throws IOException {
@@ -155,7 +155,7 @@ final class StoreOpener {
     private void readSnapshot() throws IOException {
         String path = Snapshotter.path(options);
         try {
-            from = disk.exists(path) ? SnapshotFormat.load(disk, path, index) : LogMark.START;
+            from = disk.exists(path) ? SnapshotFormat.load(disk, path, index) : LogPosition.START;
         } catch (IOException damaged) {
             index = new KeyIndex();
             notes.add(
@@ -171,7 +171,7 @@ final class StoreOpener {
      * Writes the damage map; returns false if the disk is full. In this case, the log reports the
      * damage again at the next start.
      */
-    private static boolean isWritten(CheckedFile file, DamageMap damage) throws IOException {
+    private static boolean isWritten(ChecksummedFile file, DamageMap damage) throws IOException {
         try {
             file.write(damage.encode());
             return true;
@@ -180,27 +180,27 @@ final class StoreOpener {
         }
     }
 
-    static CheckedFile damageFile(Disk disk, StoreOptions options) {
-        return new CheckedFile(disk, options.log().directory(), "damage", DamageMap.MAGIC);
+    static ChecksummedFile damageFile(Disk disk, StoreOptions options) {
+        return new ChecksummedFile(disk, options.log().directory(), "damage", DamageMap.MAGIC);
     }
 
     /**
      * Reads a small file; returns {@code missing} if there is none. If the file fails its check, it
      * is moved to the quarantine, and {@code damaged} is returned.
      */
-    private <T> T read(CheckedFile file, Function<byte[], @Nullable T> decode, T missing, T damaged)
+    private <T> T read(ChecksummedFile file, Function<byte[], @Nullable T> decode, T missing, T damaged)
             throws IOException {
         try {
-            CheckedFile.Contents contents = file.read();
+            ChecksummedFile.Contents contents = file.read();
             if (contents == null) {
                 return missing;
             }
-            boolean known = contents.version() == CheckedFile.VERSION;
+            boolean known = contents.version() == ChecksummedFile.VERSION;
             T found = known ? decode.apply(contents.body()) : null;
             if (found != null) {
                 return found;
             }
-        } catch (CheckedFile.DamagedException unreadable) {
+        } catch (ChecksummedFile.DamagedException unreadable) {
             notes.add(String.valueOf(unreadable.getMessage()));
         }
         setAside(file.path());
@@ -209,7 +209,7 @@ final class StoreOpener {
 
     private String setAside(String path) throws IOException {
         String name = path.substring(path.lastIndexOf('/') + 1);
-        return new Quarantine(disk).take(path, name + "-" + ports.clock().wallMillis());
+        return new DamageQuarantine(disk).take(path, name + "-" + ports.clock().wallMillis());
     }
 
     // ---- damage
@@ -231,7 +231,7 @@ final class StoreOpener {
                     continue;
                 }
                 long position = slot.position();
-                boolean dropped = LogMark.segmentOf(position) < log.firstSegment();
+                boolean dropped = LogPosition.segmentOf(position) < log.firstSegment();
                 boolean lost =
                         position >= end
                                 || (!dropped && !log.holds(position))

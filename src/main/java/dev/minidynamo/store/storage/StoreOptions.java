@@ -10,7 +10,7 @@ import dev.minidynamo.store.storage.wal.LogOptions;
  * @param indexBytes the maximum memory for all keys together, those of hints included
  */
 public record StoreOptions(
-        String cluster, NodeId node, LogOptions log, long indexBytes, Upkeep upkeep) {
+        String cluster, NodeId node, LogOptions log, long indexBytes, Maintenance upkeep) {
 
     private static final long MEBIBYTE = 1 << 20;
 
@@ -23,7 +23,7 @@ public record StoreOptions(
      *     if no record in the log is needed
      * @param everyMillis how often these conditions are checked
      */
-    public record Upkeep(
+    public record Maintenance(
             long snapshotBytes, long snapshotMillis, long compactBytes, long everyMillis) {}
 
     public static StoreOptions defaults(String cluster, NodeId node) {
@@ -32,7 +32,7 @@ public record StoreOptions(
                 node,
                 LogOptions.defaults("kv", CellRecord.VERSION).withReserve(32 * MEBIBYTE),
                 Long.MAX_VALUE / 2,
-                new Upkeep(64 * MEBIBYTE, Long.MAX_VALUE, 128 * MEBIBYTE, 5000));
+                new Maintenance(64 * MEBIBYTE, Long.MAX_VALUE, 128 * MEBIBYTE, 5000));
     }
 
     public StoreOptions withLog(LogOptions options) {
@@ -43,13 +43,13 @@ public record StoreOptions(
         return new StoreOptions(cluster, node, log, bytes, upkeep);
     }
 
-    public StoreOptions withUpkeep(Upkeep other) {
+    public StoreOptions withUpkeep(Maintenance other) {
         return new StoreOptions(cluster, node, log, indexBytes, other);
     }
 
     /** Returns these options with a snapshot after each interval in which something was written. */
     public StoreOptions withSnapshotEvery(long millis) {
         long often = Math.min(upkeep.everyMillis, millis);
-        return withUpkeep(new Upkeep(upkeep.snapshotBytes, millis, upkeep.compactBytes, often));
+        return withUpkeep(new Maintenance(upkeep.snapshotBytes, millis, upkeep.compactBytes, often));
     }
 }

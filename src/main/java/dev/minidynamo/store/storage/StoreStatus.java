@@ -1,7 +1,7 @@
 package dev.minidynamo.store.storage;
 
 import dev.minidynamo.store.storage.wal.LogStatus;
-import dev.minidynamo.store.storage.wal.Recovery;
+import dev.minidynamo.store.storage.wal.RecoveryResult;
 
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +41,7 @@ public record StoreStatus(
      * @param snapshotKeys the number of keys in the snapshot; null if no snapshot was loaded
      */
     public record Start(
-            long millis, @Nullable Long snapshotKeys, Recovery recovery, List<String> notes) {
+            long millis, @Nullable Long snapshotKeys, RecoveryResult recovery, List<String> notes) {
 
         public boolean foundData() {
             return snapshotKeys != null || recovery.records() > 0;

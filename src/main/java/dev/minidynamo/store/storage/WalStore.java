@@ -4,11 +4,11 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.NodePorts;
-import dev.minidynamo.store.ports.Worker;
+import dev.minidynamo.store.ports.DiskWorker;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.store.storage.Bucket.Slot;
+import dev.minidynamo.store.storage.IndexBucket.Slot;
 import dev.minidynamo.store.storage.wal.SegmentedLog;
 import dev.minidynamo.store.storage.wal.SpaceReserve;
 
@@ -43,12 +43,12 @@ public final class WalStore {
     private final KeyIndex index;
     private final IndexMemory memory;
     private final DamageMap damage;
-    private final FileKeeper damageFile;
-    private final CompletePartitions complete;
-    private final FileKeeper clockFile;
+    private final StateFileWriter damageFile;
+    private final CompletePartitionsFile complete;
+    private final StateFileWriter clockFile;
     private ClockRecord clock;
     private LongSupplier expiryMillis;
-    final PatientReads patientReads;
+    final SlowDiskGuard patientReads;
     private final Snapshotter snapshotter;
     private long reads;
     private long damagedReads;
@@ -85,19 +85,19 @@ public final class WalStore {
         this.memory = cells.ports.memory();
         this.damage = found.damage();
         this.damageFile =
-                new FileKeeper(
+                new StateFileWriter(
                         cells.ports,
                         StoreOpener.damageFile(ports.disk(), options)::write,
                         damage::encode);
-        this.complete = new CompletePartitions(cells.ports, options, found.complete());
+        this.complete = new CompletePartitionsFile(cells.ports, options, found.complete());
         this.clock = found.clock();
         this.expiryMillis = ports.clock()::wallMillis;
         this.clockFile =
-                new FileKeeper(
+                new StateFileWriter(
                         cells.ports,
                         record -> ClockRecord.write(ports.disk(), record),
                         () -> clock.withDurable(log.durable()).encode());
-        this.patientReads = new PatientReads(cells, clockFile);
+        this.patientReads = new SlowDiskGuard(cells, clockFile);
         this.snapshotter = new Snapshotter(cells, options, found.snapshotMark());
         ports.scheduler().after(options.upkeep().everyMillis(), this::maintain);
     }
@@ -162,7 +162,7 @@ public final class WalStore {
         clockFile.write(durable);
     }
 
-    public CompletePartitions completePartitions() {
+    public CompletePartitionsFile completePartitions() {
         return complete;
     }
 
@@ -191,7 +191,7 @@ public final class WalStore {
 
     /**
      * Runs {@code read} once the records of a token can be read without waiting for the disk, or
-     * {@code givenUp} if the disk hangs; see {@link PatientReads}.
+     * {@code givenUp} if the disk hangs; see {@link SlowDiskGuard}.
      */
     public void onceReadable(long token, Runnable read, Runnable givenUp) {
         patientReads.once(token, read, givenUp);
@@ -222,7 +222,7 @@ public final class WalStore {
                 && !damage.doubts(slot);
     }
 
-    private void meetDamage(StoredMeta entry) {
+    private void meetDamage(IndexEntry entry) {
         Slot slot = index.find(entry.key());
         if (slot != null && !slot.damaged()) {
             damage.addLeaf(KeyIndex.leafOf(slot.token()));
@@ -232,11 +232,11 @@ public final class WalStore {
     }
 
     public @Nullable Version version(Key key) {
-        StoredMeta held = meta(key);
+        IndexEntry held = meta(key);
         return held == null ? null : held.version();
     }
 
-    public @Nullable StoredMeta meta(Key key) {
+    public @Nullable IndexEntry meta(Key key) {
         return cells.meta(key);
     }
 
@@ -260,7 +260,7 @@ public final class WalStore {
     }
 
     /** Returns the interfaces for another log, with this store's memory limit and disk reserve. */
-    public CellLog.Ports portsFor(Worker worker) {
+    public CellLog.Ports portsFor(DiskWorker worker) {
         return new CellLog.Ports(ports, worker, worker, memory, cells.ports.space());
     }
 
@@ -276,12 +276,12 @@ public final class WalStore {
     // ---- the index
 
     /** Adds a listener. It is called now for every existing entry, and later for every change. */
-    public void onChange(LeafListener listener) {
+    public void onChange(IndexChangeListener listener) {
         index.listen(listener);
     }
 
     /** Returns the undamaged entries of a leaf of the Merkle tree, in unsigned token order. */
-    public List<EntryRef> leaf(int leaf) {
+    public List<EntryDigest> leaf(int leaf) {
         return index.entries(leaf);
     }
 

@@ -1,6 +1,6 @@
 package dev.minidynamo.store.tombstones;
 
-import dev.minidynamo.store.tombstones.Forgetting.Answer;
+import dev.minidynamo.store.tombstones.TombstonePurgeRule.TombstoneReply;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.Key;
@@ -12,7 +12,7 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.KeyVersion;
 import dev.minidynamo.store.storage.EntryPage;
-import dev.minidynamo.store.storage.StoredMeta;
+import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.store.storage.WalStore;
 
 import java.time.Instant;
@@ -27,7 +27,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.OwnNode;
+import dev.minidynamo.store.merkle.RepairContext;
 
 /**
  * Removes tombstones and expired cells once nothing that they hide can come back (P7).
@@ -51,7 +51,7 @@ public final class TombstoneReaper {
     private static final int MOST_PARTITIONS_SHOWN = 100;
     private static final int MOST_TOMBSTONES_SHOWN = 10_000;
 
-    private final OwnNode node;
+    private final RepairContext node;
     private final WalStore store;
     private final BiPredicate<Key, Version> holdsOlderHint;
 
@@ -69,7 +69,7 @@ public final class TombstoneReaper {
      * @param holdsOlderHint whether a hint of this node may still deliver a value of the key that
      *     is older than a delete with this version
      */
-    public TombstoneReaper(OwnNode node, BiPredicate<Key, Version> holdsOlderHint) {
+    public TombstoneReaper(RepairContext node, BiPredicate<Key, Version> holdsOlderHint) {
         this.node = node;
         this.store = node.store();
         this.holdsOlderHint = holdsOlderHint;
@@ -105,7 +105,7 @@ public final class TombstoneReaper {
         if (holdsOlderHint.test(key, version)) {
             return false;
         }
-        StoredMeta held = store.meta(key);
+        IndexEntry held = store.meta(key);
         return node.isOwner(key)
                 ? held != null && held.version().equals(version) && isDead(held)
                 : held == null || !held.mayBeHiddenBy(version);
@@ -116,7 +116,7 @@ public final class TombstoneReaper {
      * Copies with siblings can have the same version and yet differ between the owners until
      * anti-entropy has compared them, so each owner checks its own copy.
      */
-    private boolean isDead(StoredMeta held) {
+    private boolean isDead(IndexEntry held) {
         return !held.siblings() || held.deadSinceMillis() < deadBeforeMillis();
     }
 
@@ -127,7 +127,7 @@ public final class TombstoneReaper {
     }
 
     private void giveUp(KeyVersion tombstone, Runnable done) {
-        StoredMeta held = store.meta(tombstone.key());
+        IndexEntry held = store.meta(tombstone.key());
         if (held == null || isDead(held)) {
             store.giveUp(tombstone.key(), tombstone.version(), _ -> done.run());
         } else { // A late value has been merged with the tombstone since it was confirmed.
@@ -168,8 +168,8 @@ public final class TombstoneReaper {
     private void pruneVectors() {
         long before = deadBeforeMillis();
         long now = before + node.options().graceMillis();
-        VectorPruning pruning =
-                new VectorPruning(node, Math.max(before, now - VectorPruning.MIN_AGE_MILLIS));
+        VectorPruner pruning =
+                new VectorPruner(node, Math.max(before, now - VectorPruner.MIN_AGE_MILLIS));
         node.eachPage(
                 0,
                 leaf -> running ? store.siblings(before, leaf, PRUNED_AT_ONCE) : EntryPage.NONE,
@@ -182,17 +182,17 @@ public final class TombstoneReaper {
      * synchronised. Returns an empty text if there is no such node.
      */
     private String whatBlocksAll() {
-        Map<NodeId, Answer> hoped = new TreeMap<>();
+        Map<NodeId, TombstoneReply> hoped = new TreeMap<>();
         String why = "";
         for (NodeId member : node.ring().nodes()) {
             boolean up = node.failureDetector().liveness(member) == Liveness.UP;
             boolean answers = up && node.failureDetector().mayAnswer(member);
-            hoped.put(member, answers ? Answer.AGREES : Answer.SILENT);
+            hoped.put(member, answers ? TombstoneReply.AGREES : TombstoneReply.SILENT);
             if (why.isEmpty() && !answers) {
                 why = "node " + member + (up ? " has not synchronised" : " is down");
             }
         }
-        return Forgetting.isSafe(hoped) ? "" : why;
+        return TombstonePurgeRule.isSafe(hoped) ? "" : why;
     }
 
     /**
@@ -204,7 +204,7 @@ public final class TombstoneReaper {
                 - node.options().graceMillis();
     }
 
-    private void reapOwn(List<StoredMeta> dead, Runnable next) {
+    private void reapOwn(List<IndexEntry> dead, Runnable next) {
         List<KeyVersion> own =
                 dead.stream()
                         .filter(t -> node.owners(t.key()).getFirst().equals(node.self()))
@@ -224,8 +224,8 @@ public final class TombstoneReaper {
         List<KeyVersion> agreed = new ArrayList<>();
         for (int i = 0; i < tombstones.size(); i++) {
             int index = i;
-            Map<NodeId, Answer> answers = answers(replies, reply -> answer(reply, index));
-            if (Forgetting.isSafe(answers)) {
+            Map<NodeId, TombstoneReply> answers = answers(replies, reply -> answer(reply, index));
+            if (TombstonePurgeRule.isSafe(answers)) {
                 agreed.add(tombstones.get(i));
             } else {
                 because.put(partitionOf(tombstones.get(i).key()), objection(answers, replies));
@@ -234,20 +234,20 @@ public final class TombstoneReaper {
         return agreed;
     }
 
-    private static Answer answer(Reply reply, int tombstone) {
+    private static TombstoneReply answer(Reply reply, int tombstone) {
         if (reply instanceof Reply.Confirmed(List<Boolean> all) && tombstone < all.size()) {
-            return all.get(tombstone) ? Answer.AGREES : Answer.OBJECTS;
+            return all.get(tombstone) ? TombstoneReply.AGREES : TombstoneReply.OBJECTS;
         }
-        return Answer.SILENT;
+        return TombstoneReply.SILENT;
     }
 
-    private static Answer hasForgotten(Reply reply) {
-        return reply instanceof Reply.Done ? Answer.AGREES : Answer.SILENT;
+    private static TombstoneReply hasForgotten(Reply reply) {
+        return reply instanceof Reply.Done ? TombstoneReply.AGREES : TombstoneReply.SILENT;
     }
 
-    private static String objection(Map<NodeId, Answer> answers, Map<NodeId, Reply> replies) {
+    private static String objection(Map<NodeId, TombstoneReply> answers, Map<NodeId, Reply> replies) {
         return replies.entrySet().stream()
-                .filter(reply -> answers.get(reply.getKey()) != Answer.AGREES)
+                .filter(reply -> answers.get(reply.getKey()) != TombstoneReply.AGREES)
                 .map(reply -> "node " + reply.getKey() + objection(reply.getValue()))
                 .findFirst()
                 .orElse("");
@@ -287,7 +287,7 @@ public final class TombstoneReaper {
                 others,
                 theirs,
                 replies -> {
-                    if (Forgetting.isSafe(answers(replies, TombstoneReaper::hasForgotten))) {
+                    if (TombstonePurgeRule.isSafe(answers(replies, TombstoneReaper::hasForgotten))) {
                         reap(new Request.ReapTombstones(agreed), here);
                     } else {
                         next.run();
@@ -295,21 +295,21 @@ public final class TombstoneReaper {
                 });
     }
 
-    private static Map<NodeId, Answer> answers(
-            Map<NodeId, Reply> replies, Function<Reply, Answer> meaning) {
-        Map<NodeId, Answer> answers = new TreeMap<>();
+    private static Map<NodeId, TombstoneReply> answers(
+            Map<NodeId, Reply> replies, Function<Reply, TombstoneReply> meaning) {
+        Map<NodeId, TombstoneReply> answers = new TreeMap<>();
         replies.forEach((member, reply) -> answers.put(member, meaning.apply(reply)));
         return answers;
     }
 
     /** Returns the tombstones that this node holds, and the reasons why they are kept. */
     public TombstoneStatus status() {
-        Map<Integer, List<StoredMeta>> byPartition = new TreeMap<>();
+        Map<Integer, List<IndexEntry>> byPartition = new TreeMap<>();
         long now = node.clock().wallMillis();
         int held = 0;
         for (int leaf = 0; leaf != EntryPage.END && held < MOST_TOMBSTONES_SHOWN; ) {
             EntryPage page = store.tombstones(now, leaf, MOST_TOMBSTONES_SHOWN);
-            for (StoredMeta dead : page.entries()) {
+            for (IndexEntry dead : page.entries()) {
                 byPartition
                         .computeIfAbsent(partitionOf(dead.key()), _ -> new ArrayList<>())
                         .add(dead);
@@ -328,9 +328,9 @@ public final class TombstoneReaper {
                         .toList());
     }
 
-    private TombstoneStatus.Partition status(int partition, List<StoredMeta> tombstones) {
+    private TombstoneStatus.Partition status(int partition, List<IndexEntry> tombstones) {
         long oldest =
-                tombstones.stream().mapToLong(StoredMeta::deadSinceMillis).min().orElseThrow();
+                tombstones.stream().mapToLong(IndexEntry::deadSinceMillis).min().orElseThrow();
         NodeId leader = node.owners(partition).getFirst();
         String why = because.get(partition);
         if (oldest > deadBeforeMillis()) {

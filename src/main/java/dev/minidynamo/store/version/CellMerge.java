@@ -9,8 +9,8 @@ import java.util.List;
 /**
  * Merges two cells of a key. Every node uses this rule, whatever the reason for the merge.
  *
- * <p>Of two cells without siblings, {@link Winner} decides which one is kept. Of {@link Siblings},
- * {@link RemainingSiblings} decides which values are kept. If a cell without siblings is merged
+ * <p>Of two cells without siblings, {@link LastWriteWinsRule} decides which one is kept. Of {@link Siblings},
+ * {@link SiblingMergeRule} decides which values are kept. If a cell without siblings is merged
  * with siblings, it counts as a write that has seen all writes before it.
  *
  * <p>{@link #join} is commutative, associative and idempotent. So all nodes end up with the same
@@ -23,7 +23,7 @@ public final class CellMerge {
     /** Merges two cells. Returns the object {@code a} itself if {@code b} adds nothing to it. */
     public static Cell join(Cell a, Cell b) {
         if (!(a instanceof Siblings) && !(b instanceof Siblings)) {
-            return Winner.of(a, b);
+            return LastWriteWinsRule.of(a, b);
         }
         Cell joined = join(Siblings.of(a), Siblings.of(b));
         if (joined.equals(a)) {
@@ -41,7 +41,7 @@ public final class CellMerge {
     private static Cell join(Siblings a, Siblings b) {
         Version floor = a.floor().isNewerThan(b.floor()) ? a.floor() : b.floor();
         List<Version> seen = Siblings.latest(floor, a.seen(), b.seen());
-        return simplest(floor, seen, RemainingSiblings.of(a, b));
+        return simplest(floor, seen, SiblingMergeRule.of(a, b));
     }
 
     /**

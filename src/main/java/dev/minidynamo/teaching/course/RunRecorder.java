@@ -9,15 +9,15 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.teaching.replay.Reel;
+import dev.minidynamo.teaching.replay.RecordingBuilder;
 import dev.minidynamo.teaching.replay.Replay;
-import dev.minidynamo.teaching.recording.Changes;
-import dev.minidynamo.teaching.recording.Finding;
-import dev.minidynamo.teaching.recording.NodeState;
+import dev.minidynamo.teaching.recording.StateChangeText;
+import dev.minidynamo.teaching.recording.RunVerdict;
+import dev.minidynamo.teaching.recording.RecordedNodeState;
 import dev.minidynamo.teaching.recording.Recording;
-import dev.minidynamo.teaching.recording.Told;
-import dev.minidynamo.teaching.recording.VersionBook;
-import dev.minidynamo.teaching.recording.Words;
+import dev.minidynamo.teaching.recording.ClientView;
+import dev.minidynamo.teaching.recording.VersionTable;
+import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.course.CourseNode.Copy;
 
 import org.jspecify.annotations.Nullable;
@@ -35,16 +35,16 @@ final class RunRecorder implements RunObserver {
     private static final int RING_SAMPLES = 3_600;
 
     private final CourseCluster cluster;
-    private final VersionBook versions = new VersionBook();
-    private final Map<ClientRequest, Told.Request> requests = new LinkedHashMap<>();
+    private final VersionTable versions = new VersionTable();
+    private final Map<ClientRequest, ClientView.Request> requests = new LinkedHashMap<>();
     private final List<String> story = new ArrayList<>();
-    private final Reel reel;
+    private final RecordingBuilder reel;
     private String shownKey = KEYS.getFirst();
 
     private RunRecorder(CourseCluster cluster) {
         this.cluster = cluster;
         List<Key> keys = KEYS.stream().map(Key::utf8).toList();
-        reel = new Reel(cluster.names, keys, new Changes(cluster.names, KEYS, versions));
+        reel = new RecordingBuilder(cluster.names, keys, new StateChangeText(cluster.names, KEYS, versions));
         reel.showMessages();
     }
 
@@ -79,17 +79,17 @@ final class RunRecorder implements RunObserver {
     public void requested(ClientRequest request) {
         shownKey = request.key;
         String label = request.value != null ? request.value : request.isWrite ? "delete" : "?";
-        Words words =
-                new Words(request.isWrite ? Words.WRITE : Words.ASK, label, request.command());
+        MessageLabel words =
+                new MessageLabel(request.isWrite ? MessageLabel.WRITE : MessageLabel.ASK, label, request.command());
         int question = reel.fly(CLIENT, request.coordinator.number, words);
-        requests.put(request, new Told.Request(question, Recording.NEVER));
+        requests.put(request, new ClientView.Request(question, Recording.NEVER));
     }
 
     @Override
     public void answered(ClientRequest request, boolean success, String text) {
-        Words words = new Words(success ? Words.YES : Words.NO, VersionBook.label(text), text);
+        MessageLabel words = new MessageLabel(success ? MessageLabel.YES : MessageLabel.NO, VersionTable.label(text), text);
         int answer = reel.fly(request.coordinator.number, CLIENT, words);
-        requests.computeIfPresent(request, (_, open) -> new Told.Request(open.question(), answer));
+        requests.computeIfPresent(request, (_, open) -> new ClientView.Request(open.question(), answer));
         eventEnded();
         reel.land(answer);
     }
@@ -104,27 +104,27 @@ final class RunRecorder implements RunObserver {
         Optional<String> value = content.firstCopy().map(RunRecorder::valueOf);
         String kind =
                 transfer.answerTo() != null
-                        ? Words.YES
-                        : value.isPresent() ? Words.WRITE : Words.ASK;
+                        ? MessageLabel.YES
+                        : value.isPresent() ? MessageLabel.WRITE : MessageLabel.ASK;
         String label = value.orElseGet(() -> content.toString().replaceFirst("(?<=\\w)\\[.*", ""));
-        Words words = new Words(kind, VersionBook.label(label), content.toString());
+        MessageLabel words = new MessageLabel(kind, VersionTable.label(label), content.toString());
         int message = reel.fly(transfer.from().number, transfer.to().number, words);
         return () -> reel.land(message);
     }
 
     @Override
     public void eventEnded() {
-        List<NodeState> states = cluster.machines.stream().map(this::stateOf).toList();
+        List<RecordedNodeState> states = cluster.machines.stream().map(this::stateOf).toList();
         reel.next(cluster.loop.nowNanos() / 1_000, states);
     }
 
-    private NodeState stateOf(SimulatedMachine machine) {
-        List<NodeState.Hint> hints = new ArrayList<>();
+    private RecordedNodeState stateOf(SimulatedMachine machine) {
+        List<RecordedNodeState.Hint> hints = new ArrayList<>();
         for (String key : KEYS) {
             for (SimulatedMachine owner : cluster.machines) {
                 Copy copy = machine.hints.get(new CourseNode.Hint(owner.name, key));
                 if (copy != null) {
-                    hints.add(new NodeState.Hint(KEYS.indexOf(key), owner.number, numberOf(copy)));
+                    hints.add(new RecordedNodeState.Hint(KEYS.indexOf(key), owner.number, numberOf(copy)));
                 }
             }
         }
@@ -135,12 +135,12 @@ final class RunRecorder implements RunObserver {
                         .map(other -> other.number)
                         .toList();
         String condition = machine.isUp() ? "up" : "down";
-        return new NodeState(condition, copies, hints, "", 0, cutOff, List.of());
+        return new RecordedNodeState(condition, copies, hints, "", 0, cutOff, List.of());
     }
 
     private int numberOf(@Nullable Copy copy) {
         if (copy == null) {
-            return NodeState.NOTHING;
+            return RecordedNodeState.NOTHING;
         }
         String value = valueOf(copy);
         String writer = cluster.names.contains("" + copy.writer()) ? copy.writer() : "unknown";
@@ -179,7 +179,7 @@ final class RunRecorder implements RunObserver {
     /** Adds a last step, which has the whole story and begins with the broken promise. */
     private Replay finish(Recording.Ring ring, BrokenPromise broken) {
         beginStep(story.isEmpty() ? broken.situation : String.join(" ", story), "the run ends");
-        Finding finding = new Finding(reel.events.size() - 1, broken.sentence());
+        RunVerdict finding = new RunVerdict(reel.events.size() - 1, broken.sentence());
         cluster.end(); // or the messages that are on their way would look lost
         reel.end(reel.events.size() - 1, "");
         Recording recording =
@@ -194,7 +194,7 @@ final class RunRecorder implements RunObserver {
                         reel.messages,
                         List.of(),
                         reel.steps,
-                        new Told(List.copyOf(requests.values()), List.of()),
+                        new ClientView(List.copyOf(requests.values()), List.of()),
                         finding);
         return new Replay(Replay.FORMAT, 0, reel.scenes, recording);
     }

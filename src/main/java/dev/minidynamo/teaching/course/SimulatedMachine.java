@@ -3,7 +3,7 @@ package dev.minidynamo.teaching.course;
 import static java.util.Objects.requireNonNull;
 
 import dev.minidynamo.store.ports.Scheduler;
-import dev.minidynamo.teaching.simulator.SimLife;
+import dev.minidynamo.teaching.simulator.SimProcess;
 import dev.minidynamo.teaching.course.CourseNode.Copy;
 import dev.minidynamo.teaching.course.CourseNode.Hint;
 
@@ -31,7 +31,7 @@ final class SimulatedMachine {
     final String name;
     final Map<String, Copy> copies = new LinkedHashMap<>();
     final Map<Hint, Copy> hints = new LinkedHashMap<>();
-    private SimLife process = new SimLife();
+    private SimProcess process = new SimProcess();
     private @Nullable CourseNode node;
 
     SimulatedMachine(CourseCluster cluster, int number) {
@@ -49,7 +49,7 @@ final class SimulatedMachine {
     /** Starts a new process, with a new object of the student's class. */
     void start() {
         crash();
-        process = new SimLife();
+        process = new SimProcess();
         node =
                 cluster.code.call(
                         () -> name + " starts.",

@@ -1,6 +1,6 @@
 package dev.minidynamo.teaching.lessons;
 
-import dev.minidynamo.teaching.simulator.Part;
+import dev.minidynamo.teaching.simulator.Feature;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,19 +20,19 @@ public record Lesson(
         String section,
         String live,
         List<String> knobs,
-        Stage stage,
-        Consumer<Story> script,
+        LessonSetup stage,
+        Consumer<LessonScript> script,
         @Nullable Trial trial) {
 
     /**
-     * A suggestion to repeat the lesson while one {@link Part} of all nodes, such as read repair,
+     * A suggestion to repeat the lesson while one {@link Feature} of all nodes, such as read repair,
      * is disabled.
      *
-     * @param acts additional {@link Act}s, as in URLs; usually empty
+     * @param acts additional {@link Intervention}s, as in URLs; usually empty
      */
-    public record Trial(Part part, String sentence, String acts) {}
+    public record Trial(Feature part, String sentence, String acts) {}
 
-    public static Lesson of(String name, String section, Stage stage, Consumer<Story> script) {
+    public static Lesson of(String name, String section, LessonSetup stage, Consumer<LessonScript> script) {
         return new Lesson(name, "", "", section, "/", List.of(), stage, script, null);
     }
 
@@ -53,7 +53,7 @@ public record Lesson(
      * Suggests to repeat the lesson while {@code part} is disabled; {@code sentence} describes the
      * effect.
      */
-    Lesson without(Part part, String sentence, String... acts) {
+    Lesson without(Feature part, String sentence, String... acts) {
         Trial last = new Trial(part, sentence, String.join(",", acts));
         return new Lesson(name, title, about, section, live, knobs, stage, script, last);
     }

@@ -1,9 +1,9 @@
 package dev.minidynamo.teaching.lessons;
 
-import dev.minidynamo.teaching.simulator.Part;
+import dev.minidynamo.teaching.simulator.Feature;
 
 import java.util.List;
-import dev.minidynamo.teaching.recording.Topic;
+import dev.minidynamo.teaching.recording.MessageTopic;
 
 /** The lessons about replicas that differ, and how they become equal again. */
 final class RepairLessons {
@@ -11,12 +11,12 @@ final class RepairLessons {
     private RepairLessons() {}
 
     static final Lesson READ_REPAIR =
-            Lesson.of("read-repair", "5", Stage.of(3), RepairLessons::readRepair)
+            Lesson.of("read-repair", "5", LessonSetup.of(3), RepairLessons::readRepair)
                     .about("A read that repairs", "A read finds old copies and updates them.")
                     .live("/?scenario=read-repair#scenario-read-repair")
-                    .without(Part.READ_REPAIR, "Without read repair, the old copy stays.");
+                    .without(Feature.READ_REPAIR, "Without read repair, the old copy stays.");
 
-    private static void readRepair(Story story) {
+    private static void readRepair(LessonScript story) {
         story.step("{owners} store “lunch”. Its value is soup.");
         story.put(1, "soup");
         story.step("{3} cannot be reached for a moment, and misses a write.");
@@ -47,17 +47,17 @@ final class RepairLessons {
             Lesson.of(
                             "merkle-trees",
                             "4.7",
-                            Stage.of(3).showing(Topic.DATA, Topic.TREES),
+                            LessonSetup.of(3).showing(MessageTopic.DATA, MessageTopic.TREES),
                             RepairLessons::merkleTrees)
                     .about(
                             "Two Merkle trees",
                             "How two nodes find the one key that differs, with very few messages.")
                     .live("/?scenario=cold-keys#scenario-cold-keys")
                     .without(
-                            Part.ANTI_ENTROPY,
+                            Feature.ANTI_ENTROPY,
                             "Without anti-entropy, no node finds the difference.");
 
-    private static void merkleTrees(Story story) {
+    private static void merkleTrees(LessonScript story) {
         story.step(
                 "Three nodes store the same keys, but {3} has missed one write. How can it find out"
                         + " which one?");
@@ -95,15 +95,15 @@ final class RepairLessons {
             Lesson.of(
                             "delete",
                             "4.6, and what it leaves open",
-                            Stage.of(3).showing(Topic.DATA, Topic.HOUSEKEEPING),
+                            LessonSetup.of(3).showing(MessageTopic.DATA, MessageTopic.HOUSEKEEPING),
                             RepairLessons::delete)
                     .about(
                             "A delete that stays deleted",
                             "Why a store must remember which keys were deleted.")
                     .live("/?scenario=tombstone#scenario-tombstone")
-                    .without(Part.TOMBSTONES, "Without tombstones, soup comes back.");
+                    .without(Feature.TOMBSTONES, "Without tombstones, soup comes back.");
 
-    private static void delete(Story story) {
+    private static void delete(LessonScript story) {
         story.step("{owners} store “lunch”. Its value is soup.");
         story.put(1, "soup");
         story.step("{3} is killed.");
@@ -134,16 +134,16 @@ final class RepairLessons {
     }
 
     static final Lesson CART =
-            Lesson.of("shopping-cart", "4.4 and 6.3", Stage.of(5).ofCart(), RepairLessons::cart)
+            Lesson.of("shopping-cart", "4.4 and 6.3", LessonSetup.of(5).ofCart(), RepairLessons::cart)
                     .about(
                             "The shopping cart",
                             "Two people write at the same time, and neither write may be lost.")
                     .live("/?scenario=shopping-cart#scenario-shopping-cart")
                     .without(
-                            Part.SIBLINGS,
+                            Feature.SIBLINGS,
                             "If only the later write is kept, the milk or the bread is lost.");
 
-    private static void cart(Story story) {
+    private static void cart(LessonScript story) {
         story.step(
                 "{owners} own Ann's cart. The network splits: {1} and {4} are cut off from the"
                         + " other three nodes.");
@@ -181,7 +181,7 @@ final class RepairLessons {
                         + " which keys keep both.");
     }
 
-    private static void split(Story story, boolean cut) {
+    private static void split(LessonScript story, boolean cut) {
         for (int other : List.of(2, 3, 5)) {
             story.cut(1, other, cut);
             story.cut(4, other, cut);
@@ -192,7 +192,7 @@ final class RepairLessons {
             Lesson.of(
                             "vector-clocks",
                             "4.4, Figure 3",
-                            Stage.of(3).ofCart(),
+                            LessonSetup.of(3).ofCart(),
                             RepairLessons::vectorClocks)
                     .about(
                             "Vector clocks",
@@ -200,10 +200,10 @@ final class RepairLessons {
                                     + " stay.")
                     .live("/?key=cart/ann&value=milk#console")
                     .without(
-                            Part.SIBLINGS,
+                            Feature.SIBLINGS,
                             "If only the later write is kept, D3 is lost without an error.");
 
-    private static void vectorClocks(Story story) {
+    private static void vectorClocks(LessonScript story) {
         story.step(
                 "This is Figure 3 of the paper. {1} takes the first write of a cart, D1, and sets"
                         + " its counter to 1. The counters of all nodes form a vector clock.");

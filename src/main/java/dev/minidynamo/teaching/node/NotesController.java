@@ -1,9 +1,9 @@
 package dev.minidynamo.teaching.node;
 
 
-import dev.minidynamo.server.http.OnLoop;
-import dev.minidynamo.server.http.Problem;
-import dev.minidynamo.teaching.replay.capture.Notebook;
+import dev.minidynamo.server.http.EventLoopCaller;
+import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.teaching.replay.capture.NoteBuffer;
 
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** {@code /notes}: what this node did last. Notes contain values, so they need the API token. */
 @RestController
-public record NotesController(Notes notes, OnLoop loop) {
+public record NotesController(NodeNotes notes, EventLoopCaller loop) {
 
     /**
      * Returns the notes that the reader does not know yet.
@@ -25,9 +25,9 @@ public record NotesController(Notes notes, OnLoop loop) {
     ResponseEntity<String> since(
             @RequestParam(defaultValue = "0") long process,
             @RequestParam(defaultValue = "0") long after) {
-        Notebook notebook = notes.notebook();
+        NoteBuffer notebook = notes.notebook();
         if (notebook == null) {
-            throw new Problem(404, "this node takes no notes; see --fault-injection");
+            throw new ProblemException(404, "this node takes no notes; see --fault-injection");
         }
         return ResponseEntity.ok()
                 .contentType(MediaType.APPLICATION_JSON)

@@ -12,13 +12,13 @@ import dev.minidynamo.teaching.replay.capture.Note;
 import dev.minidynamo.teaching.replay.capture.NotePage;
 
 import tools.jackson.databind.json.JsonMapper;
-import dev.minidynamo.client.Json;
+import dev.minidynamo.client.JsonMapping;
 
 /** Converts the notes of a node to JSON and back. Their messages keep all their fields. */
 public final class NotesJson {
 
     private static final JsonMapper MAPPER =
-            Json.MAPPER
+            JsonMapping.MAPPER
                     .rebuild()
                     .addMixIn(Key.class, Bytes.class)
                     .addMixIn(Note.class, Typed.class)

@@ -14,13 +14,13 @@ public record Recording(
         List<Ring> rings,
         List<Place> keys,
         List<Version> versions,
-        List<NodeState> states,
+        List<RecordedNodeState> states,
         List<Event> events,
         List<Message> messages,
         List<Comparison> comparisons,
         List<Step> steps,
-        Told told,
-        Finding finding) {
+        ClientView told,
+        RunVerdict finding) {
 
     /** The number that stands for the client where a node is expected. */
     public static final int CLIENT = -1;
@@ -39,7 +39,7 @@ public record Recording(
         return Math.round(degrees * 100) / 100.0;
     }
 
-    public Recording with(Finding found) {
+    public Recording with(RunVerdict found) {
         return new Recording(
                 nodes,
                 quorums,

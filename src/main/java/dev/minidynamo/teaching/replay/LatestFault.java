@@ -1,7 +1,7 @@
 package dev.minidynamo.teaching.replay;
 
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.teaching.replay.merge.Past;
+import dev.minidynamo.teaching.replay.merge.CollectedNotes;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,31 +15,31 @@ import java.util.stream.Stream;
  * The last thing that has disturbed a cluster: a node has ended or was paused, a link got a fault,
  * or the ring has changed. The end of a fault is not one.
  */
-record LatestFault(long micros, Happening what) {
+record LatestFault(long micros, ReplayEvent what) {
 
-    static boolean isFault(Past.State state) {
-        return state.isDown() || state == Past.State.PAUSED;
+    static boolean isFault(CollectedNotes.State state) {
+        return state.isDown() || state == CollectedNotes.State.PAUSED;
     }
 
     /** Returns the latest fault up to a time, or null if there is none. */
-    static @Nullable LatestFault of(List<Chapter> story, long toMicros) {
+    static @Nullable LatestFault of(List<ReplayChapter> story, long toMicros) {
         LatestFault latest = null;
-        List<Happening.Link> links = List.of();
+        List<ReplayEvent.Link> links = List.of();
         Set<String> leavers = new HashSet<>();
-        for (Chapter one : story) {
+        for (ReplayChapter one : story) {
             boolean fault = false;
             switch (one.what()) {
-                case Happening.Life(var node, var state, _) ->
+                case ReplayEvent.ProcessChange(var node, var state, _) ->
                         fault = isFault(state) && !leavers.contains(node);
-                case Happening.Network network -> {
+                case ReplayEvent.Network network -> {
                     fault = !links.containsAll(network.links());
                     links = network.links();
                 }
-                case Happening.Ring(var node, var change) when change == Happening.Change.JOINS -> {
+                case ReplayEvent.Ring(var node, var change) when change == ReplayEvent.Change.JOINS -> {
                     leavers.remove(node);
                     fault = true;
                 }
-                case Happening.Ring(var node, _) -> fault = leavers.add(node);
+                case ReplayEvent.Ring(var node, _) -> fault = leavers.add(node);
                 default -> {}
             }
             if (fault && one.micros() <= toMicros) {
@@ -53,19 +53,19 @@ record LatestFault(long micros, Happening what) {
      * Returns the keys that the fault has affected within a time: first those for which a hint was
      * kept, then those that had to be delivered, then those whose requests have failed.
      */
-    List<Key> affectedKeys(List<Chapter> story, long fromMicros, long toMicros) {
-        List<Chapter> later =
+    List<Key> affectedKeys(List<ReplayChapter> story, long fromMicros, long toMicros) {
+        List<ReplayChapter> later =
                 story.stream()
                         .filter(one ->
                                 one.micros() >= Math.max(micros, fromMicros)
                                         && one.micros() <= toMicros)
                         .toList();
-        return Stream.<Predicate<Happening>>of(
-                        one -> one instanceof Happening.HintKept hint && concerns(hint.target()),
+        return Stream.<Predicate<ReplayEvent>>of(
+                        one -> one instanceof ReplayEvent.HintKept hint && concerns(hint.target()),
                         one ->
-                                one instanceof Happening.Delivery delivery
+                                one instanceof ReplayEvent.Delivery delivery
                                         && concerns(delivery.to()),
-                        one -> one instanceof Happening.Request request && !request.isSuccessful())
+                        one -> one instanceof ReplayEvent.Request request && !request.isSuccessful())
                 .flatMap(isEffect -> later.stream().filter(one -> isEffect.test(one.what())))
                 .flatMap(one -> Stream.ofNullable(one.key()))
                 .distinct()
@@ -73,6 +73,6 @@ record LatestFault(long micros, Happening what) {
     }
 
     private boolean concerns(String node) {
-        return !(what instanceof Happening.Life life) || life.node().equals(node);
+        return !(what instanceof ReplayEvent.ProcessChange life) || life.node().equals(node);
     }
 }

@@ -16,30 +16,30 @@ final class RepetitionSummary {
 
     private RepetitionSummary() {}
 
-    static String of(Happening.Repeated repeated) {
+    static String of(ReplayEvent.Repeated repeated) {
         if (repeated.chapters().size() == 1
-                && repeated.chapters().getFirst().what() instanceof Happening.Request only) {
-            return Sentences.of(only);
+                && repeated.chapters().getFirst().what() instanceof ReplayEvent.Request only) {
+            return Narrator.of(only);
         }
-        Map<String, List<Happening>> byKey = new LinkedHashMap<>();
-        for (Chapter one : repeated.chapters()) {
+        Map<String, List<ReplayEvent>> byKey = new LinkedHashMap<>();
+        for (ReplayChapter one : repeated.chapters()) {
             byKey.computeIfAbsent(String.valueOf(one.key()), _ -> new ArrayList<>())
                     .add(one.what());
         }
         List<String> sentences = new ArrayList<>();
         byKey.forEach((key, all) -> {
-            sentences.addAll(requests(key, only(Happening.Request.class, all)));
-            sentences.addAll(hints(only(Happening.HintKept.class, all)));
-            sentences.addAll(deliveries(key, only(Happening.Delivery.class, all)));
+            sentences.addAll(requests(key, only(ReplayEvent.Request.class, all)));
+            sentences.addAll(hints(only(ReplayEvent.HintKept.class, all)));
+            sentences.addAll(deliveries(key, only(ReplayEvent.Delivery.class, all)));
         });
         return String.join(" ", sentences);
     }
 
-    private static <T> List<T> only(Class<T> type, List<Happening> all) {
+    private static <T> List<T> only(Class<T> type, List<ReplayEvent> all) {
         return all.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
-    private static List<String> requests(String key, List<Happening.Request> all) {
+    private static List<String> requests(String key, List<ReplayEvent.Request> all) {
         if (all.isEmpty()) {
             return List.of();
         }
@@ -52,7 +52,7 @@ final class RepetitionSummary {
             }
         }
         List<String> sentences =
-                new ArrayList<>(List.of("Clients " + Sentences.list(counts) + "."));
+                new ArrayList<>(List.of("Clients " + Narrator.list(counts) + "."));
         long failed = all.stream().filter(one -> !one.isSuccessful()).count();
         if (failed > 0) {
             sentences.add("This fails, or has no answer, " + times(failed) + ".");
@@ -64,24 +64,24 @@ final class RepetitionSummary {
         return sentences;
     }
 
-    private static String lastWrite(Happening.Request last, boolean othersFailed) {
+    private static String lastWrite(ReplayEvent.Request last, boolean othersFailed) {
         String what = last.wish() == Wish.DELETE ? "the delete of " + last.what() : last.what();
         return "The last " + (othersFailed ? "successful " : "") + "write is " + what + ".";
     }
 
-    private static List<String> hints(List<Happening.HintKept> all) {
+    private static List<String> hints(List<ReplayEvent.HintKept> all) {
         Map<String, Set<String>> keepers = new TreeMap<>();
         all.forEach(hint ->
                 keepers.computeIfAbsent(hint.target(), _ -> new TreeSet<>()).add(hint.keeper()));
         List<String> sentences = new ArrayList<>();
         keepers.forEach((target, nodes) -> {
             String keep = nodes.size() == 1 ? " keeps a hint for " : " keep hints for ";
-            sentences.add(Sentences.list(List.copyOf(nodes)) + keep + target + ".");
+            sentences.add(Narrator.list(List.copyOf(nodes)) + keep + target + ".");
         });
         return sentences;
     }
 
-    private static List<String> deliveries(String key, List<Happening.Delivery> all) {
+    private static List<String> deliveries(String key, List<ReplayEvent.Delivery> all) {
         return all.stream()
                 .map(one ->
                         switch (one.way()) {

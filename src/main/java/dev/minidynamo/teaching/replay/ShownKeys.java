@@ -2,7 +2,7 @@ package dev.minidynamo.teaching.replay;
 
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.replay.capture.Note;
-import dev.minidynamo.teaching.replay.merge.History;
+import dev.minidynamo.teaching.replay.merge.MergedHistory;
 
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -30,15 +30,15 @@ record ShownKeys(List<Key> keys, long fromMicros) {
      *
      * @param all the history of all keys
      */
-    static ShownKeys of(History all, Replays.Choice choice) {
+    static ShownKeys of(MergedHistory all, ReplayBuilder.Choice choice) {
         if (choice.key() != null) {
             return new ShownKeys(
                     List.of(choice.key()),
                     Math.max(choice.fromMicros(), completeFrom(all, choice.key())));
         }
-        List<Used> affected = complete(all, affected(all, choice), choice);
-        List<Used> used = complete(all, lastUsed(all, choice), choice);
-        Set<Used> shown = new LinkedHashSet<>(withoutTraffic(affected));
+        List<UsedKey> affected = complete(all, affected(all, choice), choice);
+        List<UsedKey> used = complete(all, lastUsed(all, choice), choice);
+        Set<UsedKey> shown = new LinkedHashSet<>(withoutTraffic(affected));
         if (shown.isEmpty()) {
             affected.stream().limit(1).forEach(shown::add);
         }
@@ -48,22 +48,22 @@ record ShownKeys(List<Key> keys, long fromMicros) {
         }
         long from =
                 shown.stream()
-                        .mapToLong(Used::completeFrom)
+                        .mapToLong(UsedKey::completeFrom)
                         .findFirst()
                         .orElse(choice.fromMicros());
         return new ShownKeys(
                 shown.stream()
                         .filter(one -> one.completeFrom <= from)
-                        .map(Used::key)
+                        .map(UsedKey::key)
                         .limit(MOST)
                         .toList(),
                 from);
     }
 
-    private record Used(Key key, long completeFrom) {}
+    private record UsedKey(Key key, long completeFrom) {}
 
-    private static List<Key> affected(History all, Replays.Choice choice) {
-        List<Chapter> story = Story.of(all, Lives.corrected(all), new Copies(all));
+    private static List<Key> affected(MergedHistory all, ReplayBuilder.Choice choice) {
+        List<ReplayChapter> story = EventExtractor.of(all, ProcessEventAligner.corrected(all), new ValueTimeline(all));
         LatestFault fault = LatestFault.of(story, choice.toMicros());
         return fault == null
                 ? List.of()
@@ -71,7 +71,7 @@ record ShownKeys(List<Key> keys, long fromMicros) {
     }
 
     /** Returns the keys that clients used within a time, the last one first. */
-    private static List<Key> lastUsed(History all, Replays.Choice choice) {
+    private static List<Key> lastUsed(MergedHistory all, ReplayBuilder.Choice choice) {
         return all.notes().reversed().stream()
                 .filter(one ->
                         one.micros() >= choice.fromMicros() && one.micros() <= choice.toMicros())
@@ -82,15 +82,15 @@ record ShownKeys(List<Key> keys, long fromMicros) {
     }
 
     /** Returns those of the first keys about which the nodes have noted everything for a while. */
-    private static List<Used> complete(History all, List<Key> keys, Replays.Choice choice) {
+    private static List<UsedKey> complete(MergedHistory all, List<Key> keys, ReplayBuilder.Choice choice) {
         return keys.stream()
                 .limit(MOST_LOOKED_AT)
-                .map(key -> new Used(key, Math.max(choice.fromMicros(), completeFrom(all, key))))
+                .map(key -> new UsedKey(key, Math.max(choice.fromMicros(), completeFrom(all, key))))
                 .filter(one -> one.completeFrom <= choice.toMicros())
                 .toList();
     }
 
-    private static List<Used> withoutTraffic(List<Used> keys) {
+    private static List<UsedKey> withoutTraffic(List<UsedKey> keys) {
         return keys.stream().filter(one -> !isTraffic(one.key)).toList();
     }
 
@@ -102,17 +102,17 @@ record ShownKeys(List<Key> keys, long fromMicros) {
      * Returns the time from which on all nodes have noted everything about a key, because they were
      * not too busy for it; {@link Long#MAX_VALUE} if one still is.
      */
-    private static long completeFrom(History all, Key key) {
+    private static long completeFrom(MergedHistory all, Key key) {
         int bits = Long.numberOfTrailingZeros(key.token());
         Map<Integer, Long> from = new LinkedHashMap<>();
-        for (History.Dated dated : all.notes()) {
+        for (MergedHistory.TimedNote dated : all.notes()) {
             if (dated.note() instanceof Note.Thinned(int zeroBits)) {
                 long last = from.getOrDefault(dated.process(), Long.MIN_VALUE);
                 long now = last == Long.MAX_VALUE ? dated.micros() : last;
                 from.put(dated.process(), zeroBits > bits ? Long.MAX_VALUE : now);
             }
         }
-        for (History.Run run : all.runs()) {
+        for (MergedHistory.Run run : all.runs()) {
             boolean ended =
                     all.runs().stream()
                             .anyMatch(later ->

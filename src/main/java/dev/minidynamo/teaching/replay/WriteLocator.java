@@ -8,8 +8,8 @@ import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.teaching.replay.capture.Note;
-import dev.minidynamo.teaching.replay.merge.Exchange;
-import dev.minidynamo.teaching.replay.merge.History;
+import dev.minidynamo.teaching.replay.merge.MessageExchange;
+import dev.minidynamo.teaching.replay.merge.MergedHistory;
 
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +40,7 @@ final class WriteLocator {
         }
     }
 
-    private final Copies copies;
+    private final ValueTimeline copies;
     private final FirstTimes acknowledged = new FirstTimes();
     private final FirstTimes keptAsHint = new FirstTimes();
 
@@ -50,14 +50,14 @@ final class WriteLocator {
     /** The hints that were noted, by keeper, key and target, and then by time. */
     private final Map<List<Object>, TreeMap<Long, Note.Hint>> hints = new HashMap<>();
 
-    WriteLocator(History history, Copies copies) {
+    WriteLocator(MergedHistory history, ValueTimeline copies) {
         this.copies = copies;
-        for (History.Dated dated : history.notes()) {
+        for (MergedHistory.TimedNote dated : history.notes()) {
             if (dated.note() instanceof Note.Holds holds) {
                 holds.hints().forEach(hint -> add(dated, holds.key(), hint));
             }
         }
-        for (Exchange one : history.exchanges()) {
+        for (MessageExchange one : history.exchanges()) {
             if (one.request() instanceof Request.Write write
                     && write.cause() == Request.Cause.CLIENT
                     && one.reply() instanceof Reply.Written) {
@@ -66,7 +66,7 @@ final class WriteLocator {
         }
     }
 
-    private void add(History.Dated dated, Key key, Note.Hint hint) {
+    private void add(MergedHistory.TimedNote dated, Key key, Note.Hint hint) {
         hints.computeIfAbsent(List.of(dated.node(), key, hint.target()), _ -> new TreeMap<>())
                 .put(dated.micros(), hint);
         keptAsHint.add(hint.version(), dated.node(), dated.micros());
@@ -79,7 +79,7 @@ final class WriteLocator {
     }
 
     /** Returns the times to which an acknowledged write belongs. */
-    private FirstTimes timesOf(Exchange one, Request.Write write) {
+    private FirstTimes timesOf(MessageExchange one, Request.Write write) {
         if (write.hintFor() == null) {
             return acknowledged;
         }
@@ -100,9 +100,9 @@ final class WriteLocator {
     }
 
     /** Returns where a write is stored, whose coordinator got it and answered it at these times. */
-    Happening.Storage locate(
+    ReplayEvent.Storage locate(
             NodeId coordinator, Key key, Version write, long askedMicros, long answeredMicros) {
-        long late = answeredMicros + Copies.LATE_MICROS;
+        long late = answeredMicros + ValueTimeline.LATE_MICROS;
         Set<NodeId> stored = new TreeSet<>(acknowledged.before(write, late));
         if (copies.gets(coordinator, key, askedMicros, copy -> isOf(write, copy)) < late) {
             stored.add(coordinator); // its message to itself is not noted
@@ -110,7 +110,7 @@ final class WriteLocator {
         Stream<NodeId> newer =
                 copies.nodes(key).stream()
                         .filter(node -> hides(copies.at(node, key, answeredMicros), write));
-        return new Happening.Storage(
+        return new ReplayEvent.Storage(
                 names(stored.stream(), Set.of()),
                 names(keptAsHint.before(write, late).stream(), stored),
                 names(Stream.concat(newer, supersededAsHint.before(write, late).stream()), stored));

@@ -1,7 +1,7 @@
 package dev.minidynamo.teaching.simulator;
 
 import dev.minidynamo.teaching.simulator.SimNode.End;
-import dev.minidynamo.teaching.simulator.Step.Fault;
+import dev.minidynamo.teaching.simulator.PlanStep.Fault;
 
 import java.util.ArrayList;
 import java.util.Arrays;

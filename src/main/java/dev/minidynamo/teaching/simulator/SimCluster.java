@@ -18,24 +18,24 @@ public final class SimCluster {
     private static final Map<Membership, Ring> RINGS = new ConcurrentHashMap<>();
 
     public final SimLoop loop = new SimLoop();
-    public final Shape shape;
-    final Blueprint blueprint;
-    public final Scenario scenario;
+    public final ClusterSpec shape;
+    final NodeFactory blueprint;
+    public final SimulationPlan scenario;
     public final SimNetwork network;
 
     /** The receiver of all events. The default one ignores them. */
-    public Trace trace = (what, detail, text) -> {};
+    public TraceListener trace = (what, detail, text) -> {};
 
     final List<ClusterConfig> files = new ArrayList<>();
-    private Step.Copies copies; // from the newest nodes.json
+    private PlanStep.Copies copies; // from the newest nodes.json
     private final List<Membership> rings = new ArrayList<>();
     private final Map<Long, Integer> numbers = new HashMap<>();
     private ClusterObserver observer = new ClusterObserver() {};
     public final List<SimNode> nodes = new ArrayList<>();
-    public final Operator operator = new Operator(this);
+    public final SimOperator operator = new SimOperator(this);
     public final List<Key> keys = new ArrayList<>();
 
-    public SimCluster(Scenario scenario, Blueprint blueprint) {
+    public SimCluster(SimulationPlan scenario, NodeFactory blueprint) {
         this.scenario = scenario;
         this.shape = scenario.shape();
         this.blueprint = blueprint;
@@ -43,7 +43,7 @@ public final class SimCluster {
         files.add(shape.config());
         numberOf(ring(shape.config()));
         for (int i = 0; i < shape.keys(); i++) {
-            keys.add(Shape.key(i));
+            keys.add(ClusterSpec.key(i));
         }
         SimRandom random = new SimRandom(scenario.seed() ^ 0x5eed5eed5eedL);
         this.network = new SimNetwork(this, random.split());
@@ -75,7 +75,7 @@ public final class SimCluster {
     }
 
     SimNode node(NodeId id) {
-        return nodes.get(Shape.index(id));
+        return nodes.get(ClusterSpec.index(id));
     }
 
     public void after(long millis, Runnable task) {
@@ -88,7 +88,7 @@ public final class SimCluster {
      * Gives the cluster a new {@code nodes.json}. Nodes that are not in it are removed at once. The
      * other nodes restart with it, one after the other, within {@code change.millis()}.
      */
-    public void restartWith(Step.NewRing change) {
+    public void restartWith(PlanStep.NewRing change) {
         copies = change.copies() == null ? copies : change.copies();
         files.add(shape.config(change.members(), copies));
         trace.add(34, newestFile(), change::toString);

@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
  * Virtual time: a queue of tasks, ordered by time and then by arrival.
  *
  * <p>All nodes of a simulation share one loop. Each uses it through the {@link #scheduler} of its
- * own {@link SimLife}. Tasks run only in {@link #runOne}, on the thread that calls it, so the order
+ * own {@link SimProcess}. Tasks run only in {@link #runOne}, on the thread that calls it, so the order
  * is always the same.
  */
 public final class SimLoop {
@@ -17,11 +17,11 @@ public final class SimLoop {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final PriorityQueue<Event> queue = new PriorityQueue<>();
-    private final SimLife eternal = new SimLife();
+    private final SimProcess eternal = new SimProcess();
     private long nowNanos;
     private long sequence;
 
-    private record Event(long nanos, long sequence, SimLife life, Runnable task)
+    private record Event(long nanos, long sequence, SimProcess life, Runnable task)
             implements Comparable<Event> {
 
         @Override
@@ -39,7 +39,7 @@ public final class SimLoop {
         return nowNanos / NANOS_PER_MILLI;
     }
 
-    public void at(long nanos, SimLife life, Runnable task) {
+    public void at(long nanos, SimProcess life, Runnable task) {
         queue.add(new Event(Math.max(nanos, nowNanos), sequence++, life, task));
     }
 
@@ -49,7 +49,7 @@ public final class SimLoop {
     }
 
     /** Returns the scheduler for the process of {@code life}. */
-    public Scheduler scheduler(SimLife life) {
+    public Scheduler scheduler(SimProcess life) {
         return new Scheduler() {
             @Override
             public void execute(Runnable task) {

@@ -65,7 +65,7 @@ public final class SimNetwork {
     private final SimLoop loop;
     private final SimRandom random;
     private final Rates base;
-    private final SimLife wire = new SimLife();
+    private final SimProcess wire = new SimProcess();
     private final Links links;
     private final List<Call> calls = new ArrayList<>();
 
@@ -158,7 +158,7 @@ public final class SimNetwork {
     }
 
     /** Returns the transport for a process of a node. */
-    Transport transport(SimNode self, SimLife life) {
+    Transport transport(SimNode self, SimProcess life) {
         return (to, request, priority, timeoutMillis, onReply) -> {
             SimNode peer = cluster.node(to);
             Call call = new Call(self, peer, life, request, onReply);
@@ -193,7 +193,7 @@ public final class SimNetwork {
         transmit(call, reply, () -> at(0, call.life, () -> call.answer(reply)));
     }
 
-    private void at(long delayNanos, SimLife life, Runnable task) {
+    private void at(long delayNanos, SimProcess life, Runnable task) {
         loop.at(loop.nowNanos() + delayNanos, life, task);
     }
 
@@ -264,7 +264,7 @@ public final class SimNetwork {
     }
 
     /** Answers at the timeout of the request if the node has not answered until then. */
-    private Consumer<Reply> byDeadline(int millis, SimLife life, Consumer<Reply> answer) {
+    private Consumer<Reply> byDeadline(int millis, SimProcess life, Consumer<Reply> answer) {
         boolean[] answered = {false};
         Consumer<Reply> first =
                 reply -> {
@@ -326,12 +326,12 @@ public final class SimNetwork {
 
         private final SimNode from;
         private final SimNode to;
-        private final SimLife life;
+        private final SimProcess life;
         private final Request request;
         private final Consumer<Reply> onReply;
         private boolean answered;
 
-        Call(SimNode from, SimNode to, SimLife life, Request request, Consumer<Reply> onReply) {
+        Call(SimNode from, SimNode to, SimProcess life, Request request, Consumer<Reply> onReply) {
             this.from = from;
             this.to = to;
             this.life = life;

@@ -32,10 +32,10 @@ public final class SimNode {
     final SimCluster cluster;
     private final SimRandom random;
     private SimDisk disk;
-    private SimLife life;
+    private SimProcess life;
     private @Nullable Node node;
     private @Nullable Node last;
-    private Blueprint.@Nullable Admission admission;
+    private NodeFactory.@Nullable Admission admission;
     SimWorker log;
     SimWorker hints;
     SimWorker background;
@@ -57,11 +57,11 @@ public final class SimNode {
     SimNode(SimCluster cluster, int index, SimRandom random) {
         this.cluster = cluster;
         this.index = index;
-        this.id = Shape.id(index);
+        this.id = ClusterSpec.id(index);
         this.random = random;
         this.clock = new SimClock(cluster.loop);
         this.disk = new SimDisk(random.split());
-        this.life = new SimLife();
+        this.life = new SimProcess();
         life.end();
         startWorkers();
     }
@@ -103,7 +103,7 @@ public final class SimNode {
         return life.ended() ? null : node;
     }
 
-    public SimLife life() {
+    public SimProcess life() {
         return life;
     }
 
@@ -125,7 +125,7 @@ public final class SimNode {
         }
         bootedNanos = cluster.loop.nowNanos();
         lives++;
-        life = new SimLife(() -> ended(crashEnd));
+        life = new SimProcess(() -> ended(crashEnd));
         node = null;
         ready = false;
         disk.setFaults(faults);
@@ -186,10 +186,10 @@ public final class SimNode {
      * Returns how often this node compares replicas. {@code AFTER_HEAL} becomes {@code ALWAYS} once
      * the faults have been healed.
      */
-    private Shape.Comparison comparison() {
-        Shape.Comparison comparison = cluster.shape.comparison();
-        return comparison == Shape.Comparison.AFTER_HEAL && healed
-                ? Shape.Comparison.ALWAYS
+    private ClusterSpec.Comparison comparison() {
+        ClusterSpec.Comparison comparison = cluster.shape.comparison();
+        return comparison == ClusterSpec.Comparison.AFTER_HEAL && healed
+                ? ClusterSpec.Comparison.ALWAYS
                 : comparison;
     }
 
@@ -290,7 +290,7 @@ public final class SimNode {
     }
 
     public void pause(long millis) {
-        SimLife current = life;
+        SimProcess current = life;
         if (!current.ended() && !current.paused()) {
             current.pause();
             interruptedNanos = cluster.loop.nowNanos();
@@ -304,7 +304,7 @@ public final class SimNode {
         }
     }
 
-    private void resume(SimLife paused) {
+    private void resume(SimProcess paused) {
         interruptedNanos = cluster.loop.nowNanos();
         paused.resume(cluster.loop);
     }
@@ -355,7 +355,7 @@ public final class SimNode {
      * Returns the check that decides which batches of requests the node accepts. Must be called
      * only while the node is ready.
      */
-    Blueprint.Admission admission() {
+    NodeFactory.Admission admission() {
         return Objects.requireNonNull(admission);
     }
 }

@@ -7,9 +7,9 @@ import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.SiblingLimits;
-import dev.minidynamo.teaching.simulator.Shape.Comparison;
+import dev.minidynamo.teaching.simulator.ClusterSpec.Comparison;
 import dev.minidynamo.store.storage.StoreOptions;
-import dev.minidynamo.store.storage.StoreOptions.Upkeep;
+import dev.minidynamo.store.storage.StoreOptions.Maintenance;
 import dev.minidynamo.store.storage.wal.LogOptions;
 import dev.minidynamo.store.storage.wal.SyncMode;
 
@@ -44,8 +44,8 @@ public final class SimOptions {
     private SimOptions() {}
 
     /** Returns the limits of keys that keep siblings. */
-    public static SiblingLimits siblingLimits(Shape shape) {
-        return shape.sizes() == Shape.Sizes.TIGHT ? TIGHT_LIMITS : SiblingLimits.DEFAULT;
+    public static SiblingLimits siblingLimits(ClusterSpec shape) {
+        return shape.sizes() == ClusterSpec.Sizes.TIGHT ? TIGHT_LIMITS : SiblingLimits.DEFAULT;
     }
 
     /**
@@ -71,9 +71,9 @@ public final class SimOptions {
      * @param comparison how often replicas are compared; if never, hints and tombstones outlive
      *     every scenario
      */
-    static NodeOptions node(NodeId self, ClusterConfig config, Comparison comparison, Shape shape) {
+    static NodeOptions node(NodeId self, ClusterConfig config, Comparison comparison, ClusterSpec shape) {
         SyncMode sync = shape.sync();
-        boolean tight = shape.sizes() == Shape.Sizes.TIGHT;
+        boolean tight = shape.sizes() == ClusterSpec.Sizes.TIGHT;
         long patience = patience(comparison);
         LogOptions log =
                 LogOptions.defaults("kv", 1)
@@ -84,7 +84,7 @@ public final class SimOptions {
         StoreOptions store =
                 StoreOptions.defaults(config.cluster(), self)
                         .withLog(log)
-                        .withUpkeep(new Upkeep(6 << 10, Long.MAX_VALUE, 12 << 10, 1_500));
+                        .withUpkeep(new Maintenance(6 << 10, Long.MAX_VALUE, 12 << 10, 1_500));
         AntiEntropyOptions antiEntropy =
                 new AntiEntropyOptions(
                         comparison.isOn(),

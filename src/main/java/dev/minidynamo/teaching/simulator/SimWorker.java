@@ -1,6 +1,6 @@
 package dev.minidynamo.teaching.simulator;
 
-import dev.minidynamo.store.ports.Worker;
+import dev.minidynamo.store.ports.DiskWorker;
 
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -15,10 +15,10 @@ import java.util.function.LongSupplier;
  * <p>A job changes the disk at its start and reports its result at its end. So a crash in between
  * leaves work that was done but never reported.
  */
-public final class SimWorker implements Worker {
+public final class SimWorker implements DiskWorker {
 
     final SimLoop loop;
-    final SimLife life;
+    final SimProcess life;
     private final SimDisk disk;
     private final LongSupplier jobNanos;
     private final Deque<Runnable> waiting = new ArrayDeque<>();
@@ -29,7 +29,7 @@ public final class SimWorker implements Worker {
      * @param jobNanos returns the duration of a job without its disk operations; called once per
      *     job
      */
-    SimWorker(SimLoop loop, SimLife life, SimDisk disk, LongSupplier jobNanos) {
+    SimWorker(SimLoop loop, SimProcess life, SimDisk disk, LongSupplier jobNanos) {
         this.loop = loop;
         this.life = life;
         this.disk = disk;

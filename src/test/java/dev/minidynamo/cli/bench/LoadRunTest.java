@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.minidynamo.server.config.StartRefused;
+import dev.minidynamo.server.config.CommandException;
 
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.BeforeEach;
@@ -59,7 +59,7 @@ class LoadRunTest {
             URI nowhere = URI.create("http://nowhere.invalid:9001");
 
             assertThatThrownBy(() -> run(Workload.W, true, one.uri(), nowhere))
-                    .isInstanceOf(StartRefused.class)
+                    .isInstanceOf(CommandException.class)
                     .hasMessage("the host of http://nowhere.invalid:9001 is unknown.");
         }
     }

@@ -24,7 +24,7 @@ public final class CachedProgram {
             } catch (IOException | InterruptedException e) {
                 throw new IllegalStateException("The start cache was not created.", e);
             }
-            options = ChildCommand.program(packed, packed);
+            options = NodeCommandLine.program(packed, packed);
         }
         return options;
     }

@@ -2,7 +2,7 @@ package dev.minidynamo.cli.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.server.config.Flags;
+import dev.minidynamo.server.config.CommandLineFlags;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,7 +57,7 @@ abstract class CommandLineFixture {
         CommandLine line = MainCommand.commandLine(MiniDynamoApplication.class);
         line.setOut(new PrintWriter(out));
         line.setErr(new PrintWriter(err));
-        return line.execute(Flags.normalise(arguments));
+        return line.execute(CommandLineFlags.normalise(arguments));
     }
 
     String cluster(String address) throws IOException {

@@ -22,7 +22,7 @@ class InheritedPropertiesTest {
 
         Process java =
                 new ProcessBuilder(
-                                ChildCommand.java(),
+                                NodeCommandLine.java(),
                                 arguments.getFirst(),
                                 "-XshowSettings:properties",
                                 "-version")

@@ -3,7 +3,7 @@ package dev.minidynamo.cli.launch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.minidynamo.server.config.Flags;
+import dev.minidynamo.server.config.CommandLineFlags;
 import dev.minidynamo.server.config.NodesFile;
 
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,7 @@ class ManualTest {
         int commands = 0;
         for (String page : List.of("using.md", "operating.md", "benchmarks.md")) {
             for (MatchResult command : found(COMMAND, page)) {
-                String[] arguments = Flags.normalise(command.group(1).strip().split("\\s+"));
+                String[] arguments = CommandLineFlags.normalise(command.group(1).strip().split("\\s+"));
                 assertThatCode(() ->
                                 MainCommand.commandLine(MiniDynamoApplication.class)
                                         .parseArgs(arguments))

@@ -17,8 +17,8 @@ class StartCacheIT {
     void aNodeLoadsItsClassesFromTheCacheInAnyFolderAndWithAnotherHeap(@TempDir Path elsewhere)
             throws IOException {
         List<String> command = new ArrayList<>();
-        command.add(ChildCommand.java());
-        command.addAll(ChildCommand.jvmFlags("1g", Runtime.getRuntime().availableProcessors()));
+        command.add(NodeCommandLine.java());
+        command.addAll(NodeCommandLine.jvmFlags("1g", Runtime.getRuntime().availableProcessors()));
         command.add("-Xlog:class+load");
         command.addAll(CachedProgram.options());
         command.add("--version");

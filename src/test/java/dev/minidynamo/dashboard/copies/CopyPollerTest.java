@@ -2,7 +2,7 @@ package dev.minidynamo.dashboard.copies;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.client.NodeHttp;
+import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.store.model.Key;
 
 import org.junit.jupiter.api.Test;
@@ -11,7 +11,7 @@ class CopyPollerTest {
 
     @Test
     void manyPagesCannotChooseMoreKeysThanANodeAccepts() {
-        CopyPoller poller = new CopyPoller(new NodeHttp(null, null, null));
+        CopyPoller poller = new CopyPoller(new NodeClient(null, null, null));
 
         for (int i = 0; i < 100; i++) {
             poller.choose(Key.utf8("k" + i));

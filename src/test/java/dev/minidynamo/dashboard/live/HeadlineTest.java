@@ -1,13 +1,13 @@
 package dev.minidynamo.dashboard.live;
 
-import static dev.minidynamo.dashboard.cluster.Condition.CUT_OFF;
-import static dev.minidynamo.dashboard.cluster.Condition.DOWN;
-import static dev.minidynamo.dashboard.cluster.Condition.PAUSED;
-import static dev.minidynamo.dashboard.cluster.Condition.UP;
-import static dev.minidynamo.dashboard.cluster.Snapshots.cut;
-import static dev.minidynamo.dashboard.cluster.Snapshots.healthy;
-import static dev.minidynamo.dashboard.cluster.Snapshots.hinted;
-import static dev.minidynamo.dashboard.cluster.Snapshots.snapshot;
+import static dev.minidynamo.dashboard.cluster.NodeCondition.CUT_OFF;
+import static dev.minidynamo.dashboard.cluster.NodeCondition.DOWN;
+import static dev.minidynamo.dashboard.cluster.NodeCondition.PAUSED;
+import static dev.minidynamo.dashboard.cluster.NodeCondition.UP;
+import static dev.minidynamo.dashboard.cluster.SampleSnapshots.cut;
+import static dev.minidynamo.dashboard.cluster.SampleSnapshots.healthy;
+import static dev.minidynamo.dashboard.cluster.SampleSnapshots.hinted;
+import static dev.minidynamo.dashboard.cluster.SampleSnapshots.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,11 +1,11 @@
 package dev.minidynamo.dashboard.live;
 
-import static dev.minidynamo.dashboard.cluster.Snapshots.NOW;
-import static dev.minidynamo.dashboard.cluster.Snapshots.cut;
-import static dev.minidynamo.dashboard.cluster.Snapshots.healthy;
-import static dev.minidynamo.dashboard.cluster.Snapshots.hinted;
-import static dev.minidynamo.dashboard.cluster.Snapshots.snapshot;
-import static dev.minidynamo.dashboard.cluster.Snapshots.told;
+import static dev.minidynamo.dashboard.cluster.SampleSnapshots.NOW;
+import static dev.minidynamo.dashboard.cluster.SampleSnapshots.cut;
+import static dev.minidynamo.dashboard.cluster.SampleSnapshots.healthy;
+import static dev.minidynamo.dashboard.cluster.SampleSnapshots.hinted;
+import static dev.minidynamo.dashboard.cluster.SampleSnapshots.snapshot;
+import static dev.minidynamo.dashboard.cluster.SampleSnapshots.told;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.Map;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.Condition;
+import dev.minidynamo.dashboard.cluster.NodeCondition;
 
 /** The sentence that sums up the health of a cluster, and the level that colours it. */
 class HealthSentenceTest {
@@ -27,14 +27,14 @@ class HealthSentenceTest {
 
     @Test
     void theHealthSentenceSaysWhatIsLostAndWhatMayStillBeLost() {
-        assertThat(sentence(hinted(37, Condition.UP, Condition.DOWN, Condition.UP)))
+        assertThat(sentence(hinted(37, NodeCondition.UP, NodeCondition.DOWN, NodeCondition.UP)))
                 .isEqualTo(
                         "2 of 3 nodes up · writes OK (W=2) · n2 down 12 s · 37 hints waiting · can"
                                 + " lose 0 more nodes");
-        assertThat(sentence(snapshot(Condition.UP, Condition.UP, Condition.UP)))
+        assertThat(sentence(snapshot(NodeCondition.UP, NodeCondition.UP, NodeCondition.UP)))
                 .isEqualTo(
                         "3 of 3 nodes up · writes OK (W=2) · no hints waiting · can lose 1 node");
-        assertThat(sentence(hinted(1, Condition.UP, Condition.DOWN, Condition.PAUSED)))
+        assertThat(sentence(hinted(1, NodeCondition.UP, NodeCondition.DOWN, NodeCondition.PAUSED)))
                 .isEqualTo(
                         "1 of 3 nodes up · writes refused (W=2) · reads refused (R=2) · n2 down 12"
                             + " s · n3 paused 12 s · 1 hint waiting · needs 1 more node to serve"
@@ -44,7 +44,7 @@ class HealthSentenceTest {
     @Test
     void theHealthSentenceSaysThroughWhichNodesWritesSucceed() {
         ClusterSnapshot split =
-                cut(snapshot(Condition.CUT_OFF, Condition.UP, Condition.UP), "n1-n2", "n1-n3");
+                cut(snapshot(NodeCondition.CUT_OFF, NodeCondition.UP, NodeCondition.UP), "n1-n2", "n1-n3");
         assertThat(sentence(split))
                 .startsWith(
                         "2 of 3 nodes up · writes only through n2 and n3 (W=2) · n1 cut off 12 s");
@@ -54,8 +54,8 @@ class HealthSentenceTest {
 
     @Test
     void theHealthSentenceCountsNoFullDiskForWrites() {
-        Condition up = Condition.UP;
-        Condition full = Condition.DISK_FULL;
+        NodeCondition up = NodeCondition.UP;
+        NodeCondition full = NodeCondition.DISK_FULL;
         assertThat(sentence(snapshot(up, up, full)))
                 .isEqualTo(
                         "2 of 3 nodes up · writes OK (W=2) · n3 disk full 12 s · no hints waiting ·"
@@ -65,13 +65,13 @@ class HealthSentenceTest {
                 .contains("writes refused (W=2) · n2 disk full")
                 .endsWith("needs 1 more node to serve all keys");
         assertThat(new HealthSentence(two).level()).isEqualTo("lost");
-        assertThat(LiveValues.of(two, Map.of())).containsEntry("n3.word", "disk full");
+        assertThat(LivePageTexts.of(two, Map.of())).containsEntry("n3.word", "disk full");
     }
 
     @Test
     void theHealthSentenceSpeaksOfTheKeyThatIsWorstOff() {
-        Condition up = Condition.UP;
-        Condition down = Condition.DOWN;
+        NodeCondition up = NodeCondition.UP;
+        NodeCondition down = NodeCondition.DOWN;
         assertThat(sentence(snapshot(up, up, up, up, up))).endsWith("can lose 2 nodes");
         assertThat(sentence(snapshot(up, up, up, down, down))).endsWith("can lose 0 more nodes");
 
@@ -103,7 +103,7 @@ class HealthSentenceTest {
         assertThat(sentence(moving)).endsWith("can lose 1 node until n4 has caught up");
         assertThat(new HealthSentence(moving).level()).isEqualTo("degraded");
 
-        ClusterSnapshot one = snapshot(Condition.UP, Condition.UP, Condition.DOWN, Condition.UP);
+        ClusterSnapshot one = snapshot(NodeCondition.UP, NodeCondition.UP, NodeCondition.DOWN, NodeCondition.UP);
         assertThat(sentence(told(one, "n4", waiting(one, 0, Ring.PARTITIONS - 1))))
                 .endsWith("can lose 0 more nodes until n4 has caught up");
     }
@@ -130,7 +130,7 @@ class HealthSentenceTest {
 
     @Test
     void theAnnouncementHoldsNothingThatChangesEverySecond() {
-        ClusterSnapshot early = hinted(37, Condition.UP, Condition.DOWN, Condition.UP);
+        ClusterSnapshot early = hinted(37, NodeCondition.UP, NodeCondition.DOWN, NodeCondition.UP);
         ClusterSnapshot later =
                 new ClusterSnapshot(NOW + 5_000, early.ring(), early.nodes(), early.links());
         assertThat(new HealthSentence(later).announcement())
@@ -140,7 +140,7 @@ class HealthSentenceTest {
 
     @Test
     void nodesOnAnotherRingAreNamedInTheSentence() {
-        ClusterSnapshot all = snapshot(Condition.UP, Condition.UP, Condition.UP);
+        ClusterSnapshot all = snapshot(NodeCondition.UP, NodeCondition.UP, NodeCondition.UP);
         ClusterSnapshot other =
                 told(all, "n3", Map.of("startedMillis", NOW - 1, "ringFingerprint", "abc"));
         assertThat(sentence(other))

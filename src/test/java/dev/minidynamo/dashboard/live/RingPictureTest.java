@@ -10,14 +10,14 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.stream.Stream;
-import dev.minidynamo.dashboard.cluster.Snapshots;
+import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 
 /** The ring as the page draws it. */
 class RingPictureTest {
 
     @Test
     void theCircleOfEachNodeIsAsLongAsItsPartOfTheRing() {
-        ClusterConfig config = Snapshots.cluster(3);
+        ClusterConfig config = SampleSnapshots.cluster(3);
         RingPicture ring = RingPicture.of(config, new Ring(config));
         double drawn = 0;
         for (RingPicture.Node node : ring.nodes()) {

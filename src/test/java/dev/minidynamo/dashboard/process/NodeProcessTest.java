@@ -33,7 +33,7 @@ class NodeProcessTest {
 
     private final List<String> lines = new CopyOnWriteArrayList<>();
     private final List<AgentEvent> events = new CopyOnWriteArrayList<>();
-    private final OperatingSystem system = new OperatingSystem();
+    private final ProcessOperations system = new ProcessOperations();
     private final NodeProcess node = process("echo hello; exec sleep 600");
 
     private NodeProcess process(String script) {
@@ -43,13 +43,13 @@ class NodeProcessTest {
                 surroundings(NodeProcess.LONGEST_PAUSE));
     }
 
-    private NodeProcess.Surroundings surroundings(Duration longestPause) {
+    private NodeProcess.Dependencies surroundings(Duration longestPause) {
         return surroundings(system, address -> true, longestPause);
     }
 
-    private NodeProcess.Surroundings surroundings(
-            OperatingSystem system, Predicate<String> answers, Duration longestPause) {
-        return new NodeProcess.Surroundings(
+    private NodeProcess.Dependencies surroundings(
+            ProcessOperations system, Predicate<String> answers, Duration longestPause) {
+        return new NodeProcess.Dependencies(
                 system, answers, longestPause, (id, line) -> lines.add(line), events::add);
     }
 
@@ -70,7 +70,7 @@ class NodeProcessTest {
 
     private ProcessHandle up() {
         node.start();
-        awaitState(node, NodeState.UP);
+        awaitState(node, ProcessState.UP);
         return handle(node);
     }
 
@@ -80,7 +80,7 @@ class NodeProcessTest {
         return ProcessHandle.of(pid).orElseThrow();
     }
 
-    private static void awaitState(NodeProcess process, NodeState state) {
+    private static void awaitState(NodeProcess process, ProcessState state) {
         await().atMost(SOON)
                 .pollInterval(Duration.ofMillis(20))
                 .until(() -> {
@@ -95,7 +95,7 @@ class NodeProcessTest {
         await().atMost(SOON).until(() -> lines.contains("hello"));
         assertThat(events)
                 .extracting(AgentEvent::state)
-                .containsExactly(NodeState.STARTING, NodeState.UP);
+                .containsExactly(ProcessState.STARTING, ProcessState.UP);
     }
 
     @Test
@@ -104,12 +104,12 @@ class NodeProcessTest {
 
         NodeProcessView view = node.act(Action.KILL);
 
-        assertThat(view.state()).isEqualTo(NodeState.KILLED);
+        assertThat(view.state()).isEqualTo(ProcessState.KILLED);
         assertThat(view.exitStatus()).isEqualTo(128 + 9);
         assertThat(view.pid()).isNull();
         assertThat(before.isAlive()).isFalse();
         node.tick();
-        assertThat(node.view().state()).isEqualTo(NodeState.KILLED);
+        assertThat(node.view().state()).isEqualTo(ProcessState.KILLED);
         assertThatThrownBy(() -> node.act(Action.KILL))
                 .isInstanceOf(ControlException.class)
                 .hasMessage("n1 is killed, so it cannot be killed.");
@@ -119,12 +119,12 @@ class NodeProcessTest {
     void aNodeThatHasLeftTheRingIsNotStartedAgain() {
         NodeProcess leaving = process("exit 0");
         leaving.start();
-        awaitState(leaving, NodeState.STOPPED);
+        awaitState(leaving, ProcessState.STOPPED);
         await().during(Duration.ofMillis(NodeProcess.FIRST_BACKOFF_MILLIS * 2))
                 .atMost(SOON)
                 .until(() -> {
                     leaving.tick();
-                    return leaving.view().state() == NodeState.STOPPED;
+                    return leaving.view().state() == ProcessState.STOPPED;
                 });
         assertThat(leaving.view().note()).isEqualTo("It has left the ring.");
     }
@@ -133,10 +133,10 @@ class NodeProcessTest {
     void pauseIsSigstopAndResumeLetsTheSameProcessRunOn() {
         ProcessHandle process = up();
 
-        assertThat(node.act(Action.PAUSE).state()).isEqualTo(NodeState.PAUSED);
+        assertThat(node.act(Action.PAUSE).state()).isEqualTo(ProcessState.PAUSED);
         assertThat(system.stopped(process.pid())).contains(true);
 
-        assertThat(node.act(Action.RESUME).state()).isEqualTo(NodeState.UP);
+        assertThat(node.act(Action.RESUME).state()).isEqualTo(ProcessState.UP);
         assertThat(system.stopped(process.pid())).contains(false);
         assertThat(handle(node).pid()).isEqualTo(process.pid());
         assertThatThrownBy(() -> node.act(Action.RESUME)).hasMessage("n1 is up, not paused.");
@@ -151,7 +151,7 @@ class NodeProcessTest {
         silent.start();
         silent.act(Action.PAUSE);
 
-        assertThat(silent.act(Action.RESUME).state()).isEqualTo(NodeState.STARTING);
+        assertThat(silent.act(Action.RESUME).state()).isEqualTo(ProcessState.STARTING);
         silent.stop();
     }
 
@@ -159,9 +159,9 @@ class NodeProcessTest {
     void aProcessThatSomebodyElseStoppedIsShownAsPaused() throws Exception {
         ProcessHandle process = up();
         system.signal("STOP", process.pid());
-        awaitState(node, NodeState.PAUSED);
+        awaitState(node, ProcessState.PAUSED);
         system.signal("CONT", process.pid());
-        awaitState(node, NodeState.UP);
+        awaitState(node, ProcessState.UP);
     }
 
     @Test
@@ -169,10 +169,10 @@ class NodeProcessTest {
         ProcessHandle before = up();
         node.act(Action.PAUSE);
 
-        assertThat(node.act(Action.RESTART).state()).isEqualTo(NodeState.STARTING);
+        assertThat(node.act(Action.RESTART).state()).isEqualTo(ProcessState.STARTING);
 
         assertThat(before.isAlive()).isFalse();
-        awaitState(node, NodeState.UP);
+        awaitState(node, ProcessState.UP);
         assertThat(handle(node).pid()).isNotEqualTo(before.pid());
     }
 
@@ -181,10 +181,10 @@ class NodeProcessTest {
         ProcessHandle before = up();
         before.destroyForcibly();
 
-        awaitState(node, NodeState.CRASHED);
+        awaitState(node, ProcessState.CRASHED);
         assertThat(node.view().note())
                 .isEqualTo("It ended by itself, exit status 137; it is started again.");
-        awaitState(node, NodeState.UP);
+        awaitState(node, ProcessState.UP);
         assertThat(node.view().restarts()).isEqualTo(1);
     }
 
@@ -197,10 +197,10 @@ class NodeProcessTest {
                 """;
         NodeProcess failing = process(script.formatted(folder));
         failing.start();
-        awaitState(failing, NodeState.UP);
+        awaitState(failing, ProcessState.UP);
         await().atMost(SOON).until(() -> lines.contains("first"));
         failing.act(Action.RESTART);
-        awaitState(failing, NodeState.CRASHED);
+        awaitState(failing, ProcessState.CRASHED);
         assertThat(failing.view().note())
                 .isEqualTo(
                         "It ended by itself, exit status 2: nodes.json is not JSON. It is started"
@@ -218,7 +218,7 @@ class NodeProcessTest {
                                 () -> List.of("/bin/sh", "-c", "exit 2")),
                         surroundings(system, address -> false, NodeProcess.LONGEST_PAUSE));
         refusing.start();
-        awaitState(refusing, NodeState.CRASHED);
+        awaitState(refusing, ProcessState.CRASHED);
         assertThat(refusing.view().exitStatus()).isEqualTo(2);
         assertThat(refusing.view().note())
                 .isEqualTo("It could not start. See its log for the reason.");
@@ -226,7 +226,7 @@ class NodeProcessTest {
                 .atMost(SOON)
                 .until(() -> {
                     refusing.tick();
-                    return refusing.view().state() == NodeState.CRASHED;
+                    return refusing.view().state() == ProcessState.CRASHED;
                 });
     }
 
@@ -238,18 +238,18 @@ class NodeProcessTest {
                                 new NodeId("n2"), "127.0.0.1:1", () -> List.of("sleep", "600")),
                         surroundings(Duration.ZERO));
         paused.start();
-        awaitState(paused, NodeState.UP);
+        awaitState(paused, ProcessState.UP);
         paused.act(Action.PAUSE);
-        awaitState(paused, NodeState.UP);
+        awaitState(paused, ProcessState.UP);
         paused.stop();
         assertThat(events)
                 .extracting(AgentEvent::state)
                 .containsExactly(
-                        NodeState.STARTING,
-                        NodeState.UP,
-                        NodeState.PAUSED,
-                        NodeState.UP,
-                        NodeState.STOPPED);
+                        ProcessState.STARTING,
+                        ProcessState.UP,
+                        ProcessState.PAUSED,
+                        ProcessState.UP,
+                        ProcessState.STOPPED);
     }
 
     /** Whoever stopped the process by a signal of his own lets it run on himself. */
@@ -259,19 +259,19 @@ class NodeProcessTest {
         Duration longest = Duration.ofMillis(500);
         NodeProcess stopped = new NodeProcess(patient(), surroundings(longest));
         stopped.start();
-        awaitState(stopped, NodeState.UP);
+        awaitState(stopped, ProcessState.UP);
         if (afterOneOfThePage) {
             stopped.act(Action.PAUSE);
             system.signal("CONT", handle(stopped).pid());
-            awaitState(stopped, NodeState.UP);
+            awaitState(stopped, ProcessState.UP);
         }
         system.signal("STOP", handle(stopped).pid());
-        awaitState(stopped, NodeState.PAUSED);
+        awaitState(stopped, ProcessState.PAUSED);
         await().during(longest.multipliedBy(2))
                 .atMost(SOON)
                 .until(() -> {
                     stopped.tick();
-                    return stopped.view().state() == NodeState.PAUSED;
+                    return stopped.view().state() == ProcessState.PAUSED;
                 });
         stopped.stop();
     }
@@ -279,8 +279,8 @@ class NodeProcessTest {
     /** As on Windows: to end a process is to kill it, and nothing can stop one for a while. */
     @Test
     void withoutSignalsANodeEndsAtTheEndOfItsInputAndCannotBePaused() {
-        OperatingSystem windows =
-                new OperatingSystem() {
+        ProcessOperations windows =
+                new ProcessOperations() {
                     @Override
                     Process spawn(List<String> command) throws IOException {
                         return new WindowsProcess(super.spawn(command));
@@ -296,14 +296,14 @@ class NodeProcessTest {
                         patient(),
                         surroundings(windows, address -> true, NodeProcess.LONGEST_PAUSE));
         process.start();
-        awaitState(process, NodeState.UP);
+        awaitState(process, ProcessState.UP);
         assertThat(process.view().pausable()).isFalse();
         assertThatThrownBy(() -> process.act(Action.PAUSE))
                 .hasMessage("n2 cannot be paused, because this system has no SIGSTOP.");
 
         process.stop();
 
-        assertThat(process.view().state()).isEqualTo(NodeState.STOPPED);
+        assertThat(process.view().state()).isEqualTo(ProcessState.STOPPED);
         assertThat(process.view().exitStatus()).as("ended in order").isZero();
     }
 
@@ -311,8 +311,8 @@ class NodeProcessTest {
     @Test
     void whereTheSystemDoesNotTellWhoIsStoppedTheSignalsAndTheAnswersDo() throws IOException {
         AtomicBoolean answers = new AtomicBoolean(true);
-        OperatingSystem silent =
-                new OperatingSystem() {
+        ProcessOperations silent =
+                new ProcessOperations() {
                     @Override
                     Optional<Boolean> stopped(long pid) {
                         return Optional.empty();
@@ -323,17 +323,17 @@ class NodeProcessTest {
                         patient(),
                         surroundings(silent, address -> answers.get(), NodeProcess.LONGEST_PAUSE));
         process.start();
-        awaitState(process, NodeState.UP);
+        awaitState(process, ProcessState.UP);
         answers.set(false);
-        assertThat(process.act(Action.PAUSE).state()).isEqualTo(NodeState.PAUSED);
+        assertThat(process.act(Action.PAUSE).state()).isEqualTo(ProcessState.PAUSED);
         process.tick();
-        assertThat(process.view().state()).isEqualTo(NodeState.PAUSED);
-        assertThat(process.act(Action.RESUME).state()).isEqualTo(NodeState.UP);
+        assertThat(process.view().state()).isEqualTo(ProcessState.PAUSED);
+        assertThat(process.act(Action.RESUME).state()).isEqualTo(ProcessState.UP);
 
         process.act(Action.PAUSE);
         system.signal("CONT", handle(process).pid()); // by somebody else
         answers.set(true);
-        awaitState(process, NodeState.UP);
+        awaitState(process, ProcessState.UP);
         process.stop();
     }
 
@@ -345,9 +345,9 @@ class NodeProcessTest {
                                 new NodeId("n2"), "127.0.0.1:1", () -> List.of("/no/such/program")),
                         surroundings(NodeProcess.LONGEST_PAUSE));
         missing.start();
-        awaitState(missing, NodeState.CRASHED);
+        awaitState(missing, ProcessState.CRASHED);
         missing.stop();
-        assertThat(missing.view().state()).isIn(NodeState.STOPPED, NodeState.CRASHED);
+        assertThat(missing.view().state()).isIn(ProcessState.STOPPED, ProcessState.CRASHED);
     }
 
     /** A process of which Java says what it says on Windows, where SIGTERM is SIGKILL. */

@@ -17,12 +17,12 @@ import com.github.tomakehurst.wiremock.client.WireMock;
 import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 
 import dev.minidynamo.ExternalProgram;
-import dev.minidynamo.client.NodeHttp;
-import dev.minidynamo.dashboard.cluster.ClusterWatch;
+import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.control.ControlService;
-import dev.minidynamo.dashboard.live.EventHub;
-import dev.minidynamo.dashboard.cluster.Timeline;
-import dev.minidynamo.dashboard.live.Traffic;
+import dev.minidynamo.dashboard.live.EventStreamHub;
+import dev.minidynamo.dashboard.cluster.EventTimeline;
+import dev.minidynamo.dashboard.live.TrafficGenerator;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.dashboard.process.NodeControl.Action;
@@ -43,7 +43,7 @@ class RemoteControlTest {
 
     private static final NodeId N1 = new NodeId("n1");
     private static final NodeId N2 = new NodeId("n2");
-    private static final NodeHttp HTTP = new NodeHttp("hush", null, null);
+    private static final NodeClient HTTP = new NodeClient("hush", null, null);
     private static final String UP =
             "{\"id\":\"n1\",\"state\":\"UP\",\"pid\":4711,\"sinceMillis\":5,\"exitStatus\":null,\"restarts\":2,\"note\":\"\"}";
 
@@ -69,10 +69,10 @@ class RemoteControlTest {
         return "127.0.0.1:" + server.port();
     }
 
-    private RemoteNode node(@Nullable String agent) {
-        return new RemoteNode(
+    private RemoteNodeControl node(@Nullable String agent) {
+        return new RemoteNodeControl(
                 new ClusterConfig.Member(N1, address(), "", agent),
-                new NodeHttp("hush", null, null),
+                new NodeClient("hush", null, null),
                 event -> {});
     }
 
@@ -85,26 +85,26 @@ class RemoteControlTest {
         return new ClusterConfig("c", members, 1, 1, 1, 1);
     }
 
-    private ControlService control(Fleet fleet) {
-        ClusterWatch watch = new ClusterWatch(cluster(), fleet, HTTP);
-        Timeline timeline = new Timeline(fleet);
-        EventHub hub = new EventHub(watch, timeline, fleet, new Traffic(watch, HTTP, fleet));
+    private ControlService control(ProcessSupervisor fleet) {
+        ClusterPoller watch = new ClusterPoller(cluster(), fleet, HTTP);
+        EventTimeline timeline = new EventTimeline(fleet);
+        EventStreamHub hub = new EventStreamHub(watch, timeline, fleet, new TrafficGenerator(watch, HTTP, fleet));
         return new ControlService(fleet, HTTP, hub, watch, timeline);
     }
 
     private ControlService control() {
-        return control(Fleet.ofAgents(cluster(), HTTP));
+        return control(ProcessSupervisor.ofAgents(cluster(), HTTP));
     }
 
     @Test
     void theStateIsWhatTheAgentSays() {
         server.stubFor(get("/agent/nodes/n1").willReturn(okJson(UP)));
-        RemoteNode node = node(address());
+        RemoteNodeControl node = node(address());
 
         node.tick();
 
         NodeProcessView view = node.view();
-        assertThat(view.state()).isEqualTo(NodeState.UP);
+        assertThat(view.state()).isEqualTo(ProcessState.UP);
         assertThat(view.pid()).isEqualTo(4711);
         assertThat(view.restarts()).isEqualTo(2);
         assertThat(view.controllable()).isTrue();
@@ -115,7 +115,7 @@ class RemoteControlTest {
     void anAgentWhoseSystemCannotPauseSaysSo() {
         String onWindows = UP.replace("\"note\"", "\"pausable\":false,\"note\"");
         server.stubFor(get("/agent/nodes/n1").willReturn(okJson(onWindows)));
-        RemoteNode node = node(address());
+        RemoteNodeControl node = node(address());
 
         node.tick();
 
@@ -125,7 +125,7 @@ class RemoteControlTest {
     @Test
     void anAnswerThatStopsInItsMiddleHoldsNobody() {
         server.stubFor(get("/slow").willReturn(okJson(UP).withChunkedDribbleDelay(2, 60_000)));
-        NodeHttp http = new NodeHttp(null, null, null);
+        NodeClient http = new NodeClient(null, null, null);
         Duration limit = Duration.ofMillis(500);
 
         assertThatThrownBy(() -> http.send("GET", address(), "/slow", null, limit))
@@ -137,7 +137,7 @@ class RemoteControlTest {
     void anActionGoesToTheAgentWithTheSecret() {
         server.stubFor(post("/agent/nodes/n1/kill").willReturn(okJson(UP.replace("UP", "KILLED"))));
 
-        assertThat(node(address()).act(Action.KILL).state()).isEqualTo(NodeState.KILLED);
+        assertThat(node(address()).act(Action.KILL).state()).isEqualTo(ProcessState.KILLED);
 
         server.verify(
                 postRequestedFor(urlEqualTo("/agent/nodes/n1/kill"))
@@ -161,11 +161,11 @@ class RemoteControlTest {
     @Test
     void aSilentAgentDoesNotMakeItsNodeCountAsDead() {
         server.stubFor(get("/health").willReturn(WireMock.ok("ok")));
-        RemoteNode node = node("127.0.0.1:1");
+        RemoteNodeControl node = node("127.0.0.1:1");
 
         node.tick();
 
-        assertThat(node.view().state()).isEqualTo(NodeState.UP);
+        assertThat(node.view().state()).isEqualTo(ProcessState.UP);
         assertThat(node.view().note()).isEqualTo("The agent of n1 at 127.0.0.1:1 does not answer.");
         assertThat(node.view().controllable()).isFalse();
         assertThatThrownBy(() -> node.act(Action.KILL))
@@ -174,9 +174,9 @@ class RemoteControlTest {
 
     @Test
     void aNodeWithoutAnAgentCannotBeSteered() {
-        RemoteNode node = node(null);
+        RemoteNodeControl node = node(null);
         node.tick();
-        assertThat(node.view().state()).isEqualTo(NodeState.UNKNOWN);
+        assertThat(node.view().state()).isEqualTo(ProcessState.UNKNOWN);
         assertThatThrownBy(() -> node.act(Action.PAUSE))
                 .hasMessage("nodes.json has no agent for n1, so the dashboard cannot control it.");
     }
@@ -185,7 +185,7 @@ class RemoteControlTest {
     void aCutLinkIsARuleAtBothEndsAndCountsIfOneEndTookIt() {
         server.stubFor(post("/admin/links").willReturn(aResponse().withStatus(204)));
 
-        control().disturb(new LinkFault(N1, N2, true, 0, 0, 30));
+        control().disturb(new LinkFaultRequest(N1, N2, true, 0, 0, 30));
 
         server.verify(
                 postRequestedFor(urlEqualTo("/admin/links"))
@@ -208,7 +208,7 @@ class RemoteControlTest {
 
         List<LaunchPlan> n2 =
                 List.of(new LaunchPlan(N2, "127.0.0.1:1", () -> List.of("sleep", "60")));
-        try (Fleet fleet = Fleet.ofProcesses(cluster(), n2, HTTP, (node, line) -> {}, null)) {
+        try (ProcessSupervisor fleet = ProcessSupervisor.ofProcesses(cluster(), n2, HTTP, (node, line) -> {}, null)) {
             fleet.follow(cluster());
             fleet.start();
 
@@ -220,20 +220,20 @@ class RemoteControlTest {
     @Test
     void aNodeWithoutFaultInjectionSaysSo() {
         server.stubFor(post("/admin/links").willReturn(aResponse().withStatus(404)));
-        assertThatThrownBy(() -> control().disturb(new LinkFault(N1, N2, true, 0, 0, 30)))
+        assertThatThrownBy(() -> control().disturb(new LinkFaultRequest(N1, N2, true, 0, 0, 30)))
                 .hasMessage("n1 was started without fault injection. n2 did not answer.");
     }
 
     @Test
     void aRuleOutsideItsLimitsIsRefusedWithThem() {
-        assertThatThrownBy(() -> new LinkFault(N1, N2, true, 0, 0, 0))
+        assertThatThrownBy(() -> new LinkFaultRequest(N1, N2, true, 0, 0, 0))
                 .hasMessage("seconds is 0; it must be 1 to 600.");
-        assertThatThrownBy(() -> new LinkFault(N1, N2, true, 10, 101, 5))
+        assertThatThrownBy(() -> new LinkFaultRequest(N1, N2, true, 10, 101, 5))
                 .hasMessage("lossPercent is 101; it must be 0 to 100.");
-        assertThatThrownBy(() -> new LinkFault(N1, N1, true, 0, 0, 5))
+        assertThatThrownBy(() -> new LinkFaultRequest(N1, N1, true, 0, 0, 5))
                 .hasMessage("a and b must be two different nodes.");
         NodeId n9 = new NodeId("n9");
-        assertThatThrownBy(() -> control().disturb(new LinkFault(N1, n9, true, 0, 0, 5)))
+        assertThatThrownBy(() -> control().disturb(new LinkFaultRequest(N1, n9, true, 0, 0, 5)))
                 .isInstanceOf(NoSuchElementException.class)
                 .hasMessage("There is no node n9.");
     }

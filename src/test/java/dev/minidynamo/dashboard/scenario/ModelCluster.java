@@ -3,14 +3,14 @@ package dev.minidynamo.dashboard.scenario;
 import dev.minidynamo.client.KeyLookup;
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.dashboard.cluster.Reports;
+import dev.minidynamo.dashboard.cluster.SampleReports;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.dashboard.process.NodeControl;
 import dev.minidynamo.dashboard.process.NodeControl.Action;
 import dev.minidynamo.dashboard.process.NodeProcessView;
-import dev.minidynamo.dashboard.process.NodeState;
+import dev.minidynamo.dashboard.process.ProcessState;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +26,7 @@ import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 
 /** A model of a cluster of three nodes, in which all but a write happens at once. */
-final class ModelCluster extends Cluster {
+final class ModelCluster extends ScenarioDriver {
 
     /** What a store may do wrong; each must make one scenario fail. */
     enum Bug {
@@ -164,7 +164,7 @@ final class ModelCluster extends Cluster {
             @Override
             public NodeProcessView view() {
                 synchronized (ModelCluster.this) {
-                    NodeState state = reachable(id) ? NodeState.UP : NodeState.KILLED;
+                    ProcessState state = reachable(id) ? ProcessState.UP : ProcessState.KILLED;
                     return new NodeProcessView(id(), id, state, null, 0, null, 0, "", true);
                 }
             }
@@ -341,14 +341,14 @@ final class ModelCluster extends Cluster {
         for (String node : nodes()) {
             reports.put(
                     node,
-                    Reports.with(
+                    SampleReports.with(
                             Map.of(
                                     "hints",
                                     Map.of("targets", node.equals("n1") ? targets : List.of()),
                                     "antiEntropy",
                                     Map.of(
                                             "totalPulled",
-                                            bug == Bug.PULLS_ALL_THE_SAME ? Keys.OF_ONE_NODE : 0,
+                                            bug == Bug.PULLS_ALL_THE_SAME ? KeyBatch.OF_ONE_NODE : 0,
                                             "peers",
                                             List.of(Map.of("rounds", rounds, "differing", 0))),
                                     "peers",

@@ -138,7 +138,7 @@ class NodesFileTest {
         String json = text.replace("N1", N1).replace("N2", N2);
         String full = sentence.replace("ADDRESS", ADDRESS).replace("FIELDS", FIELDS);
         assertThatThrownBy(() -> read(json))
-                .isInstanceOf(StartRefused.class)
+                .isInstanceOf(CommandException.class)
                 .hasMessage(folder.resolve("nodes.json") + ": " + full);
     }
 
@@ -154,7 +154,7 @@ class NodesFileTest {
             })
     void brokenJsonIsLocatedAndExplainedInPlainWords(String text, String where) {
         assertThatThrownBy(() -> read(text))
-                .isInstanceOf(StartRefused.class)
+                .isInstanceOf(CommandException.class)
                 .hasMessage(
                         folder.resolve("nodes.json")
                                 + ": invalid JSON at "

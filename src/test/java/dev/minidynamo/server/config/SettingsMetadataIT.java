@@ -21,7 +21,7 @@ class SettingsMetadataIT {
             JsonNode properties = JsonMapper.shared().readTree(file).path("properties");
             int settings =
                     Settings.class.getRecordComponents().length
-                            + NodesFile.Facts.class.getRecordComponents().length;
+                            + NodesFile.Fields.class.getRecordComponents().length;
             assertThat(properties).hasSize(settings);
             assertThat(properties)
                     .allSatisfy(property ->

@@ -3,9 +3,9 @@ package dev.minidynamo.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.cli.launch.Failures;
+import dev.minidynamo.cli.launch.FailureReporter;
 import dev.minidynamo.store.storage.wal.SyncMode;
 
 import org.junit.jupiter.api.Test;
@@ -53,7 +53,7 @@ class SettingsTest {
         assertThat(settings.listenOr("h:9002")).isEqualTo(new HostPort("h", 9002));
         assertThat(settings.dataOf(N1)).isEqualTo(Path.of("data/n1"));
         assertThat(settings.sync()).isEqualTo(SyncMode.ALWAYS);
-        assertThat(settings.mode()).isEqualTo(Mode.SLOPPY);
+        assertThat(settings.mode()).isEqualTo(QuorumMode.SLOPPY);
         assertThat(settings.ae()).isTrue();
         assertThat(settings.aeMax()).isEqualTo(20_000);
         assertThat(settings.hints()).isTrue();
@@ -82,7 +82,7 @@ class SettingsTest {
         assertThat(settings.aeInterval()).isEqualTo(Duration.ofSeconds(2));
         assertThat(settings.aeMax()).isEqualTo(17);
         assertThat(settings.sync()).isEqualTo(new SyncMode.Interval(100));
-        assertThat(settings.mode()).isEqualTo(Mode.STRICT);
+        assertThat(settings.mode()).isEqualTo(QuorumMode.STRICT);
         assertThat(settings.hints()).isFalse();
         assertThat(settings.faultInjection()).isTrue();
     }
@@ -191,7 +191,7 @@ class SettingsTest {
             })
     void anUnknownSettingIsRefusedWithTheNearest(String name, String hint) {
         StandardEnvironment environment = environment(Map.of(), Map.of(name, "x"));
-        assertThatThrownBy(() -> UnknownSettings.refuse(environment))
+        assertThatThrownBy(() -> UnknownSettingsCheck.refuse(environment))
                 .hasMessage("unknown setting " + name + "; " + hint);
     }
 
@@ -212,11 +212,11 @@ class SettingsTest {
                 "PATH"
             })
     void everySpellingOfASettingIsTakenAndSoIsWhatIsNotOurs(String name) {
-        UnknownSettings.refuse(environment(Map.of(), Map.of(name, "x")));
+        UnknownSettingsCheck.refuse(environment(Map.of(), Map.of(name, "x")));
     }
 
     private static String sentenceOf(Throwable failure) {
-        StartRefused refused = Failures.expected(failure);
+        CommandException refused = FailureReporter.expected(failure);
         assertThat(refused).isNotNull();
         assertThat(refused.exitStatus()).isEqualTo(2);
         return refused.sentence();

@@ -10,7 +10,7 @@ import static org.mockito.Mockito.mock;
 import dev.minidynamo.client.CopiesReport;
 import dev.minidynamo.client.CopiesReport.KeyState;
 import dev.minidynamo.client.HintPage;
-import dev.minidynamo.client.Json;
+import dev.minidynamo.client.JsonMapping;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
@@ -20,9 +20,9 @@ import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
-import dev.minidynamo.server.http.OnLoop;
+import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.storage.wal.LogLayout;
@@ -39,9 +39,9 @@ import java.util.stream.Stream;
 /** What a simulated node reports about itself. Its peers are down, so nothing repairs it. */
 class CopiesReaderTest {
 
-    private static final NodeId N2 = Shape.id(1);
+    private static final NodeId N2 = ClusterSpec.id(1);
 
-    private final SimScript script = new SimScript(3, 3, 2, 2, Shape.Comparison.ALWAYS);
+    private final SimScript script = new SimScript(3, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
     private CopiesReader reader;
 
     @BeforeEach
@@ -84,7 +84,7 @@ class CopiesReaderTest {
     private CopiesReport report(String... keys) {
         CopiesReport report =
                 await(done -> reader.report(Stream.of(keys).map(Key::utf8).toList(), done));
-        return Json.MAPPER.readValue(Json.MAPPER.writeValueAsString(report), CopiesReport.class);
+        return JsonMapping.MAPPER.readValue(JsonMapping.MAPPER.writeValueAsString(report), CopiesReport.class);
     }
 
     private static String name(byte[] key) {
@@ -203,7 +203,7 @@ class CopiesReaderTest {
     void onlyAFewReadsWaitForADiskThatHangs() {
         Scheduler atOnce = mock(Scheduler.class, CALLS_REAL_METHODS);
         doAnswer(call -> atOnce.attempt(call.getArgument(0))).when(atOnce).execute(any());
-        CopiesController controller = new CopiesController(new OnLoop(atOnce, 1), node());
+        CopiesController controller = new CopiesController(new EventLoopCaller(atOnce, 1), node());
         CopiesReport.Query query = new CopiesReport.Query(List.of());
 
         for (int i = 0; i < CopiesController.MAX_READS; i++) {

@@ -22,13 +22,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import dev.minidynamo.server.OneNodeTest;
+import dev.minidynamo.server.AbstractOneNodeTest;
 
 /**
  * The event loop waits for no socket and no lock while it serves odd, slow and silent clients.
  * Java's flight recorder notes each time that a thread waits.
  */
-class EventLoopNeverWaitsTest extends OneNodeTest {
+class EventLoopNeverWaitsTest extends AbstractOneNodeTest {
 
     /**
      * Threads share short locks, as for the queue of the loop. On a busy machine, the owner of such

@@ -3,7 +3,7 @@ package dev.minidynamo.server.gate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.server.http.ApiOptions;
 
@@ -47,7 +47,7 @@ class NodeGateTest {
                 new ApiOptions(
                         ApiOptions.Bounds.ofValues(100),
                         ApiOptions.Times.DEFAULT,
-                        Mode.SLOPPY,
+                        QuorumMode.SLOPPY,
                         new ApiOptions.Access(secrets, apiToken, Set.of("proxied.example"))));
     }
 

@@ -3,7 +3,7 @@ package dev.minidynamo.server.gate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.server.http.ApiOptions;
 
 import org.jspecify.annotations.Nullable;
@@ -37,7 +37,7 @@ class OverloadTest {
         ApiOptions.Bounds bounds =
                 new ApiOptions.Bounds(1 << 20, OPERATIONS, BODY_BYTES, CONNECTIONS);
         ApiOptions.Times times = new ApiOptions.Times(2_000, HEAD_MILLIS, 60_000, 0);
-        node = TestNode.alone(new ApiOptions(bounds, times, Mode.SLOPPY, TestNode.OPEN));
+        node = TestNode.alone(new ApiOptions(bounds, times, QuorumMode.SLOPPY, TestNode.OPEN));
     }
 
     @AfterEach

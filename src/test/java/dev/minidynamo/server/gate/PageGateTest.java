@@ -3,11 +3,11 @@ package dev.minidynamo.server.gate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.minidynamo.dashboard.PageHeaders;
+import dev.minidynamo.dashboard.SecurityHeadersFilter;
 
 import dev.minidynamo.server.http.RawHttp;
 import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.dashboard.process.ControlGuard;
+import dev.minidynamo.dashboard.process.ControlAccessFilter;
 
 import jakarta.servlet.http.HttpServletRequest;
 
@@ -54,7 +54,7 @@ class PageGateTest {
 
     @Profile("page-gate")
     @RestController
-    @Import({PageServer.class, PageHeaders.class})
+    @Import({PageServerConfiguration.class, SecurityHeadersFilter.class})
     @ImportAutoConfiguration({
         JettyServletWebServerAutoConfiguration.class,
         DispatcherServletAutoConfiguration.class,
@@ -65,8 +65,8 @@ class PageGateTest {
     static class Dashboard {
 
         @Bean
-        static ControlGuard guard() {
-            return new ControlGuard(ControlGuard.Guarded.OPEN_DASHBOARD, List.of(), Set.of());
+        static ControlAccessFilter guard() {
+            return new ControlAccessFilter(ControlAccessFilter.Guarded.OPEN_DASHBOARD, List.of(), Set.of());
         }
 
         @RequestMapping({"/kv", "/kv/**"})

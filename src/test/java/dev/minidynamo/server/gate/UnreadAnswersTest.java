@@ -3,7 +3,7 @@ package dev.minidynamo.server.gate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.server.http.ApiOptions;
 
 import org.junit.jupiter.api.AfterEach;
@@ -27,7 +27,7 @@ class UnreadAnswersTest {
                     new ApiOptions(
                             new ApiOptions.Bounds(VALUE_BYTES, 512, 4 * VALUE_BYTES, 1_000),
                             TIMES,
-                            Mode.SLOPPY,
+                            QuorumMode.SLOPPY,
                             TestNode.OPEN));
     private final List<RawHttp.Kept> held = new ArrayList<>();
 

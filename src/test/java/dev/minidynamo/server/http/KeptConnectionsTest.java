@@ -3,7 +3,7 @@ package dev.minidynamo.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.protocol.Reply;
 
 
@@ -34,7 +34,7 @@ class KeptConnectionsTest {
     void start() {
         ApiOptions.Bounds bounds = new ApiOptions.Bounds(1 << 20, OPERATIONS, 2 << 20, 1_000);
         ApiOptions.Times times = new ApiOptions.Times(2_000, 20_000, BODY_MILLIS, 0);
-        node = TestNode.alone(new ApiOptions(bounds, times, Mode.SLOPPY, TestNode.OPEN));
+        node = TestNode.alone(new ApiOptions(bounds, times, QuorumMode.SLOPPY, TestNode.OPEN));
     }
 
     @AfterEach
@@ -265,7 +265,7 @@ class KeptConnectionsTest {
                         return silent.ended();
                     });
             assertThat(resting.ended()).isFalse();
-            node.advance(Duration.ofMillis(Connections.REST_MILLIS));
+            node.advance(Duration.ofMillis(ConnectionLimiter.REST_MILLIS));
             await().until(resting::ended);
         }
     }

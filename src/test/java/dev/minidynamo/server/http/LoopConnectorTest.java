@@ -6,10 +6,10 @@ import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.util.Random;
-import dev.minidynamo.server.OneNodeTest;
+import dev.minidynamo.server.AbstractOneNodeTest;
 
 /** Connections for which the event loop waits. */
-class LoopConnectorTest extends OneNodeTest {
+class LoopConnectorTest extends AbstractOneNodeTest {
 
     private static final String GET = "GET %s HTTP/1.1\r\nHost: localhost\r\n\r\n";
     private static final int REQUESTS = 20;

@@ -9,11 +9,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import dev.minidynamo.server.OneNodeTest;
+import dev.minidynamo.server.AbstractOneNodeTest;
 import dev.minidynamo.server.http.RawHttp;
 
 /** What a node answers when a person opens one of its addresses in a browser. */
-class BrowserAnswersTest extends OneNodeTest {
+class BrowserAnswersTest extends AbstractOneNodeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/kv/page", "/kv/page?r=1", "/kv?key=page"})

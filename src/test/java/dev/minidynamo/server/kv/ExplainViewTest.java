@@ -2,12 +2,12 @@ package dev.minidynamo.server.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.client.Explained;
-import dev.minidynamo.client.Json;
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.client.ExplainResponse;
+import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.ReadOutcome;
-import dev.minidynamo.store.coordinator.Rounds;
+import dev.minidynamo.store.coordinator.RoundsReport;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
@@ -35,16 +35,16 @@ class ExplainViewTest {
     private static final ExplainView VIEW = new ExplainView(new Ring(CLUSTER));
 
     /** A read that found two values of this length. */
-    private static Explained two(int bytes) {
+    private static ExplainResponse two(int bytes) {
         Version version = new Version(1, new NodeId("n1"), 1);
         Cell.Live value = new Cell.Live(version, new byte[bytes], "text/plain", Cell.NEVER);
         Siblings held = new Siblings(Siblings.NOTHING, List.of(), List.of(value, value));
-        Rounds rounds = new Rounds(false, Rounds.Round.NONE, Rounds.Round.NONE);
+        RoundsReport rounds = new RoundsReport(false, RoundsReport.Round.NONE, RoundsReport.Round.NONE);
         KeyRequest asked =
                 new KeyRequest(
-                        KeyRequest.What.GET,
+                        KeyRequest.Kind.GET,
                         Key.utf8("cart/a"),
-                        new OperationOptions(1, Mode.SLOPPY, 1_000),
+                        new OperationOptions(1, QuorumMode.SLOPPY, 1_000),
                         true,
                         "",
                         0,
@@ -63,7 +63,7 @@ class ExplainViewTest {
     @Test
     void ofLongValuesOnlyTheLengthIsTold() {
         assertThat(two(40_000).valueBytes()).isEqualTo(80_000);
-        assertThat(Json.MAPPER.writeValueAsString(two(40_000)))
+        assertThat(JsonMapping.MAPPER.writeValueAsString(two(40_000)))
                 .doesNotContain("siblings", "context", "valueBase64");
     }
 }

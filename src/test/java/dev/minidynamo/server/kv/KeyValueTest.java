@@ -21,11 +21,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
-import dev.minidynamo.server.OneNodeTest;
+import dev.minidynamo.server.AbstractOneNodeTest;
 import dev.minidynamo.server.http.RawHttp;
 
 /** {@code /kv} over a raw socket: what is sent is what is stored. */
-class KeyValueTest extends OneNodeTest {
+class KeyValueTest extends AbstractOneNodeTest {
 
     @AfterEach
     void reset() {

@@ -14,7 +14,7 @@ class LastModifiedTest {
     private static int statusFor(String condition, long dateMillis, long writtenMillis) {
         HttpFields headers =
                 HttpFields.build().add(condition, DateGenerator.formatDate(dateMillis));
-        return Conditions.statusOfRead(headers, "\"etag\"", writtenMillis);
+        return ConditionalRequests.statusOfRead(headers, "\"etag\"", writtenMillis);
     }
 
     @Test
@@ -22,7 +22,7 @@ class LastModifiedTest {
         for (long first = 10_000; first < 11_000; first += 100) {
             for (long second = first; second < 13_000; second += 100) {
                 for (long read = first; read < second + CLOCKS_DIFFER_BY_MILLIS; read += 100) {
-                    long date = Conditions.lastModifiedMillis(first, read);
+                    long date = ConditionalRequests.lastModifiedMillis(first, read);
                     assertThat(statusFor("If-Modified-Since", date, second))
                             .as("written at %d and %d, read at %d", first, second, read)
                             .isEqualTo(200);
@@ -34,7 +34,7 @@ class LastModifiedTest {
     @Test
     void theSameValueIsNotSentAgainOnceItsDateIsSettled() {
         for (long read = 10_300; read < 14_000; read += 100) {
-            long date = Conditions.lastModifiedMillis(10_300, read);
+            long date = ConditionalRequests.lastModifiedMillis(10_300, read);
             assertThat(date).isLessThanOrEqualTo(read);
             assertThat(statusFor("If-Modified-Since", date, 10_300))
                     .isEqualTo(read < 12_000 ? 200 : 304);
@@ -44,6 +44,6 @@ class LastModifiedTest {
 
     @Test
     void aValueFromTheFutureHasNoDateInTheFuture() {
-        assertThat(Conditions.lastModifiedMillis(90_500, 10_300)).isEqualTo(10_000);
+        assertThat(ConditionalRequests.lastModifiedMillis(90_500, 10_300)).isEqualTo(10_000);
     }
 }

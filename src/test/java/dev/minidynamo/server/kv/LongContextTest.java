@@ -20,10 +20,10 @@ import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import dev.minidynamo.server.OneNodeTest;
+import dev.minidynamo.server.AbstractOneNodeTest;
 
 /** Each write without a read may add an entry to a cart's context until the cart is quiet. */
-class LongContextTest extends OneNodeTest {
+class LongContextTest extends AbstractOneNodeTest {
 
     @ParameterizedTest
     @ValueSource(ints = {100, 1_100})

@@ -16,7 +16,7 @@ import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.BatchAnswer;
 import dev.minidynamo.store.protocol.BatchCodec;
-import dev.minidynamo.store.protocol.DataMark;
+import dev.minidynamo.store.protocol.DataWatermark;
 import dev.minidynamo.store.protocol.MalformedMessageException;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Failure;
@@ -86,7 +86,7 @@ class HttpTransportTest {
             for (RequestBatch.Item item : batch.items()) {
                 long wallMillis =
                         item.request() instanceof Request.Ping ping ? ping.wallMillis() : 0;
-                replies.add(new Reply.Pong(wallMillis, true, -1, DataMark.NONE));
+                replies.add(new Reply.Pong(wallMillis, true, -1, DataWatermark.NONE));
             }
             return BatchCodec.encode(
                     new BatchAnswer.Replies(TransportFixture.identity(N2).header(), replies),
@@ -125,7 +125,7 @@ class HttpTransportTest {
             replies.add(node.send(N2, new Request.Ping(i), Priority.CLIENT, 10_000));
         }
         for (int i = 0; i < 1_000; i++) {
-            assertThat(first(replies.get(i))).isEqualTo(new Reply.Pong(i, true, -1, DataMark.NONE));
+            assertThat(first(replies.get(i))).isEqualTo(new Reply.Pong(i, true, -1, DataWatermark.NONE));
         }
     }
 

@@ -3,12 +3,12 @@ package dev.minidynamo.server.replication;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.BatchHeader;
-import dev.minidynamo.store.protocol.DataMark;
+import dev.minidynamo.store.protocol.DataWatermark;
 import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport.Priority;
-import dev.minidynamo.store.protocol.WireIdentity;
+import dev.minidynamo.store.protocol.BatchHeaderSource;
 
 import org.jspecify.annotations.Nullable;
 
@@ -45,12 +45,12 @@ final class TransportFixture implements AutoCloseable {
         transport.connect(new ClusterConfig("test", members, 8, 1, 1, 1), identity(N1), faults);
     }
 
-    static WireIdentity identity(NodeId self) {
-        return new WireIdentity() {
+    static BatchHeaderSource identity(NodeId self) {
+        return new BatchHeaderSource() {
             @Override
             public BatchHeader header() {
                 return new BatchHeader(
-                        self, FINGERPRINT, 7, System.currentTimeMillis(), DataMark.NONE);
+                        self, FINGERPRINT, 7, System.currentTimeMillis(), DataWatermark.NONE);
             }
 
             @Override

@@ -195,21 +195,21 @@ class FileDiskTest {
                 List.of(
                         "No space left on device",
                         "Disk quota exceeded",
-                        "kv/0000000001.seg: " + FullDisk.words(28))) {
-            assertThat(FullDisk.translated(new IOException(words), directory))
+                        "kv/0000000001.seg: " + DiskFullDetector.words(28))) {
+            assertThat(DiskFullDetector.translated(new IOException(words), directory))
                     .isInstanceOf(DiskFullException.class);
         }
         IOException broken = new IOException("Input/output error");
-        assertThat(FullDisk.translated(broken, directory)).isSameAs(broken);
+        assertThat(DiskFullDetector.translated(broken, directory)).isSameAs(broken);
     }
 
     @Test
     @DisplayName("P10: a sync counts as a full disk only if the system says so, as NFS does")
     void onlyTheWordsCountAtASync() {
-        assertThat(FullDisk.translatedAtSync(new IOException(FullDisk.words(122))))
+        assertThat(DiskFullDetector.translatedAtSync(new IOException(DiskFullDetector.words(122))))
                 .isInstanceOf(DiskFullException.class);
         IOException broken = new IOException("Input/output error");
-        assertThat(FullDisk.translatedAtSync(broken)).isSameAs(broken);
+        assertThat(DiskFullDetector.translatedAtSync(broken)).isSameAs(broken);
     }
 
     @Test
@@ -217,8 +217,8 @@ class FileDiskTest {
         // The words are in the system's language. Linux gives them for a write to this device.
         Path full = Path.of("/dev/full");
         assumeTrue(Files.exists(full));
-        assertThatThrownBy(() -> Files.write(full, new byte[1])).hasMessage(FullDisk.words(28));
-        assertThat(List.of(FullDisk.words(28), FullDisk.words(122), FullDisk.words(5)))
+        assertThatThrownBy(() -> Files.write(full, new byte[1])).hasMessage(DiskFullDetector.words(28));
+        assertThat(List.of(DiskFullDetector.words(28), DiskFullDetector.words(122), DiskFullDetector.words(5)))
                 .doesNotHaveDuplicates();
     }
 

@@ -3,17 +3,17 @@ package dev.minidynamo.simulation.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.store.coordinator.ListOutcome;
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.ReadOutcome;
-import dev.minidynamo.store.coordinator.Value;
+import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimClock;
 import dev.minidynamo.teaching.simulator.SimNode;
 
@@ -39,10 +39,10 @@ class ClocksSetBackTest {
     /** Every node takes writes, and all read what was written last. */
     private static void isWritableEverywhere(SimScript script, Key key) {
         for (int at = 0; at < script.cluster.nodes.size(); at++) {
-            for (Mode mode : Mode.values()) {
+            for (QuorumMode mode : QuorumMode.values()) {
                 Version last = written(script.put(at, key, 2, mode));
                 for (int reader = 0; reader < script.cluster.nodes.size(); reader++) {
-                    assertThat(script.get(reader, key, 2, Mode.STRICT))
+                    assertThat(script.get(reader, key, 2, QuorumMode.STRICT))
                             .isInstanceOfSatisfying(
                                     ReadOutcome.Value.class,
                                     value -> assertThat(value.cell().version()).isEqualTo(last));
@@ -62,15 +62,15 @@ class ClocksSetBackTest {
         SimScript script = SimScript.withClocksAhead(3, 3, 2, 2, aheadMillis);
         script.cluster.nodes.forEach(SimNode::boot);
         script.run(6_000);
-        written(script.put(0, Shape.key(0), 2, Mode.SLOPPY));
+        written(script.put(0, ClusterSpec.key(0), 2, QuorumMode.SLOPPY));
         for (int restart = 0; restart < 2; restart++) {
             script.cluster.nodes.forEach(node -> node.endFor(SimNode.End.KILL, 100));
             if (restart == 0) {
                 setRight(script, aheadMillis);
             }
             script.run(3_000);
-            isWritableEverywhere(script, Shape.key(0));
-            isWritableEverywhere(script, Shape.key(1));
+            isWritableEverywhere(script, ClusterSpec.key(0));
+            isWritableEverywhere(script, ClusterSpec.key(1));
         }
     }
 
@@ -80,12 +80,12 @@ class ClocksSetBackTest {
         SimScript script = SimScript.withClocksAhead(3, 3, 2, 2, TEN_MINUTES);
         script.cluster.nodes.forEach(SimNode::boot);
         script.run(6_000);
-        written(script.put(0, Shape.key(0), 2, Mode.SLOPPY));
+        written(script.put(0, ClusterSpec.key(0), 2, QuorumMode.SLOPPY));
         for (SimNode node : script.cluster.nodes) {
             node.clock.jump(-TEN_MINUTES);
             script.run(2_000);
         }
-        isWritableEverywhere(script, Shape.key(0));
+        isWritableEverywhere(script, ClusterSpec.key(0));
     }
 
     @Test
@@ -97,12 +97,12 @@ class ClocksSetBackTest {
         script.node(first).boot();
         script.node(second).boot();
         script.run(15_000);
-        Version early = written(script.put(first, Shape.key(0), 2, Mode.SLOPPY));
+        Version early = written(script.put(first, ClusterSpec.key(0), 2, QuorumMode.SLOPPY));
         setRight(script, YEAR);
         script.cluster.nodes.forEach(node -> node.endFor(SimNode.End.KILL, 100));
         script.run(6_000);
-        isWritableEverywhere(script, Shape.key(0));
-        assertThat(script.node(script.order(0).get(2)).node().store().version(Shape.key(0)))
+        isWritableEverywhere(script, ClusterSpec.key(0));
+        assertThat(script.node(script.order(0).get(2)).node().store().version(ClusterSpec.key(0)))
                 .isGreaterThan(early);
     }
 
@@ -113,7 +113,7 @@ class ClocksSetBackTest {
         SimScript script = SimScript.withClocksAhead(3, 3, 2, 2, YEAR);
         script.cluster.nodes.forEach(SimNode::boot);
         script.run(6_000);
-        written(script.put(0, Shape.key(0), 2, Mode.SLOPPY));
+        written(script.put(0, ClusterSpec.key(0), 2, QuorumMode.SLOPPY));
         setRight(script, YEAR);
         script.run(3_000);
         return script;
@@ -121,8 +121,8 @@ class ClocksSetBackTest {
 
     private static void putFor(SimScript script, Key key, String text, long ttlMillis) {
         WriteOutcome[] outcome = {null};
-        Value value = new Value(text.getBytes(StandardCharsets.UTF_8), "text/plain", ttlMillis);
-        OperationOptions how = new OperationOptions(2, Mode.SLOPPY, 1_000);
+        ClientValue value = new ClientValue(text.getBytes(StandardCharsets.UTF_8), "text/plain", ttlMillis);
+        OperationOptions how = new OperationOptions(2, QuorumMode.SLOPPY, 1_000);
         script.call(0, coordinator -> coordinator.put(key, value, how, o -> outcome[0] = o));
         assertThat(script.runUntil(() -> outcome[0] != null, 2_000)).isTrue();
         written(outcome[0]);
@@ -132,11 +132,11 @@ class ClocksSetBackTest {
     @DisplayName("A value lives as long as it is to, whatever its timestamp says")
     void aValueLivesAsLongAsItIsTo() {
         SimScript script = afterAYearAhead();
-        putFor(script, Shape.key(1), "short", 5_000);
-        assertThat(script.get(1, Shape.key(1), 2, Mode.STRICT))
+        putFor(script, ClusterSpec.key(1), "short", 5_000);
+        assertThat(script.get(1, ClusterSpec.key(1), 2, QuorumMode.STRICT))
                 .isInstanceOf(ReadOutcome.Value.class);
         script.run(6_000);
-        assertThat(script.get(1, Shape.key(1), 2, Mode.STRICT))
+        assertThat(script.get(1, ClusterSpec.key(1), 2, QuorumMode.STRICT))
                 .isInstanceOf(ReadOutcome.NotFound.class);
     }
 
@@ -145,15 +145,15 @@ class ClocksSetBackTest {
     void siblingsLiveAsLongAsTheyAreTo() {
         SimScript script = afterAYearAhead();
         script.cluster.observe(new ClusterObserver() {}); // which would look for ordinary keys
-        Key key = Key.utf8(Shape.SIBLINGS + 1);
+        Key key = Key.utf8(ClusterSpec.SIBLINGS + 1);
         putFor(script, key, "milk", 5_000);
         putFor(script, key, "bread", 5_000);
-        assertThat(script.get(1, key, 2, Mode.SLOPPY))
+        assertThat(script.get(1, key, 2, QuorumMode.SLOPPY))
                 .isInstanceOfSatisfying(
                         ReadOutcome.Several.class,
                         several -> assertThat(several.alive()).hasSize(2));
         script.run(6_000);
-        assertThat(script.get(1, key, 2, Mode.SLOPPY)).isInstanceOf(ReadOutcome.NotFound.class);
+        assertThat(script.get(1, key, 2, QuorumMode.SLOPPY)).isInstanceOf(ReadOutcome.NotFound.class);
     }
 
     @Test
@@ -165,33 +165,33 @@ class ClocksSetBackTest {
             node.node().hints().setPaused(true);
         });
         script.cut(0, 2);
-        Version last = written(script.put(0, Shape.key(0), 2, Mode.SLOPPY));
+        Version last = written(script.put(0, ClusterSpec.key(0), 2, QuorumMode.SLOPPY));
         script.join(0, 2);
         script.run(5_000);
-        assertThat(script.node(2).node().store().version(Shape.key(0))).isLessThan(last);
-        script.get(1, Shape.key(0), 2, Mode.SLOPPY);
+        assertThat(script.node(2).node().store().version(ClusterSpec.key(0))).isLessThan(last);
+        script.get(1, ClusterSpec.key(0), 2, QuorumMode.SLOPPY);
         script.run(1_000);
-        assertThat(script.node(2).node().store().version(Shape.key(0))).isEqualTo(last);
+        assertThat(script.node(2).node().store().version(ClusterSpec.key(0))).isEqualTo(last);
     }
 
     @Test
     @DisplayName("What was deleted is not listed")
     void whatWasDeletedIsNotListed() {
         SimScript script = afterAYearAhead();
-        written(script.put(0, Shape.key(1), 2, Mode.SLOPPY));
-        written(script.delete(0, Shape.key(0), 2));
+        written(script.put(0, ClusterSpec.key(1), 2, QuorumMode.SLOPPY));
+        written(script.delete(0, ClusterSpec.key(0), 2));
         ListOutcome[] outcome = {null};
         script.call(
                 1,
                 coordinator ->
                         coordinator.list(
                                 new Request.Scan(new byte[0], null, 10),
-                                new OperationOptions(2, Mode.SLOPPY, 1_000),
+                                new OperationOptions(2, QuorumMode.SLOPPY, 1_000),
                                 o -> outcome[0] = o));
         assertThat(script.runUntil(() -> outcome[0] != null, 2_000)).isTrue();
         assertThat(((ListOutcome.Page) outcome[0]).entries())
                 .extracting(Reply.PageEntry::key)
-                .containsExactly(Shape.key(1));
+                .containsExactly(ClusterSpec.key(1));
     }
 
     @Test
@@ -200,29 +200,29 @@ class ClocksSetBackTest {
         SimScript script = SimScript.withClocksAhead(3, 3, 2, 2, YEAR);
         script.node(0).boot();
         script.run(15_000);
-        script.put(0, Shape.key(0), 2, Mode.SLOPPY);
+        script.put(0, ClusterSpec.key(0), 2, QuorumMode.SLOPPY);
         setRight(script, YEAR);
         script.cluster.nodes.forEach(node -> node.endFor(SimNode.End.KILL, 100));
         script.run(6_000);
         long now = SimClock.START_MILLIS + script.cluster.loop.nowMillis();
-        assertThat(written(script.put(0, Shape.key(0), 2, Mode.SLOPPY)).wallMillis())
+        assertThat(written(script.put(0, ClusterSpec.key(0), 2, QuorumMode.SLOPPY)).wallMillis())
                 .isLessThan(now + 5_000);
     }
 
     @Test
     @DisplayName("P8: a node that is back at once stamps nothing that older versions would refuse")
     void whoIsBackAtOnceIsNotAhead() {
-        SimScript script = new SimScript(3, 3, 2, 2, Shape.Comparison.ALWAYS);
+        SimScript script = new SimScript(3, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
         for (SimNode node : script.cluster.nodes) {
             node.endFor(SimNode.End.KILL, 100);
             assertThat(script.runUntil(() -> node.node() != null, 1_000)).isTrue();
             WriteOutcome[] outcome = {null};
-            Value value = new Value(new byte[1], "text/plain", 0);
-            OperationOptions patient = new OperationOptions(2, Mode.SLOPPY, 5_000);
+            ClientValue value = new ClientValue(new byte[1], "text/plain", 0);
+            OperationOptions patient = new OperationOptions(2, QuorumMode.SLOPPY, 5_000);
             script.call(
                     node.index,
                     coordinator ->
-                            coordinator.put(Shape.key(0), value, patient, o -> outcome[0] = o));
+                            coordinator.put(ClusterSpec.key(0), value, patient, o -> outcome[0] = o));
             assertThat(script.runUntil(() -> outcome[0] != null, 6_000)).isTrue();
             long now = SimClock.START_MILLIS + script.cluster.loop.nowMillis();
             assertThat(written(outcome[0]).wallMillis()).isLessThan(now + 500);

@@ -2,17 +2,17 @@ package dev.minidynamo.simulation.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
-import dev.minidynamo.store.replica.MayAnswer;
+import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
 import dev.minidynamo.teaching.simulator.FaultInjector;
 import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.teaching.simulator.Step;
+import dev.minidynamo.teaching.simulator.PlanStep;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -24,21 +24,21 @@ import dev.minidynamo.simulation.support.SimScript;
 @DisplayName("A node starts while it reaches none of its peers (P5, P13)")
 class CutOffStartTest {
 
-    private static final Key KEY = Shape.key(0);
+    private static final Key KEY = ClusterSpec.key(0);
 
-    private final SimScript script = new SimScript(3, 3, 2, 2, Shape.Comparison.ALWAYS);
+    private final SimScript script = new SimScript(3, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
 
     @BeforeEach
     void observeNothing() {
         script.cluster.observe(new ClusterObserver() {});
     }
 
-    private MayAnswer mayAnswer(int node) {
+    private ReadEligibility mayAnswer(int node) {
         return script.node(node).node().antiEntropy().mayAnswer();
     }
 
     private void write() {
-        assertThat(script.put(0, KEY, 2, Mode.STRICT)).isInstanceOf(WriteOutcome.Written.class);
+        assertThat(script.put(0, KEY, 2, QuorumMode.STRICT)).isInstanceOf(WriteOutcome.Written.class);
     }
 
     @Test
@@ -46,7 +46,7 @@ class CutOffStartTest {
     void anOldBackupDoesNotCountUntilItWasCompared() {
         script.run(1_000);
         new FaultInjector(script.cluster)
-                .inject(new Step.Fault(0, FaultKind.OLD_BACKUP, 0, 0, 5_000, 0));
+                .inject(new PlanStep.Fault(0, FaultKind.OLD_BACKUP, 0, 0, 5_000, 0));
         script.run(100);
         List.of(0, 1).forEach(other -> script.cut(2, other));
         write();
@@ -56,13 +56,13 @@ class CutOffStartTest {
         script.join(0, 2); // n2, which knows better, is still cut off
         for (int i = 0; i < 30; i++) {
             script.run(200);
-            assertThat(script.get(0, KEY, 2, Mode.STRICT))
+            assertThat(script.get(0, KEY, 2, QuorumMode.STRICT))
                     .isInstanceOf(ReadOutcome.Unavailable.class);
         }
         script.join(0, 1);
         script.join(1, 2);
-        assertThat(script.runUntil(() -> mayAnswer(0) == MayAnswer.YES, 5_000)).isTrue();
-        assertThat(script.get(0, KEY, 2, Mode.STRICT)).isInstanceOf(ReadOutcome.Value.class);
+        assertThat(script.runUntil(() -> mayAnswer(0) == ReadEligibility.YES, 5_000)).isTrue();
+        assertThat(script.get(0, KEY, 2, QuorumMode.STRICT)).isInstanceOf(ReadOutcome.Value.class);
     }
 
     @Test
@@ -73,8 +73,8 @@ class CutOffStartTest {
         List.of(1, 2).forEach(node -> script.node(node).endFor(SimNode.End.KILL, 100_000));
         script.node(0).endFor(SimNode.End.KILL, 100);
         script.run(5_000);
-        assertThat(mayAnswer(0)).isEqualTo(MayAnswer.CUT_OFF);
-        assertThat(script.get(0, KEY, 1, Mode.SLOPPY)).isInstanceOf(ReadOutcome.Value.class);
+        assertThat(mayAnswer(0)).isEqualTo(ReadEligibility.CUT_OFF);
+        assertThat(script.get(0, KEY, 1, QuorumMode.SLOPPY)).isInstanceOf(ReadOutcome.Value.class);
     }
 
     @Test
@@ -86,8 +86,8 @@ class CutOffStartTest {
         script.node(1).endFor(SimNode.End.KILL, 10_000);
         script.node(0).endFor(SimNode.End.KILL, 100);
         script.run(9_000);
-        assertThat(mayAnswer(0)).isEqualTo(MayAnswer.CUT_OFF);
+        assertThat(mayAnswer(0)).isEqualTo(ReadEligibility.CUT_OFF);
         script.run(6_000);
-        assertThat(script.get(0, KEY, 2, Mode.STRICT)).isInstanceOf(ReadOutcome.Value.class);
+        assertThat(script.get(0, KEY, 2, QuorumMode.STRICT)).isInstanceOf(ReadOutcome.Value.class);
     }
 }

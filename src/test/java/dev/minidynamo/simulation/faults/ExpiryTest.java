@@ -3,16 +3,16 @@ package dev.minidynamo.simulation.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.store.coordinator.ListOutcome;
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.ReadOutcome;
-import dev.minidynamo.store.coordinator.Value;
+import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Reply.PageEntry;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.Test;
@@ -26,12 +26,12 @@ class ExpiryTest {
     private static final int WRONG = 1;
     private static final long HOUR = 3_600_000;
 
-    private final SimScript script = new SimScript(3, 3, 2, 2, Shape.Comparison.ALWAYS);
+    private final SimScript script = new SimScript(3, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
 
     private void put(Key key, long ttlMillis) {
         WriteOutcome[] outcome = {null};
-        Value value = new Value(new byte[3], Cell.DEFAULT_CONTENT_TYPE, ttlMillis);
-        OperationOptions how = new OperationOptions(3, Mode.STRICT, 1_000);
+        ClientValue value = new ClientValue(new byte[3], Cell.DEFAULT_CONTENT_TYPE, ttlMillis);
+        OperationOptions how = new OperationOptions(3, QuorumMode.STRICT, 1_000);
         script.call(0, node -> node.put(key, value, how, o -> outcome[0] = o));
         assertThat(script.runUntil(() -> outcome[0] != null, 3_000)).isTrue();
         assertThat(outcome[0]).isInstanceOf(WriteOutcome.Written.class);
@@ -40,7 +40,7 @@ class ExpiryTest {
     private List<Key> list(int at) {
         ListOutcome[] outcome = {null};
         Request.Scan all = new Request.Scan(new byte[0], null, 10);
-        OperationOptions how = new OperationOptions(2, Mode.SLOPPY, 1_000);
+        OperationOptions how = new OperationOptions(2, QuorumMode.SLOPPY, 1_000);
         script.call(at, node -> node.list(all, how, o -> outcome[0] = o));
         assertThat(script.runUntil(() -> outcome[0] != null, 3_000)).isTrue();
         return ((ListOutcome.Page) outcome[0]).entries().stream().map(PageEntry::key).toList();
@@ -54,10 +54,10 @@ class ExpiryTest {
     void aClockThatIsAheadHidesNoValue() {
         script.node(WRONG).clock.jump(HOUR);
         script.run(3_000);
-        Key key = Shape.key(0);
+        Key key = ClusterSpec.key(0);
         put(key, HOUR / 2);
         for (int node = 0; node < 3; node++) {
-            for (Mode mode : Mode.values()) {
+            for (QuorumMode mode : QuorumMode.values()) {
                 assertThat(script.get(node, key, 2, mode)).isInstanceOf(ReadOutcome.Value.class);
             }
             assertThat(list(node)).containsExactly(key);
@@ -69,12 +69,12 @@ class ExpiryTest {
     void aClockThatIsBehindShowsNoExpiredValue() {
         script.node(WRONG).clock.jump(-HOUR);
         script.run(3_000);
-        Key key = Shape.key(0);
+        Key key = ClusterSpec.key(0);
         put(key, 5_000);
         assertThat(list(WRONG)).containsExactly(key);
         script.run(5_000);
         for (int node = 0; node < 3; node++) {
-            for (Mode mode : Mode.values()) {
+            for (QuorumMode mode : QuorumMode.values()) {
                 assertThat(script.get(node, key, 2, mode)).isInstanceOf(ReadOutcome.NotFound.class);
             }
             assertThat(list(node)).isEmpty();
@@ -85,7 +85,7 @@ class ExpiryTest {
     /** The node counts before it has heard the others' clocks. */
     @Test
     void valuesCountAgainOnceAClockIsKnownToBeAhead() {
-        Key key = Shape.key(0);
+        Key key = ClusterSpec.key(0);
         put(key, HOUR / 2);
         script.node(WRONG).clock.jump(HOUR);
         List.of(0, 2).forEach(other -> script.cut(WRONG, other));

@@ -2,12 +2,12 @@ package dev.minidynamo.simulation.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimOptions;
 
@@ -22,7 +22,7 @@ class HintDuringASurveyTest {
 
     @Test
     void theWriteSurvives() {
-        SimScript script = new SimScript(4, 3, 2, 2, Shape.Comparison.NEVER);
+        SimScript script = new SimScript(4, 3, 2, 2, ClusterSpec.Comparison.NEVER);
         List<Integer> order = script.order(0);
         int owner = order.get(0);
         int fallback = order.get(3);
@@ -42,10 +42,10 @@ class HintDuringASurveyTest {
                 });
         others.forEach(other -> List.of(owner, fallback).forEach(one -> script.cut(other, one)));
         script.run(4_000);
-        assertThat(script.put(owner, Shape.key(0), 2, Mode.SLOPPY))
+        assertThat(script.put(owner, ClusterSpec.key(0), 2, QuorumMode.SLOPPY))
                 .isInstanceOf(WriteOutcome.Written.class);
         script.node(owner)
-                .endFor(SimNode.End.KILL, SimOptions.graceMillis(Shape.Comparison.NEVER) + 5_000);
+                .endFor(SimNode.End.KILL, SimOptions.graceMillis(ClusterSpec.Comparison.NEVER) + 5_000);
         script.node(fallback).node().hints().setPaused(true);
         script.cluster.network.links().heal();
 
@@ -54,7 +54,7 @@ class HintDuringASurveyTest {
         script.node(fallback).node().hints().setPaused(false);
         assertThat(script.runUntil(() -> script.isSettled(0, 1, 2, 3), 60_000)).isTrue();
 
-        assertThat(script.get(owner, Shape.key(0), 3, Mode.SLOPPY))
+        assertThat(script.get(owner, ClusterSpec.key(0), 3, QuorumMode.SLOPPY))
                 .isInstanceOf(ReadOutcome.Value.class);
     }
 }

@@ -2,11 +2,11 @@ package dev.minidynamo.simulation.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimOptions;
 
@@ -24,14 +24,14 @@ class LongAbsenceTest {
     @ValueSource(ints = {-2_000, 0, 10_000})
     @DisplayName("P1: what one owner and a fallback took outlives the absence of both")
     void whatAnOwnerAndAFallbackTookOutlivesTheAbsenceOfBoth(int later) {
-        SimScript script = new SimScript(4, 3, 2, 2, Shape.Comparison.ALWAYS);
-        Key key = Shape.key(0);
+        SimScript script = new SimScript(4, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
+        Key key = ClusterSpec.key(0);
         List<Integer> order = script.order(0);
         List<Integer> holders = List.of(order.get(0), order.get(3));
         List<Integer> others = order.subList(1, 3);
         holders.forEach(holder -> others.forEach(other -> script.cut(holder, other)));
         script.run(3_000);
-        assertThat(script.put(holders.getFirst(), key, 2, Mode.SLOPPY))
+        assertThat(script.put(holders.getFirst(), key, 2, QuorumMode.SLOPPY))
                 .isInstanceOf(WriteOutcome.Written.class);
         long away = SimOptions.GRACE_MILLIS + 3_000;
         script.node(holders.getFirst()).endFor(SimNode.End.KILL, away);
@@ -45,7 +45,7 @@ class LongAbsenceTest {
                                 60_000))
                 .isTrue();
         for (int at : order) {
-            assertThat(script.get(at, key, 2, Mode.STRICT)).isInstanceOf(ReadOutcome.Value.class);
+            assertThat(script.get(at, key, 2, QuorumMode.STRICT)).isInstanceOf(ReadOutcome.Value.class);
         }
     }
 }

@@ -2,12 +2,12 @@ package dev.minidynamo.simulation.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,7 @@ class NetworkFailuresTest extends FailingCluster {
     @ParameterizedTest
     @EnumSource
     @DisplayName("The network splits, three nodes: the one that is alone refuses, the others go on")
-    void threeNodesSplit(Mode mode) {
+    void threeNodesSplit(QuorumMode mode) {
         start(3);
         write(0, "soup", mode);
         cluster.run(100);
@@ -48,7 +48,7 @@ class NetworkFailuresTest extends FailingCluster {
         assertThat(write(0, "cake", mode)).isEqualTo(REFUSED);
         assertThat(write(1, "fish", mode)).isEqualTo("fish");
         assertThat(read(0, mode)).isEqualTo(REFUSED);
-        assertThat(read(0, 1, Mode.SLOPPY)).isEqualTo("soup");
+        assertThat(read(0, 1, QuorumMode.SLOPPY)).isEqualTo("soup");
         assertThat(read(2, mode)).isEqualTo("fish");
         split(List.of(0), List.of(1, 2), false);
         assertThat(comesToHold(0, "fish")).isTrue();
@@ -60,7 +60,7 @@ class NetworkFailuresTest extends FailingCluster {
         start(3);
         cluster.cut(nodes.get(0), nodes.get(1));
         cluster.cut(nodes.get(0), nodes.get(2));
-        assertThat(write(0, "soup", Mode.SLOPPY)).isEqualTo(UNCERTAIN);
+        assertThat(write(0, "soup", QuorumMode.SLOPPY)).isEqualTo(UNCERTAIN);
         split(List.of(0), List.of(1, 2), false);
         assertThat(comesToHold(2, "soup")).isTrue();
     }
@@ -70,14 +70,14 @@ class NetworkFailuresTest extends FailingCluster {
             "The network splits, four nodes: both sides take sloppy writes, the later one wins")
     void fourNodesSplit() {
         start(4);
-        write(0, "soup", Mode.SLOPPY);
+        write(0, "soup", QuorumMode.SLOPPY);
         cluster.run(100);
         split(List.of(0, 1), List.of(2, 3), true);
-        assertThat(read(2, Mode.SLOPPY)).isEqualTo("soup");
-        assertThat(write(0, "fish", Mode.SLOPPY)).isEqualTo("fish");
-        assertThat(write(3, "cake", Mode.SLOPPY)).isEqualTo("cake");
-        assertThat(read(1, Mode.SLOPPY)).isEqualTo("fish");
-        assertThat(read(2, Mode.SLOPPY)).isEqualTo("cake");
+        assertThat(read(2, QuorumMode.SLOPPY)).isEqualTo("soup");
+        assertThat(write(0, "fish", QuorumMode.SLOPPY)).isEqualTo("fish");
+        assertThat(write(3, "cake", QuorumMode.SLOPPY)).isEqualTo("cake");
+        assertThat(read(1, QuorumMode.SLOPPY)).isEqualTo("fish");
+        assertThat(read(2, QuorumMode.SLOPPY)).isEqualTo("cake");
         split(List.of(0, 1), List.of(2, 3), false);
         for (int place = 0; place < 3; place++) {
             assertThat(comesToHold(place, "cake")).isTrue();
@@ -89,14 +89,14 @@ class NetworkFailuresTest extends FailingCluster {
     void fourNodesSplitWithACart() {
         start(4);
         cluster.cluster.observe(new ClusterObserver() {}); // Watch knows no siblings
-        Key cart = Key.utf8(Shape.SIBLINGS + "ann");
+        Key cart = Key.utf8(ClusterSpec.SIBLINGS + "ann");
         split(List.of(0, 1), List.of(2, 3), true);
         assertThat(cluster.write(nodes.get(0), cart, "milk", null))
                 .isInstanceOf(WriteOutcome.Written.class);
         assertThat(cluster.write(nodes.get(3), cart, "bread", null))
                 .isInstanceOf(WriteOutcome.Written.class);
         split(List.of(0, 1), List.of(2, 3), false);
-        assertThat(cluster.get(nodes.get(1), cart, 2, Mode.SLOPPY))
+        assertThat(cluster.get(nodes.get(1), cart, 2, QuorumMode.SLOPPY))
                 .isInstanceOfSatisfying(
                         ReadOutcome.Several.class, both -> assertThat(both.alive()).hasSize(2));
     }
@@ -106,37 +106,37 @@ class NetworkFailuresTest extends FailingCluster {
     void fourNodesSplitWithoutAValue() {
         start(4);
         split(List.of(0, 1), List.of(2, 3), true);
-        assertThat(read(0, Mode.SLOPPY)).isEqualTo("nothing");
-        assertThat(read(2, Mode.SLOPPY)).isEqualTo(REFUSED);
+        assertThat(read(0, QuorumMode.SLOPPY)).isEqualTo("nothing");
+        assertThat(read(2, QuorumMode.SLOPPY)).isEqualTo(REFUSED);
     }
 
     @Test
     @DisplayName("The network splits, four nodes: only the side with two owners serves strictly")
     void fourNodesSplitStrictly() {
         start(4);
-        write(0, "soup", Mode.STRICT);
+        write(0, "soup", QuorumMode.STRICT);
         split(List.of(0, 1), List.of(2, 3), true);
-        assertThat(write(0, "fish", Mode.STRICT)).isEqualTo("fish");
-        assertThat(read(1, Mode.STRICT)).isEqualTo("fish");
-        assertThat(write(3, "cake", Mode.STRICT)).isEqualTo(REFUSED);
-        assertThat(read(2, Mode.STRICT)).isEqualTo(REFUSED);
+        assertThat(write(0, "fish", QuorumMode.STRICT)).isEqualTo("fish");
+        assertThat(read(1, QuorumMode.STRICT)).isEqualTo("fish");
+        assertThat(write(3, "cake", QuorumMode.STRICT)).isEqualTo(REFUSED);
+        assertThat(read(2, QuorumMode.STRICT)).isEqualTo(REFUSED);
         split(List.of(0, 1), List.of(2, 3), false);
-        assertThat(read(3, Mode.STRICT)).isEqualTo("fish");
+        assertThat(read(3, QuorumMode.STRICT)).isEqualTo("fish");
     }
 
     @ParameterizedTest
     @EnumSource
     @DisplayName("A link is slow: requests wait for it only if their node has no other")
-    void aLinkIsSlow(Mode mode) {
+    void aLinkIsSlow(QuorumMode mode) {
         start(3);
         slow(0, 1);
         assertThat(millisOfWrite("soup", mode)).isLessThan(10);
         slow(0, 2);
-        assertThat(millisOfWrite("fish", mode)).isBetween(200L, mode == Mode.STRICT ? 410L : 210L);
+        assertThat(millisOfWrite("fish", mode)).isBetween(200L, mode == QuorumMode.STRICT ? 410L : 210L);
         assertThat(comesToHold(1, "fish")).isTrue();
     }
 
-    private long millisOfWrite(String value, Mode mode) {
+    private long millisOfWrite(String value, QuorumMode mode) {
         long before = cluster.cluster.loop.nowMillis();
         assertThat(write(0, value, mode)).isEqualTo(value);
         return cluster.cluster.loop.nowMillis() - before;

@@ -2,7 +2,7 @@ package dev.minidynamo.simulation.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimOptions;
@@ -33,7 +33,7 @@ class NodeFailuresTest extends FailingCluster {
     @ParameterizedTest
     @EnumSource
     @DisplayName("A node dies: writes and reads go on, and it catches up")
-    void aNodeDies(Mode mode) {
+    void aNodeDies(QuorumMode mode) {
         start(3);
         write(0, "soup", mode);
         kill(2, 8_000);
@@ -47,7 +47,7 @@ class NodeFailuresTest extends FailingCluster {
     @ParameterizedTest
     @EnumSource
     @DisplayName("Two of three nodes die: the last one refuses, but r=1 still reads")
-    void twoOfThreeNodesDie(Mode mode) {
+    void twoOfThreeNodesDie(QuorumMode mode) {
         start(3);
         write(0, "soup", mode);
         cluster.run(100);
@@ -56,7 +56,7 @@ class NodeFailuresTest extends FailingCluster {
         cluster.run(5_000);
         assertThat(write(0, "fish", mode)).isEqualTo(REFUSED);
         assertThat(read(0, mode)).isEqualTo(REFUSED);
-        assertThat(read(0, 1, Mode.SLOPPY)).isEqualTo("soup");
+        assertThat(read(0, 1, QuorumMode.SLOPPY)).isEqualTo("soup");
         cluster.run(8_000);
         assertThat(write(0, "cake", mode)).isEqualTo("cake");
         assertThat(comesToHold(2, "cake")).isTrue();
@@ -66,22 +66,22 @@ class NodeFailuresTest extends FailingCluster {
     @DisplayName("Two of five nodes die: sloppy requests go on, strict ones if two owners are left")
     void twoOfFiveNodesDie() {
         start(5);
-        write(0, "soup", Mode.STRICT);
+        write(0, "soup", QuorumMode.STRICT);
         kill(0, FOR_GOOD);
         cluster.run(5_000);
-        assertThat(write(3, "fish", Mode.STRICT)).isEqualTo("fish");
+        assertThat(write(3, "fish", QuorumMode.STRICT)).isEqualTo("fish");
         kill(1, FOR_GOOD);
         cluster.run(5_000);
-        assertThat(write(3, "cake", Mode.STRICT)).isEqualTo(REFUSED);
-        assertThat(read(3, Mode.STRICT)).isEqualTo(REFUSED);
-        assertThat(write(3, "cake", Mode.SLOPPY)).isEqualTo("cake");
-        assertThat(read(4, Mode.SLOPPY)).isEqualTo("cake");
+        assertThat(write(3, "cake", QuorumMode.STRICT)).isEqualTo(REFUSED);
+        assertThat(read(3, QuorumMode.STRICT)).isEqualTo(REFUSED);
+        assertThat(write(3, "cake", QuorumMode.SLOPPY)).isEqualTo("cake");
+        assertThat(read(4, QuorumMode.SLOPPY)).isEqualTo("cake");
     }
 
     @ParameterizedTest
     @EnumSource
     @DisplayName("All nodes restart: what was acknowledged is there, and writes go on")
-    void allNodesRestart(Mode mode) {
+    void allNodesRestart(QuorumMode mode) {
         start(3);
         write(0, "soup", mode);
         List.of(0, 1, 2).forEach(place -> kill(place, 1_000));
@@ -98,16 +98,16 @@ class NodeFailuresTest extends FailingCluster {
         start(5);
         kill(0, FOR_GOOD);
         cluster.run(5_000);
-        assertThat(read(3, Mode.SLOPPY)).isEqualTo("nothing");
+        assertThat(read(3, QuorumMode.SLOPPY)).isEqualTo("nothing");
         kill(1, FOR_GOOD);
         cluster.run(5_000);
-        assertThat(read(3, Mode.SLOPPY)).isEqualTo(REFUSED);
+        assertThat(read(3, QuorumMode.SLOPPY)).isEqualTo(REFUSED);
     }
 
     @ParameterizedTest
     @EnumSource
     @DisplayName("A disk is full: writes go on while two others have room, and reads go on")
-    void aDiskIsFull(Mode mode) {
+    void aDiskIsFull(QuorumMode mode) {
         start(3);
         write(0, "soup", mode);
         fill(0);
@@ -120,7 +120,7 @@ class NodeFailuresTest extends FailingCluster {
                 .isTrue();
         // The third replica may hold the cake, which a strict read would have to store on another.
         assertThat(read(0, mode))
-                .isIn("cake", "fish 79", mode == Mode.STRICT ? REFUSED : "fish 79");
+                .isIn("cake", "fish 79", mode == QuorumMode.STRICT ? REFUSED : "fish 79");
         List.of(0, 1).forEach(place -> disk(place).setCapacityBytes(Long.MAX_VALUE));
         cluster.run(5_000);
         assertThat(write(0, "pie", mode)).isEqualTo("pie");
@@ -138,7 +138,7 @@ class NodeFailuresTest extends FailingCluster {
     @ParameterizedTest
     @EnumSource
     @DisplayName("A disk is lost: the node starts without data, and gets it from the others")
-    void aDiskIsLost(Mode mode) {
+    void aDiskIsLost(QuorumMode mode) {
         start(3);
         write(0, "soup", mode);
         cluster.run(100);
@@ -155,7 +155,7 @@ class NodeFailuresTest extends FailingCluster {
     @ParameterizedTest
     @EnumSource
     @DisplayName("A clock is an hour ahead: its node reads, and refuses writes until it is right")
-    void aClockIsAnHourAhead(Mode mode) {
+    void aClockIsAnHourAhead(QuorumMode mode) {
         start(3);
         write(0, "soup", mode);
         cluster.node(nodes.get(0)).clock.jump(3_600_000);
@@ -172,7 +172,7 @@ class NodeFailuresTest extends FailingCluster {
     @ParameterizedTest
     @EnumSource
     @DisplayName("A clock is an hour behind: its node's writes win over earlier ones")
-    void aClockIsAnHourBehind(Mode mode) {
+    void aClockIsAnHourBehind(QuorumMode mode) {
         start(3);
         cluster.node(nodes.get(0)).clock.jump(-3_600_000);
         cluster.run(2_000);
@@ -190,21 +190,21 @@ class NodeFailuresTest extends FailingCluster {
         cluster.node(nodes.get(0)).clock.jump(first);
         cluster.node(nodes.get(3)).clock.jump(second);
         cluster.run(2_000);
-        write(0, "fish", Mode.SLOPPY);
-        assertThat(write(3, "cake", Mode.SLOPPY)).isEqualTo("cake");
-        assertThat(read(1, Mode.SLOPPY)).isEqualTo("fish");
+        write(0, "fish", QuorumMode.SLOPPY);
+        assertThat(write(3, "cake", QuorumMode.SLOPPY)).isEqualTo("cake");
+        assertThat(read(1, QuorumMode.SLOPPY)).isEqualTo("fish");
         cluster.run(500);
-        assertThat(write(3, "pie", Mode.SLOPPY)).isEqualTo("pie");
-        assertThat(read(1, Mode.SLOPPY)).isEqualTo("pie");
-        assertThat(write(0, "soup", Mode.STRICT)).isEqualTo("soup");
-        assertThat(write(3, "rice", Mode.STRICT)).isEqualTo("rice");
-        assertThat(read(1, Mode.STRICT)).isEqualTo("rice");
+        assertThat(write(3, "pie", QuorumMode.SLOPPY)).isEqualTo("pie");
+        assertThat(read(1, QuorumMode.SLOPPY)).isEqualTo("pie");
+        assertThat(write(0, "soup", QuorumMode.STRICT)).isEqualTo("soup");
+        assertThat(write(3, "rice", QuorumMode.STRICT)).isEqualTo("rice");
+        assertThat(read(1, QuorumMode.STRICT)).isEqualTo("rice");
     }
 
     @ParameterizedTest
     @EnumSource
     @DisplayName("A node stays away for a week: its hints expire, and anti-entropy repairs it")
-    void aNodeStaysAwayForAWeek(Mode mode) {
+    void aNodeStaysAwayForAWeek(QuorumMode mode) {
         start(3);
         write(0, "soup", mode);
         cluster.run(100);
@@ -224,7 +224,7 @@ class NodeFailuresTest extends FailingCluster {
     @DisplayName("A node stays away for a week or a month: what was deleted stays deleted")
     void aDeleteOutlivesALongAbsence(long away) {
         start(3);
-        write(0, "soup", Mode.SLOPPY);
+        write(0, "soup", QuorumMode.SLOPPY);
         cluster.run(100);
         kill(2, away + 3_000);
         cluster.run(100);
@@ -232,7 +232,7 @@ class NodeFailuresTest extends FailingCluster {
         assertThat(cluster.runUntil(() -> cluster.node(nodes.get(2)).node() != null, 20_000))
                 .isTrue();
         for (int i = 0; i < 100; i++) {
-            assertThat(read(i % 3, Mode.SLOPPY)).isEqualTo("nothing");
+            assertThat(read(i % 3, QuorumMode.SLOPPY)).isEqualTo("nothing");
             cluster.run(100);
         }
         assertThat(holds(2, "soup")).isFalse();

@@ -2,7 +2,7 @@ package dev.minidynamo.simulation.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.hints.HintStatus;
@@ -10,9 +10,9 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
 import dev.minidynamo.teaching.simulator.FaultInjector;
 import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.teaching.simulator.Step;
+import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.store.storage.wal.SyncMode;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -29,7 +29,7 @@ class OldBackupTest {
     private static final long BACKUP_MILLIS = 50_000;
 
     private final SimScript script =
-            new SimScript(6, 2, 3, 2, 2, Shape.Comparison.ALWAYS, SyncMode.ALWAYS);
+            new SimScript(6, 2, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
 
     @BeforeEach
     void observeNothing() {
@@ -39,11 +39,11 @@ class OldBackupTest {
     /** Copies the disk of a node now, and brings the copy back when the time is over. */
     private void backUp(int node) {
         new FaultInjector(script.cluster)
-                .inject(new Step.Fault(0, FaultKind.OLD_BACKUP, node, 0, BACKUP_MILLIS, 0));
+                .inject(new PlanStep.Fault(0, FaultKind.OLD_BACKUP, node, 0, BACKUP_MILLIS, 0));
     }
 
     private void put(int at, Key key) {
-        assertThat(script.put(at, key, 2, Mode.SLOPPY)).isInstanceOf(WriteOutcome.Written.class);
+        assertThat(script.put(at, key, 2, QuorumMode.SLOPPY)).isInstanceOf(WriteOutcome.Written.class);
     }
 
     private void delete(int at, Key key) {
@@ -51,7 +51,7 @@ class OldBackupTest {
     }
 
     private void isDeleted(int at, Key key) {
-        assertThat(script.get(at, key, 2, Mode.SLOPPY)).isInstanceOf(ReadOutcome.NotFound.class);
+        assertThat(script.get(at, key, 2, QuorumMode.SLOPPY)).isInstanceOf(ReadOutcome.NotFound.class);
     }
 
     private boolean isInStore(int node, Key key) {
@@ -65,7 +65,7 @@ class OldBackupTest {
     @Test
     @DisplayName("Its hints bring no deleted value back, and are reported as lost")
     void itsHintsBringNothingBack() {
-        Key key = Shape.key(0);
+        Key key = ClusterSpec.key(0);
         List<Integer> order = script.order(0);
         int owner = order.getFirst();
         int target = order.get(2);
@@ -93,7 +93,7 @@ class OldBackupTest {
     @Test
     @DisplayName("Hints whose value still exists are delivered")
     void hintsOfWhatStillExistsAreDelivered() {
-        Key key = Shape.key(0);
+        Key key = ClusterSpec.key(0);
         List<Integer> order = script.order(0);
         int fallback = order.get(3);
         script.node(order.get(2)).endFor(SimNode.End.KILL, 6_000);
@@ -113,7 +113,7 @@ class OldBackupTest {
     @Test
     @DisplayName("Copies that it no longer owns bring no deleted value back")
     void copiesThatItNoLongerOwnsBringNothingBack() {
-        List<Key> keys = IntStream.range(0, 40).mapToObj(Shape::key).toList();
+        List<Key> keys = IntStream.range(0, 40).mapToObj(ClusterSpec::key).toList();
         keys.forEach(key -> put(0, key));
         script.run(1_000);
         backUp(3);
@@ -122,7 +122,7 @@ class OldBackupTest {
                 .forEach(spare -> {
                     script.node(spare).bootAsNewcomer();
                     script.run(2_000);
-                    assertThat(script.change(0, now -> now.with(Shape.member(spare)))).isEmpty();
+                    assertThat(script.change(0, now -> now.with(ClusterSpec.member(spare)))).isEmpty();
                     assertThat(script.runUntil(() -> script.isSettled(0, 1, 2, 3), 10_000))
                             .isTrue();
                 });

@@ -2,12 +2,12 @@ package dev.minidynamo.simulation.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,20 +24,20 @@ import dev.minidynamo.simulation.support.SimScript;
  */
 class OwnerAndFallbackAwayTest {
 
-    private final SimScript script = new SimScript(4, 3, 2, 2, Shape.Comparison.ALWAYS);
+    private final SimScript script = new SimScript(4, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
 
     @ParameterizedTest(name = "the owner returns {0} ms later, and has missed {1} writes")
     @CsvSource({"15000, 1500", "0, 1500"})
     void aWriteOnTwoDisksSurvives(long laterMillis, int missed) {
         script.cluster.observe(new ClusterObserver() {});
-        Key key = Shape.key(0);
+        Key key = ClusterSpec.key(0);
         List<Integer> order = script.order(0);
         int owner = order.get(0);
         int fallback = order.get(3);
         List<Integer> others = order.subList(1, 3);
         others.forEach(o -> List.of(owner, fallback).forEach(i -> script.cut(o, i)));
         script.run(4_000);
-        assertThat(script.put(owner, key, 2, Mode.SLOPPY)).isInstanceOf(WriteOutcome.Written.class);
+        assertThat(script.put(owner, key, 2, QuorumMode.SLOPPY)).isInstanceOf(WriteOutcome.Written.class);
         script.node(fallback).endFor(SimNode.End.KILL, 40_000);
         script.node(owner).endFor(SimNode.End.KILL, 40_000 + laterMillis);
         script.cluster.network.links().heal();
@@ -46,7 +46,7 @@ class OwnerAndFallbackAwayTest {
             if (script.order(i)
                     .subList(0, 3)
                     .containsAll(List.of(owner, others.get(0), others.get(1)))) {
-                script.put(others.getFirst(), Shape.key(i), 2, Mode.SLOPPY);
+                script.put(others.getFirst(), ClusterSpec.key(i), 2, QuorumMode.SLOPPY);
                 written++;
             }
         }
@@ -56,7 +56,7 @@ class OwnerAndFallbackAwayTest {
         }
         assertThat(script.runUntil(() -> script.isSettled(0, 1, 2, 3), 600_000)).isTrue();
         script.run(5_000);
-        assertThat(script.get(others.getFirst(), key, 3, Mode.SLOPPY).getClass())
+        assertThat(script.get(others.getFirst(), key, 3, QuorumMode.SLOPPY).getClass())
                 .isEqualTo(ReadOutcome.Value.class);
     }
 }

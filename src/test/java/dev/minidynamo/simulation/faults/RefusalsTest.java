@@ -7,8 +7,8 @@ import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
-import dev.minidynamo.teaching.simulator.Blueprint;
-import dev.minidynamo.teaching.simulator.generator.ScenarioGenerator;
+import dev.minidynamo.teaching.simulator.NodeFactory;
+import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -31,7 +31,7 @@ class RefusalsTest {
     private static final long SEEDS = 15;
 
     /** A seed of {@code sim/seeds.txt} with reasons that few other seeds have. */
-    private static final long RARE = ScenarioGenerator.SPEEDS + 30;
+    private static final long RARE = PlanGenerator.SPEEDS + 30;
 
     /** Has its place in the messages, but no version gives it. */
     private static final Set<Reason> UNUSED = EnumSet.of(Reason.STORAGE_FAILED);
@@ -41,9 +41,9 @@ class RefusalsTest {
 
     /** Builds nodes as in production, and notes why other nodes refuse their requests. */
     private NodeAssembly listening(NodeOptions options, NodePorts p) {
-        return new Blueprint.Production(
+        return new NodeFactory.Production(
                 options,
-                Blueprint.withRemote(
+                NodeFactory.withRemote(
                         p,
                         (to, request, priority, timeoutMillis, onReply) ->
                                 p.remote()
@@ -67,12 +67,12 @@ class RefusalsTest {
     @Test
     void nodesGetEveryReasonForARefusalInTheSeedsThatAlwaysRun() {
         simulate(RARE);
-        run(seed -> simulate(ScenarioGenerator.SPEEDS + seed));
+        run(seed -> simulate(PlanGenerator.SPEEDS + seed));
         run(seed ->
                 SiblingSimulation.run(
                         SiblingSimulationTest.scenario(seed), this::listening, false));
         run(this::simulate);
-        run(seed -> simulate(ScenarioGenerator.MEMBERS + seed));
+        run(seed -> simulate(PlanGenerator.MEMBERS + seed));
         assertThat(missing)
                 .as("reasons that no seed gives, of " + Arrays.toString(Reason.values()))
                 .isEmpty();
@@ -86,6 +86,6 @@ class RefusalsTest {
     }
 
     private void simulate(long seed) {
-        Simulation.run(ScenarioGenerator.of(seed), this::listening, false);
+        Simulation.run(PlanGenerator.of(seed), this::listening, false);
     }
 }

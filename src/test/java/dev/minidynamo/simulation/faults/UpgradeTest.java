@@ -2,13 +2,13 @@ package dev.minidynamo.simulation.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
-import dev.minidynamo.store.coordinator.ReplicaAnswer.Answer;
+import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -21,20 +21,20 @@ import dev.minidynamo.simulation.support.SimScript;
 class UpgradeTest {
 
     private static final int QUORUM = 2;
-    private static final Key KEY = Shape.key(0);
+    private static final Key KEY = ClusterSpec.key(0);
 
     /** Where no node is a fallback, one of its rounds is what a sloppy write is today. */
     private static WriteOutcome releasedPut(SimScript script, int at) {
-        WriteOutcome first = script.put(at, KEY, QUORUM, Mode.SLOPPY);
+        WriteOutcome first = script.put(at, KEY, QUORUM, QuorumMode.SLOPPY);
         boolean superseded =
-                first.replicas().stream().anyMatch(one -> one.answer() == Answer.SUPERSEDED);
-        return superseded ? script.put(at, KEY, QUORUM, Mode.SLOPPY) : first;
+                first.replicas().stream().anyMatch(one -> one.answer() == Kind.SUPERSEDED);
+        return superseded ? script.put(at, KEY, QUORUM, QuorumMode.SLOPPY) : first;
     }
 
     @Test
     @DisplayName("P5: a strict read finds the last write, whichever version wrote it")
     void aStrictReadFindsTheLastWriteOfEitherVersion() {
-        SimScript script = new SimScript(3, 3, QUORUM, QUORUM, Shape.Comparison.NEVER);
+        SimScript script = new SimScript(3, 3, QUORUM, QUORUM, ClusterSpec.Comparison.NEVER);
         script.node(0).clock.jump(-200);
         script.node(1).clock.jump(200);
         for (int i = 0; i < 60; i++) {
@@ -45,11 +45,11 @@ class UpgradeTest {
             WriteOutcome outcome =
                     i / 3 % 2 == 0
                             ? releasedPut(script, writer)
-                            : script.put(writer, KEY, QUORUM, Mode.STRICT);
+                            : script.put(writer, KEY, QUORUM, QuorumMode.STRICT);
             script.join(writer, missed);
             assertThat(outcome).isInstanceOf(WriteOutcome.Written.class);
             Version written = ((WriteOutcome.Written) outcome).version();
-            assertThat(script.get(reader, KEY, QUORUM, Mode.STRICT))
+            assertThat(script.get(reader, KEY, QUORUM, QuorumMode.STRICT))
                     .isInstanceOfSatisfying(
                             ReadOutcome.Value.class,
                             value -> assertThat(value.cell().version()).isEqualTo(written));

@@ -2,7 +2,7 @@ package dev.minidynamo.simulation.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
@@ -10,10 +10,10 @@ import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
 import dev.minidynamo.teaching.simulator.FaultInjector;
 import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.teaching.simulator.Step;
+import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.store.storage.RingFile;
 import dev.minidynamo.store.storage.wal.SyncMode;
 
@@ -30,7 +30,7 @@ import dev.minidynamo.simulation.support.SimScript;
 class FaultsDuringAJoinTest {
 
     private final SimScript script =
-            new SimScript(4, 1, 3, 2, 2, Shape.Comparison.ALWAYS, SyncMode.ALWAYS);
+            new SimScript(4, 1, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
     private final Key key = StrictReadsDuringAJoinTest.keyThatMoves(script);
 
     FaultsDuringAJoinTest() {
@@ -42,14 +42,14 @@ class FaultsDuringAJoinTest {
     }
 
     private String strictRead(int at, Key key) {
-        ReadOutcome read = script.get(at, key, 2, Mode.STRICT);
+        ReadOutcome read = script.get(at, key, 2, QuorumMode.STRICT);
         return read instanceof ReadOutcome.Value value
                 ? new String(value.cell().value(), StandardCharsets.UTF_8)
                 : read.getClass().getSimpleName();
     }
 
     private void join() {
-        assertThat(script.change(0, now -> now.with(Shape.member(3)))).isEmpty();
+        assertThat(script.change(0, now -> now.with(ClusterSpec.member(3)))).isEmpty();
     }
 
     private void slow(int a, int b, long millis) {
@@ -59,14 +59,14 @@ class FaultsDuringAJoinTest {
 
     private void restoreAfter(int node, long millis) {
         new FaultInjector(script.cluster)
-                .inject(new Step.Fault(0, FaultKind.OLD_BACKUP, node, 0, millis, 0));
+                .inject(new PlanStep.Fault(0, FaultKind.OLD_BACKUP, node, 0, millis, 0));
     }
 
     /** n2 and n3 acknowledge "new"; the message to n1 is lost. Then n4 takes the place of n3. */
     private void writeThatN1MissesThenJoin() {
         script.cut(0, 2);
         WriteOutcome[] put =
-                script.beginPut(2, key, 2, Mode.STRICT, "new".getBytes(StandardCharsets.UTF_8));
+                script.beginPut(2, key, 2, QuorumMode.STRICT, "new".getBytes(StandardCharsets.UTF_8));
         script.runUntil(() -> put[0] != null, 1_000);
         assertThat(put[0]).isInstanceOf(WriteOutcome.Written.class);
         script.join(0, 2);
@@ -162,7 +162,7 @@ class FaultsDuringAJoinTest {
                 _ ->
                         leader.rings()
                                 .changes()
-                                .change(leader.ring().members().with(Shape.member(3)), _ -> {}));
+                                .change(leader.ring().members().with(ClusterSpec.member(3)), _ -> {}));
         assertThat(
                         script.runUntil(
                                 () ->
@@ -176,7 +176,7 @@ class FaultsDuringAJoinTest {
         script.cut(0, 1);
         script.cut(0, 3);
         WriteOutcome[] put =
-                script.beginPut(1, key, 2, Mode.STRICT, "new".getBytes(StandardCharsets.UTF_8));
+                script.beginPut(1, key, 2, QuorumMode.STRICT, "new".getBytes(StandardCharsets.UTF_8));
         script.runUntil(() -> put[0] != null, 1_000);
         assertThat(put[0]).isInstanceOf(WriteOutcome.Written.class);
         script.node(1).endFor(SimNode.End.KILL, 100_000);
@@ -198,7 +198,7 @@ class FaultsDuringAJoinTest {
         disk.setCapacityBytes(disk.usedBytes());
         script.node(3).bootAsNewcomer();
         script.run(2_000);
-        assertThat(script.change(1, now -> now.with(Shape.member(3)))).isEmpty();
+        assertThat(script.change(1, now -> now.with(ClusterSpec.member(3)))).isEmpty();
         assertThat(script.runUntil(() -> script.isSettled(0, 1, 2, 3), 30_000)).isTrue();
         assertThat(strictRead(full, key)).isEqualTo("v");
     }

@@ -2,11 +2,11 @@ package dev.minidynamo.simulation.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.store.storage.wal.SyncMode;
 
@@ -25,15 +25,15 @@ class JoinWhileAnotherDiesTest {
     private static final int KEYS = 300;
 
     private final SimScript script =
-            new SimScript(4, 1, 3, 2, 2, Shape.Comparison.ALWAYS, SyncMode.ALWAYS);
+            new SimScript(4, 1, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
 
-    private int failures(Mode mode) {
+    private int failures(QuorumMode mode) {
         int failed = 0;
         for (int key = 0; key < KEYS; key++) {
             int at = 1 + key % 2;
             boolean written =
-                    script.put(at, Shape.key(key), 2, mode) instanceof WriteOutcome.Written;
-            boolean read = script.get(at, Shape.key(key), 2, mode) instanceof ReadOutcome.Value;
+                    script.put(at, ClusterSpec.key(key), 2, mode) instanceof WriteOutcome.Written;
+            boolean read = script.get(at, ClusterSpec.key(key), 2, mode) instanceof ReadOutcome.Value;
             failed += written && read ? 0 : 1;
         }
         return failed;
@@ -41,10 +41,10 @@ class JoinWhileAnotherDiesTest {
 
     private void joinAndKill(int dead) {
         script.cluster.observe(new ClusterObserver() {});
-        assertThat(failures(Mode.STRICT)).isZero();
+        assertThat(failures(QuorumMode.STRICT)).isZero();
         script.node(3).bootAsNewcomer();
         script.run(2_000);
-        assertThat(script.change(1, now -> now.with(Shape.member(3)))).isEmpty();
+        assertThat(script.change(1, now -> now.with(ClusterSpec.member(3)))).isEmpty();
         script.node(dead).endFor(SimNode.End.KILL, 300_000);
     }
 
@@ -52,10 +52,10 @@ class JoinWhileAnotherDiesTest {
     @DisplayName("The newcomer compares itself with the owner that it has replaced")
     void theNewcomerCatchesUpWithoutTheDeadOne() {
         joinAndKill(0);
-        assertThat(failures(Mode.SLOPPY)).isZero();
+        assertThat(failures(QuorumMode.SLOPPY)).isZero();
         script.run(5_000);
         assertThat(script.node(3).node().antiEntropy().status().partitionsToSynchronise()).isZero();
-        assertThat(failures(Mode.STRICT)).isZero();
+        assertThat(failures(QuorumMode.STRICT)).isZero();
     }
 
     @Test
@@ -64,7 +64,7 @@ class JoinWhileAnotherDiesTest {
         joinAndKill(0);
         assertThat(script.node(3).node().antiEntropy().status().partitionsToSynchronise())
                 .isPositive();
-        assertThat(failures(Mode.STRICT)).isZero();
+        assertThat(failures(QuorumMode.STRICT)).isZero();
     }
 
     @Test
@@ -74,7 +74,7 @@ class JoinWhileAnotherDiesTest {
         List.of(2, 3).forEach(node -> script.node(node).endFor(SimNode.End.KILL, 100));
         script.run(10_000);
         assertThat(script.node(3).node().antiEntropy().status().partitionsToSynchronise()).isZero();
-        assertThat(failures(Mode.STRICT)).isZero();
+        assertThat(failures(QuorumMode.STRICT)).isZero();
     }
 
     @Test

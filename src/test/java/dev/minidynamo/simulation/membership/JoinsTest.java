@@ -2,10 +2,10 @@ package dev.minidynamo.simulation.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.ReadOutcome;
-import dev.minidynamo.store.coordinator.Value;
+import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.ring.Ring;
@@ -13,7 +13,7 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimRandom;
 import dev.minidynamo.store.storage.wal.SyncMode;
@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
-import dev.minidynamo.simulation.invariants.History;
+import dev.minidynamo.simulation.invariants.ClientHistoryChecker;
 import dev.minidynamo.simulation.support.SimScript;
 
 /**
@@ -66,7 +66,7 @@ class JoinsTest {
         private final int number;
         private final SimRandom random;
         private final SimScript script =
-                new SimScript(4, 1, 3, 2, 2, Shape.Comparison.ALWAYS, SyncMode.ALWAYS);
+                new SimScript(4, 1, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
         private final List<Key> keys = new ArrayList<>();
         private final Map<Key, Version> acknowledged = new HashMap<>();
         private final List<String> stale = new ArrayList<>();
@@ -80,7 +80,7 @@ class JoinsTest {
 
         List<String> staleReads() {
             chooseKeys();
-            keys.forEach(key -> script.put(0, key, 2, Mode.STRICT));
+            keys.forEach(key -> script.put(0, key, 2, QuorumMode.STRICT));
             script.node(NEWCOMER).bootAsNewcomer();
             script.run(2_000 + number);
             drawSpeeds();
@@ -103,8 +103,8 @@ class JoinsTest {
         private void chooseKeys() {
             Ring next = SimCluster.ring(script.cluster.shape.config(0b1111));
             for (int i = 0; keys.size() < 6; i++) {
-                if (Shape.order(next, Shape.key(i)).subList(0, 3).contains(NEWCOMER)) {
-                    keys.add(Shape.key(i));
+                if (ClusterSpec.order(next, ClusterSpec.key(i)).subList(0, 3).contains(NEWCOMER)) {
+                    keys.add(ClusterSpec.key(i));
                 }
             }
         }
@@ -129,7 +129,7 @@ class JoinsTest {
                             asked.rings()
                                     .changes()
                                     .change(
-                                            asked.ring().members().with(Shape.member(NEWCOMER)),
+                                            asked.ring().members().with(ClusterSpec.member(NEWCOMER)),
                                             objection -> {}));
         }
 
@@ -150,8 +150,8 @@ class JoinsTest {
         }
 
         private void write(int at, Key key) {
-            Value value = new Value(new byte[9], Cell.DEFAULT_CONTENT_TYPE, 0);
-            OperationOptions how = new OperationOptions(2, Mode.STRICT, 1_000);
+            ClientValue value = new ClientValue(new byte[9], Cell.DEFAULT_CONTENT_TYPE, 0);
+            OperationOptions how = new OperationOptions(2, QuorumMode.STRICT, 1_000);
             script.call(
                     at,
                     coordinator ->
@@ -162,13 +162,13 @@ class JoinsTest {
                                     outcome -> {
                                         if (outcome instanceof WriteOutcome.Written written) {
                                             acknowledged.merge(
-                                                    key, written.version(), History::higher);
+                                                    key, written.version(), ClientHistoryChecker::higher);
                                         }
                                     }));
         }
 
         private void read(int at, Key key) {
-            OperationOptions how = new OperationOptions(2, Mode.STRICT, 1_000);
+            OperationOptions how = new OperationOptions(2, QuorumMode.STRICT, 1_000);
             script.call(
                     at,
                     coordinator -> {

@@ -2,13 +2,13 @@ package dev.minidynamo.simulation.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.Mode;
-import dev.minidynamo.store.replica.MayAnswer;
+import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.replica.Replica;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.DisplayName;
@@ -20,15 +20,15 @@ import dev.minidynamo.simulation.support.SimScript;
 @DisplayName("A node holds a hint for a key")
 class NewOwnerTest {
 
-    private final SimScript script = new SimScript(4, 3, 2, 2, Shape.Comparison.ALWAYS);
+    private final SimScript script = new SimScript(4, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
 
     /** Asks the fallback, which holds a hint for the last owner. */
-    private Reply read(MayAnswer may) {
-        Key key = Shape.key(0);
+    private Reply read(ReadEligibility may) {
+        Key key = ClusterSpec.key(0);
         List<Integer> order = script.order(0);
         script.node(order.get(2)).endFor(SimNode.End.KILL, 60_000);
         script.run(3_000);
-        script.put(order.getFirst(), key, 2, Mode.SLOPPY);
+        script.put(order.getFirst(), key, 2, QuorumMode.SLOPPY);
         script.run(1_000);
         Replica real = script.node(order.get(3)).node().replica();
         Replica replica =
@@ -48,7 +48,7 @@ class NewOwnerTest {
     @Test
     @DisplayName("As a new owner it does not answer from the hint, which would count as its copy")
     void aNewOwnerDoesNotAnswerFromAHint() {
-        assertThat(read(MayAnswer.NOT_COMPARED))
+        assertThat(read(ReadEligibility.NOT_COMPARED))
                 .isInstanceOfSatisfying(
                         Reply.Refused.class,
                         refusal ->
@@ -59,6 +59,6 @@ class NewOwnerTest {
     @Test
     @DisplayName("As a fallback it answers from the hint, even if it has yet to catch up")
     void aFallbackAnswersFromAHint() {
-        assertThat(read(MayAnswer.BLANK)).isInstanceOf(Reply.Found.class);
+        assertThat(read(ReadEligibility.BLANK)).isInstanceOf(Reply.Found.class);
     }
 }

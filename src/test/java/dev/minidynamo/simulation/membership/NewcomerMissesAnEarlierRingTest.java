@@ -2,15 +2,15 @@ package dev.minidynamo.simulation.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimCluster;
-import dev.minidynamo.teaching.simulator.Step;
+import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.store.storage.wal.SyncMode;
 
 import org.junit.jupiter.api.Test;
@@ -33,7 +33,7 @@ class NewcomerMissesAnEarlierRingTest {
     private static final long THIRD = 0b1111110;
 
     private final SimScript script =
-            new SimScript(7, 4, 3, 2, 2, Shape.Comparison.SELDOM, SyncMode.ALWAYS);
+            new SimScript(7, 4, 3, 2, 2, ClusterSpec.Comparison.SELDOM, SyncMode.ALWAYS);
 
     private boolean hasRing(int node, long members) {
         var running = script.node(node).node();
@@ -44,15 +44,15 @@ class NewcomerMissesAnEarlierRingTest {
 
     private List<Integer> owners(long members, Key key) {
         Ring ring = SimCluster.ring(script.cluster.shape.config(members));
-        return Shape.order(ring, key).subList(0, 3);
+        return ClusterSpec.order(ring, key).subList(0, 3);
     }
 
     @Test
     void aStrictReadFindsWhatAllOwnersHadStored() {
         script.cluster.observe(new ClusterObserver() {});
-        List<Key> keys = IntStream.range(0, KEYS).mapToObj(Shape::key).toList();
+        List<Key> keys = IntStream.range(0, KEYS).mapToObj(ClusterSpec::key).toList();
         keys.forEach(key ->
-                assertThat(script.put(0, key, 3, Mode.STRICT))
+                assertThat(script.put(0, key, 3, QuorumMode.STRICT))
                         .isInstanceOf(WriteOutcome.Written.class));
         for (int old = 0; old < 3; old++) { // so that copying takes a while, as with much data
             for (int added = 3; added < 5; added++) {
@@ -60,11 +60,11 @@ class NewcomerMissesAnEarlierRingTest {
                 script.cluster.network.links().slow(added, old, 300);
             }
         }
-        script.cluster.restartWith(new Step.NewRing(0, SECOND, 0));
+        script.cluster.restartWith(new PlanStep.NewRing(0, SECOND, 0));
         assertThat(script.runUntil(() -> hasRing(3, SECOND) && hasRing(4, SECOND), 60_000))
                 .isTrue();
         script.run(500);
-        script.cluster.restartWith(new Step.NewRing(0, THIRD, 0));
+        script.cluster.restartWith(new PlanStep.NewRing(0, THIRD, 0));
         assertThat(script.runUntil(() -> hasRing(5, THIRD) && hasRing(6, THIRD), 900_000)).isTrue();
 
         List<Key> moved =
@@ -79,7 +79,7 @@ class NewcomerMissesAnEarlierRingTest {
         while (script.cluster.loop.nowMillis() < end && missed.isEmpty()) {
             script.run(200);
             for (Key key : moved) {
-                ReadOutcome read = script.get(5, key, 2, Mode.STRICT);
+                ReadOutcome read = script.get(5, key, 2, QuorumMode.STRICT);
                 if (read instanceof ReadOutcome.NotFound && read.rounds().strict()) {
                     missed.add(key.toString());
                 }

@@ -2,15 +2,15 @@ package dev.minidynamo.simulation.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.teaching.simulator.Step;
+import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.store.storage.wal.SyncMode;
 
 import org.junit.jupiter.api.DisplayName;
@@ -22,21 +22,21 @@ import dev.minidynamo.simulation.support.SimScript;
 @DisplayName("Nodes restart with another nodes.json")
 class OtherNodesFileTest {
 
-    private static final Key KEY = Shape.key(0);
+    private static final Key KEY = ClusterSpec.key(0);
 
     private final SimScript script =
-            new SimScript(4, 1, 3, 2, 2, Shape.Comparison.ALWAYS, SyncMode.ALWAYS);
+            new SimScript(4, 1, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
 
     private static final int KEYS = 400;
 
     /** Old nodes go on with new ones; every key stays where a strict read finds it. */
     private static int mostMissing(SimScript script, long members) {
         for (int key = 0; key < KEYS; key++) {
-            assertThat(script.put(key % 3, Shape.key(key), 3, Mode.STRICT))
+            assertThat(script.put(key % 3, ClusterSpec.key(key), 3, QuorumMode.STRICT))
                     .isInstanceOf(WriteOutcome.Written.class);
         }
         script.run(3_000);
-        script.cluster.restartWith(new Step.NewRing(0, members, 0));
+        script.cluster.restartWith(new PlanStep.NewRing(0, members, 0));
         int most = 0;
         int found = 0;
         for (int i = 0; i < 100 && found < KEYS; i++) {
@@ -45,7 +45,7 @@ class OtherNodesFileTest {
             found = 0;
             for (int key = 0; key < KEYS; key++) {
                 if (script.node(key % 3).node() != null) {
-                    ReadOutcome read = script.get(key % 3, Shape.key(key), 2, Mode.STRICT);
+                    ReadOutcome read = script.get(key % 3, ClusterSpec.key(key), 2, QuorumMode.STRICT);
                     missing += read instanceof ReadOutcome.NotFound ? 1 : 0;
                     found += read instanceof ReadOutcome.Value ? 1 : 0;
                 }
@@ -59,7 +59,7 @@ class OtherNodesFileTest {
     @Test
     @DisplayName("P5: three nodes become seven, and no key is missing meanwhile")
     void moreNodesHideNoKey() {
-        SimScript seven = new SimScript(7, 4, 3, 2, 2, Shape.Comparison.ALWAYS, SyncMode.ALWAYS);
+        SimScript seven = new SimScript(7, 4, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
         seven.cluster.observe(new ClusterObserver() {});
         assertThat(mostMissing(seven, 0b1111111)).isZero();
     }
@@ -69,7 +69,7 @@ class OtherNodesFileTest {
     }
 
     private boolean isStrict(int at, int r) {
-        return script.get(at, KEY, r, Mode.STRICT).rounds().strict();
+        return script.get(at, KEY, r, QuorumMode.STRICT).rounds().strict();
     }
 
     private boolean isEverywhere(int r, int w) {
@@ -91,9 +91,9 @@ class OtherNodesFileTest {
         script.restart(List.of(2), List.of(0, 1, 2), 3, 1, 3);
         assertThat(script.runUntil(() -> isEverywhere(1, 3), 20_000)).isTrue();
         assertThat(script.runUntil(() -> script.isSettled(0, 1, 2), 20_000)).isTrue();
-        assertThat(script.put(0, KEY, 3, Mode.STRICT).rounds().strict()).isTrue();
+        assertThat(script.put(0, KEY, 3, QuorumMode.STRICT).rounds().strict()).isTrue();
         assertThat(isStrict(1, 1)).isTrue();
-        assertThat(script.put(0, KEY, 2, Mode.STRICT).rounds().strict()).isFalse();
+        assertThat(script.put(0, KEY, 2, QuorumMode.STRICT).rounds().strict()).isFalse();
     }
 
     @Test
@@ -103,7 +103,7 @@ class OtherNodesFileTest {
         script.run(6_000);
         script.node(3).bootAsNewcomer();
         script.run(2_000);
-        assertThat(script.change(1, now -> now.with(Shape.member(3)))).isEmpty();
+        assertThat(script.change(1, now -> now.with(ClusterSpec.member(3)))).isEmpty();
         assertThat(config(0).nodes()).hasSize(4);
         assertThat(config(0).w()).isEqualTo(2);
         assertThat(config(3).w()).isEqualTo(2);
@@ -127,6 +127,6 @@ class OtherNodesFileTest {
     }
 
     private boolean takesStrictWrites() {
-        return script.put(0, KEY, 2, Mode.STRICT) instanceof WriteOutcome.Written;
+        return script.put(0, KEY, 2, QuorumMode.STRICT) instanceof WriteOutcome.Written;
     }
 }

@@ -2,14 +2,14 @@ package dev.minidynamo.simulation.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.store.storage.wal.SyncMode;
 
@@ -27,13 +27,13 @@ import dev.minidynamo.simulation.support.SimScript;
 @Execution(ExecutionMode.CONCURRENT)
 class OtherQuorumsTest {
 
-    private static final Key KEY = Shape.key(0);
+    private static final Key KEY = ClusterSpec.key(0);
     private static final List<Integer> ALL = List.of(0, 1, 2);
 
-    private final SimScript script = new SimScript(3, 3, 2, 2, Shape.Comparison.ALWAYS);
+    private final SimScript script = new SimScript(3, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
 
     private Version put() {
-        WriteOutcome put = script.put(0, KEY, 2, Mode.STRICT);
+        WriteOutcome put = script.put(0, KEY, 2, QuorumMode.STRICT);
         assertThat(put).isInstanceOf(WriteOutcome.Written.class);
         return ((WriteOutcome.Written) put).version();
     }
@@ -52,7 +52,7 @@ class OtherQuorumsTest {
         for (int i = 0; i < 2_000; i++) {
             script.run(10);
             if (script.node(2).node() != null
-                    && script.get(2, KEY, 1, Mode.STRICT) instanceof ReadOutcome.Value value
+                    && script.get(2, KEY, 1, QuorumMode.STRICT) instanceof ReadOutcome.Value value
                     && value.rounds().strict()) {
                 assertThat(value.cell().version()).isEqualTo(last);
                 found++;
@@ -69,8 +69,8 @@ class OtherQuorumsTest {
         script.run(8_000);
         script.cluster.network.links().slow(0, 2, 20);
         Version last = put();
-        assertThat(script.get(2, KEY, 1, Mode.STRICT).rounds().strict()).isFalse();
-        ReadOutcome read = script.get(2, KEY, 2, Mode.STRICT);
+        assertThat(script.get(2, KEY, 1, QuorumMode.STRICT).rounds().strict()).isFalse();
+        ReadOutcome read = script.get(2, KEY, 2, QuorumMode.STRICT);
         assertThat(((ReadOutcome.Value) read).cell().version()).isEqualTo(last);
     }
 
@@ -97,10 +97,10 @@ class OtherQuorumsTest {
     @DisplayName(
             "A member that joined without a file follows the quorums on which the others agree")
     void aMemberWithoutAFileFollowsTheOthers() {
-        SimScript four = new SimScript(4, 1, 3, 2, 2, Shape.Comparison.ALWAYS, SyncMode.ALWAYS);
+        SimScript four = new SimScript(4, 1, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
         four.node(3).bootAsNewcomer();
         four.run(2_000);
-        assertThat(four.change(0, now -> now.with(Shape.member(3)))).isEmpty();
+        assertThat(four.change(0, now -> now.with(ClusterSpec.member(3)))).isEmpty();
 
         four.restart(ALL, ALL, 3, 1, 3);
 
@@ -133,9 +133,9 @@ class OtherQuorumsTest {
         script.run(10_000);
         assertThat(allHave(2, 2)).isTrue();
         Version last = put();
-        ReadOutcome read = script.get(2, KEY, 2, Mode.STRICT);
+        ReadOutcome read = script.get(2, KEY, 2, QuorumMode.STRICT);
         assertThat(((ReadOutcome.Value) read).cell().version()).isEqualTo(last);
-        assertThat(script.get(2, KEY, 1, Mode.STRICT).rounds().strict()).isFalse();
+        assertThat(script.get(2, KEY, 1, QuorumMode.STRICT).rounds().strict()).isFalse();
     }
 
     @ParameterizedTest(name = "n{0}")

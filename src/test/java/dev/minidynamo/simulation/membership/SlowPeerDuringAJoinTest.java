@@ -2,12 +2,12 @@ package dev.minidynamo.simulation.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.store.storage.wal.SyncMode;
 
@@ -21,13 +21,13 @@ import dev.minidynamo.simulation.support.SimScript;
 class SlowPeerDuringAJoinTest {
 
     private final SimScript script =
-            new SimScript(4, 1, 3, 2, 2, Shape.Comparison.ALWAYS, SyncMode.ALWAYS);
+            new SimScript(4, 1, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
 
     private long slowReads(List<Key> keys) {
         return keys.stream()
                 .filter(key -> {
                     long before = script.cluster.loop.nowMillis();
-                    ReadOutcome read = script.get(1, key, 2, Mode.SLOPPY);
+                    ReadOutcome read = script.get(1, key, 2, QuorumMode.SLOPPY);
                     assertThat(read).isInstanceOf(ReadOutcome.Value.class);
                     return script.cluster.loop.nowMillis() - before > 100;
                 })
@@ -38,11 +38,11 @@ class SlowPeerDuringAJoinTest {
     void aSlowPeerIsBypassed() {
         script.cluster.observe(new ClusterObserver() {});
         Ring next = SimCluster.ring(script.cluster.shape.config(0b1111));
-        List<Key> keys = IntStream.range(0, 1_000).mapToObj(Shape::key).toList();
-        keys.forEach(key -> script.put(1, key, 3, Mode.SLOPPY));
+        List<Key> keys = IntStream.range(0, 1_000).mapToObj(ClusterSpec::key).toList();
+        keys.forEach(key -> script.put(1, key, 3, QuorumMode.SLOPPY));
         List<Key> read =
                 keys.stream()
-                        .filter(key -> next.preferenceList(key).isPrimary(Shape.id(0)))
+                        .filter(key -> next.preferenceList(key).isPrimary(ClusterSpec.id(0)))
                         .limit(60)
                         .toList();
         script.node(3).bootAsNewcomer();
@@ -53,7 +53,7 @@ class SlowPeerDuringAJoinTest {
         }
         script.run(5_000);
         assertThat(slowReads(read)).as("before the join").isZero();
-        assertThat(script.change(1, now -> now.with(Shape.member(3)))).isEmpty();
+        assertThat(script.change(1, now -> now.with(ClusterSpec.member(3)))).isEmpty();
         script.run(10_000);
         assertThat(slowReads(read)).as("of 60 reads, ten seconds into the join").isZero();
         assertThat(script.node(3).node().antiEntropy().partitionsToCompare().cardinality())

@@ -2,14 +2,14 @@ package dev.minidynamo.simulation.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.store.storage.wal.SyncMode;
 
@@ -24,14 +24,14 @@ import dev.minidynamo.simulation.support.SimScript;
 class StrictReadsDuringAJoinTest {
 
     private final SimScript script =
-            new SimScript(4, 1, 3, 2, 2, Shape.Comparison.ALWAYS, SyncMode.ALWAYS);
+            new SimScript(4, 1, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
 
     /** Returns a key of which n4 takes over the copy of n3. */
     static Key keyThatMoves(SimScript script) {
         Ring next = SimCluster.ring(script.cluster.shape.config(0b1111));
         return IntStream.iterate(0, i -> i + 1)
-                .mapToObj(Shape::key)
-                .filter(key -> !next.preferenceList(key).isPrimary(Shape.id(2)))
+                .mapToObj(ClusterSpec::key)
+                .filter(key -> !next.preferenceList(key).isPrimary(ClusterSpec.id(2)))
                 .findFirst()
                 .orElseThrow();
     }
@@ -45,7 +45,7 @@ class StrictReadsDuringAJoinTest {
     void aStrictReadFindsAWriteThatBeganOnTheRingBefore() {
         script.cluster.observe(new ClusterObserver() {});
         Key key = keyThatMoves(script);
-        script.put(0, key, 2, Mode.STRICT);
+        script.put(0, key, 2, QuorumMode.STRICT);
         script.node(3).bootAsNewcomer();
         script.run(2_000);
         script.cluster.network.links().slow(0, 1, 300);
@@ -57,14 +57,14 @@ class StrictReadsDuringAJoinTest {
                 () ->
                         leader.rings()
                                 .changes()
-                                .change(leader.ring().members().with(Shape.member(3)), _ -> {}));
+                                .change(leader.ring().members().with(ClusterSpec.member(3)), _ -> {}));
         assertThat(script.runUntil(() -> hasNewRing(0), 5_000)).isTrue();
         script.run(1);
-        WriteOutcome[] put = script.beginPut(1, key, 2, Mode.STRICT, new byte[2]);
+        WriteOutcome[] put = script.beginPut(1, key, 2, QuorumMode.STRICT, new byte[2]);
         assertThat(script.runUntil(() -> hasNewRing(2), 2_000)).isTrue();
-        script.get(0, key, 2, Mode.STRICT);
+        script.get(0, key, 2, QuorumMode.STRICT);
         assertThat(script.runUntil(() -> put[0] != null, 3_000)).isTrue();
-        ReadOutcome read = script.get(0, key, 2, Mode.STRICT);
+        ReadOutcome read = script.get(0, key, 2, QuorumMode.STRICT);
         assertThat(((ReadOutcome.Value) read).cell().version())
                 .isEqualTo(((WriteOutcome.Written) put[0]).version());
     }

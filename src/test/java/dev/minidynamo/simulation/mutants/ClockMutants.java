@@ -10,7 +10,7 @@ import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.ReadOutcome;
-import dev.minidynamo.store.coordinator.Rounds;
+import dev.minidynamo.store.coordinator.RoundsReport;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
@@ -24,9 +24,9 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.RequestBatch;
 import dev.minidynamo.store.version.HybridLogicalClock;
-import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.simulation.mutants.Mutants.Mutant;
+import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
 import dev.minidynamo.store.storage.WalStore;
 
 import java.util.List;
@@ -54,7 +54,7 @@ final class ClockMutants {
                 new Mutant(
                         "a message is taken however old it is",
                         new Admitting(
-                                Blueprint.PRODUCTION,
+                                NodeFactory.PRODUCTION,
                                 (real, batch) -> {
                                     var refusal = real.refusal(batch);
                                     return refusal != null
@@ -67,7 +67,7 @@ final class ClockMutants {
                 new Mutant(
                         "a node with another ring is listened to",
                         new Admitting(
-                                Blueprint.PRODUCTION,
+                                NodeFactory.PRODUCTION,
                                 (real, batch) -> {
                                     var refusal = real.refusal(batch);
                                     return refusal != null
@@ -102,7 +102,7 @@ final class ClockMutants {
                         c.maxLargeReadBytes()));
     }
 
-    private static final class ForgetfulClock extends Blueprint.Production {
+    private static final class ForgetfulClock extends NodeFactory.Production {
 
         private final NodePorts ports;
 
@@ -117,7 +117,7 @@ final class ClockMutants {
         }
     }
 
-    private static final class ExpiringByOwnClock extends PassingCoordinator {
+    private static final class ExpiringByOwnClock extends ForwardingCoordinator {
 
         ExpiringByOwnClock(QuorumCoordinator real, Parts parts) {
             super(real, parts);
@@ -131,9 +131,9 @@ final class ClockMutants {
         private ReadOutcome judged(ReadOutcome outcome) {
             long now = parts.ports().clock().wallMillis();
             return switch (outcome) {
-                case ReadOutcome.Value(Cell.Live cell, Rounds rounds) when cell.isDeadAt(now) ->
+                case ReadOutcome.Value(Cell.Live cell, RoundsReport rounds) when cell.isDeadAt(now) ->
                         new ReadOutcome.NotFound(cell, rounds);
-                case ReadOutcome.NotFound(Cell.Live cell, Rounds rounds) when !cell.isDeadAt(now) ->
+                case ReadOutcome.NotFound(Cell.Live cell, RoundsReport rounds) when !cell.isDeadAt(now) ->
                         new ReadOutcome.Value(cell, rounds);
                 default -> outcome;
             };
@@ -141,7 +141,7 @@ final class ClockMutants {
     }
 
     /** A blueprint that lets other batches in. */
-    private record Admitting(Blueprint base, Judge judge) implements Blueprint {
+    private record Admitting(NodeFactory base, Judge judge) implements NodeFactory {
 
         interface Judge {
             BatchAnswer.Refusal refusal(Admission real, RequestBatch batch);
@@ -159,7 +159,7 @@ final class ClockMutants {
         }
     }
 
-    private static final class GrudgingBlueprint implements Blueprint {
+    private static final class GrudgingBlueprint implements NodeFactory {
 
         @Override
         public NodeAssembly assembly(NodeOptions options, NodePorts ports) {

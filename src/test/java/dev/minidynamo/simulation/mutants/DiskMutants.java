@@ -6,10 +6,10 @@ import static dev.minidynamo.simulation.mutants.MutantSeams.files;
 import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.DiskFile;
 import dev.minidynamo.store.ports.DiskFullException;
-import dev.minidynamo.store.ports.PassingDisk;
-import dev.minidynamo.store.ports.PassingFile;
+import dev.minidynamo.store.ports.ForwardingDisk;
+import dev.minidynamo.store.ports.ForwardingFile;
 import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.simulation.mutants.Mutants.Mutant;
+import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -25,7 +25,7 @@ final class DiskMutants {
                 new Mutant(
                         "nothing is ever synced",
                         files(real ->
-                                new PassingFile(real) {
+                                new ForwardingFile(real) {
                                     @Override
                                     public void sync() {}
                                 })));
@@ -33,7 +33,7 @@ final class DiskMutants {
                 new Mutant(
                         "a failed sync is ignored",
                         files(real ->
-                                new PassingFile(real) {
+                                new ForwardingFile(real) {
                                     @Override
                                     public void sync() {
                                         try {
@@ -48,7 +48,7 @@ final class DiskMutants {
                 new Mutant(
                         "a failed write is ignored",
                         files(real ->
-                                new PassingFile(real) {
+                                new ForwardingFile(real) {
                                     @Override
                                     public void write(long at, ByteBuffer from) {
                                         try {
@@ -64,7 +64,7 @@ final class DiskMutants {
                 new Mutant(
                         "a full disk is ignored",
                         files(real ->
-                                new PassingFile(real) {
+                                new ForwardingFile(real) {
                                     @Override
                                     public void write(long at, ByteBuffer from) throws IOException {
                                         try {
@@ -81,7 +81,7 @@ final class DiskMutants {
                 new Mutant(
                         "directories are never synced",
                         disk(real ->
-                                new PassingDisk(real) {
+                                new ForwardingDisk(real) {
                                     @Override
                                     public void syncDirectory(String path) {}
                                 })));
@@ -104,7 +104,7 @@ final class DiskMutants {
                 new Mutant(
                         "a sector that cannot be read keeps a node from starting",
                         disk(real ->
-                                new PassingDisk(real) {
+                                new ForwardingDisk(real) {
                                     @Override
                                     public DiskFile open(String path) throws IOException {
                                         DiskFile file = super.open(path);
@@ -117,7 +117,7 @@ final class DiskMutants {
                 new Mutant(
                         "a lost segment keeps a node from starting",
                         disk(real ->
-                                new PassingDisk(real) {
+                                new ForwardingDisk(real) {
                                     @Override
                                     public boolean exists(String path) throws IOException {
                                         if (path.endsWith(".seg") && !super.exists(path)) {
@@ -134,7 +134,7 @@ final class DiskMutants {
                 new Mutant(
                         "a sync that finds the disk full is taken for done",
                         files(real ->
-                                new PassingFile(real) {
+                                new ForwardingFile(real) {
                                     @Override
                                     public void sync() throws IOException {
                                         try {
@@ -151,7 +151,7 @@ final class DiskMutants {
                 new Mutant(
                         "a sync that finds the disk full is taken for failed",
                         files(real ->
-                                new PassingFile(real) {
+                                new ForwardingFile(real) {
                                     @Override
                                     public void sync() throws IOException {
                                         try {
@@ -168,7 +168,7 @@ final class DiskMutants {
                 new Mutant(
                         "what is written in place does not use the reserve of a full disk",
                         disk(real ->
-                                new PassingDisk(real) {
+                                new ForwardingDisk(real) {
                                     @Override
                                     public DiskFile open(String path) throws IOException {
                                         DiskFile file = super.open(path);
@@ -182,7 +182,7 @@ final class DiskMutants {
                 new Mutant(
                         "a new name that a full disk refuses is taken for given",
                         disk(real ->
-                                new PassingDisk(real) {
+                                new ForwardingDisk(real) {
                                     @Override
                                     public void rename(String from, String to) throws IOException {
                                         try {
@@ -198,7 +198,7 @@ final class DiskMutants {
                 new Mutant(
                         "a full disk that refuses a new file is taken for a broken one",
                         disk(real ->
-                                new PassingDisk(real) {
+                                new ForwardingDisk(real) {
                                     @Override
                                     public DiskFile open(String path) throws IOException {
                                         try {
@@ -214,7 +214,7 @@ final class DiskMutants {
                 new Mutant(
                         "a start needs room for a file",
                         disk(real ->
-                                new PassingDisk(real) {
+                                new ForwardingDisk(real) {
                                     @Override
                                     public List<String> list(String path) throws IOException {
                                         if (path.equals("kv") && real.exists(path)) {
@@ -229,7 +229,7 @@ final class DiskMutants {
     }
 
     /** A file whose writes fail on a full disk as on a broken one. */
-    private static final class Unreserved extends PassingFile {
+    private static final class Unreserved extends ForwardingFile {
 
         Unreserved(DiskFile real) {
             super(real);
@@ -246,7 +246,7 @@ final class DiskMutants {
     }
 
     /** A disk whose log files seem shorter than they are when they are opened. */
-    private static final class ShortDisk extends PassingDisk {
+    private static final class ShortDisk extends ForwardingDisk {
 
         private final int missing;
 
@@ -279,7 +279,7 @@ final class DiskMutants {
     }
 
     /** A disk on which a log does not sync its last segment before it drops others. */
-    private static final class ForgetfulDisk extends PassingDisk {
+    private static final class ForgetfulDisk extends ForwardingDisk {
 
         ForgetfulDisk(Disk real) {
             super(real);
@@ -290,7 +290,7 @@ final class DiskMutants {
             DiskFile file = super.open(path);
             return !path.endsWith(".seg")
                     ? file
-                    : new PassingFile(file) {
+                    : new ForwardingFile(file) {
                         @Override
                         public void sync() throws IOException {
                             if (!dropsSegments()) {
@@ -306,7 +306,7 @@ final class DiskMutants {
         }
     }
 
-    private static final class LazyFile extends PassingFile {
+    private static final class LazyFile extends ForwardingFile {
 
         private boolean due;
 

@@ -6,24 +6,24 @@ import static dev.minidynamo.simulation.mutants.MutantSeams.replica;
 import static dev.minidynamo.simulation.mutants.MutantSeams.replies;
 import static dev.minidynamo.simulation.mutants.MutantSeams.sending;
 import static dev.minidynamo.simulation.mutants.MutantSeams.withDisk;
-import static dev.minidynamo.simulation.mutants.Mutants.onReplySoon;
+import static dev.minidynamo.simulation.mutants.MutantCatalog.onReplySoon;
 
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
-import dev.minidynamo.store.merkle.OwnNode;
+import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.NodePorts;
-import dev.minidynamo.store.ports.PassingDisk;
+import dev.minidynamo.store.ports.ForwardingDisk;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
-import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.SimCluster;
-import dev.minidynamo.simulation.mutants.Mutants.Mutant;
+import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
 
 import java.io.IOException;
 import java.util.List;
@@ -117,7 +117,7 @@ final class HintMutants {
                 new Mutant(
                         "hints are forgotten at a restart",
                         disk(real ->
-                                new PassingDisk(real) {
+                                new ForwardingDisk(real) {
                                     @Override
                                     public List<String> list(String directory) throws IOException {
                                         return directory.equals("hints")
@@ -139,7 +139,7 @@ final class HintMutants {
                 new Mutant(
                         "hints for a node that was removed from nodes.json are thrown away",
                         assembly((options, ports) ->
-                                new Blueprint.Production(
+                                new NodeFactory.Production(
                                         options,
                                         withDisk(
                                                 ports,
@@ -149,20 +149,20 @@ final class HintMutants {
     }
 
     /** A node that passes on what it holds for others, though it may have been deleted. */
-    private static final class CheckingNoHints extends Blueprint.Production {
+    private static final class CheckingNoHints extends NodeFactory.Production {
 
         CheckingNoHints(NodeOptions options, NodePorts ports) {
             super(options, ports);
         }
 
         @Override
-        protected AntiEntropyScheduler antiEntropy(OwnNode own, HintManager hints) {
+        protected AntiEntropyScheduler antiEntropy(RepairContext own, HintManager hints) {
             return new AntiEntropyScheduler(own, List::of);
         }
     }
 
     /** A disk on which only the nodes of the ring have hints. */
-    private static final class WithoutStrangers extends PassingDisk {
+    private static final class WithoutStrangers extends ForwardingDisk {
 
         private final Ring ring;
 

@@ -2,7 +2,7 @@ package dev.minidynamo.simulation.mutants;
 
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
-import dev.minidynamo.store.coordinator.Value;
+import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
@@ -14,14 +14,14 @@ import dev.minidynamo.store.protocol.Transport.Priority;
 import java.util.function.Consumer;
 
 /** A coordinator that rejects a put and sends it to a replica all the same. */
-final class LeakyCoordinator extends PassingCoordinator {
+final class LeakyCoordinator extends ForwardingCoordinator {
 
     LeakyCoordinator(QuorumCoordinator real, Parts parts) {
         super(real, parts);
     }
 
     @Override
-    public void put(Key key, Value value, OperationOptions how, Consumer<WriteOutcome> done) {
+    public void put(Key key, ClientValue value, OperationOptions how, Consumer<WriteOutcome> done) {
         real.put(
                 key,
                 value,
@@ -34,7 +34,7 @@ final class LeakyCoordinator extends PassingCoordinator {
                 });
     }
 
-    private void send(Key key, Value value) {
+    private void send(Key key, ClientValue value) {
         Version version = parts.world().stamps().next();
         if (version == null) {
             return;

@@ -12,13 +12,13 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.DiskFile;
 import dev.minidynamo.store.ports.NodePorts;
-import dev.minidynamo.store.ports.PassingDisk;
-import dev.minidynamo.store.protocol.DataMark;
+import dev.minidynamo.store.ports.ForwardingDisk;
+import dev.minidynamo.store.protocol.DataWatermark;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.protocol.Transport;
-import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.store.storage.StoreOptions;
 import dev.minidynamo.store.storage.WalStore;
@@ -37,13 +37,13 @@ final class MutantSeams {
     private MutantSeams() {}
 
     /** A node whose ports are tampered with. */
-    static Blueprint ports(UnaryOperator<NodePorts> change) {
-        return (options, ports) -> new Blueprint.Production(options, change.apply(ports));
+    static NodeFactory ports(UnaryOperator<NodePorts> change) {
+        return (options, ports) -> new NodeFactory.Production(options, change.apply(ports));
     }
 
     /** A node with other options. */
-    static Blueprint options(UnaryOperator<NodeOptions> change) {
-        return (options, ports) -> new Blueprint.Production(change.apply(options), ports);
+    static NodeFactory options(UnaryOperator<NodeOptions> change) {
+        return (options, ports) -> new NodeFactory.Production(change.apply(options), ports);
     }
 
     /** The same options but for these parts'. */
@@ -66,9 +66,9 @@ final class MutantSeams {
                 Consumer<Reply> onReply);
     }
 
-    static Blueprint sending(Sending change) {
+    static NodeFactory sending(Sending change) {
         return ports(p ->
-                Blueprint.withRemote(
+                NodeFactory.withRemote(
                         p,
                         (to, request, priority, timeout, onReply) ->
                                 change.send(p.remote(), to, request, priority, timeout, onReply)));
@@ -86,11 +86,11 @@ final class MutantSeams {
                         pong.wallMillis(),
                         pong.synchronised(),
                         pong.blankMillisAgo(),
-                        DataMark.NONE)
+                        DataWatermark.NONE)
                 : reply;
     }
 
-    static Blueprint replies(Rewriting change) {
+    static NodeFactory replies(Rewriting change) {
         return sending((real, to, request, priority, timeout, onReply) ->
                 real.send(
                         to,
@@ -101,12 +101,12 @@ final class MutantSeams {
     }
 
     /** Requests are changed on their way out. */
-    static Blueprint requests(UnaryOperator<Request> change) {
+    static NodeFactory requests(UnaryOperator<Request> change) {
         return sending((real, to, request, priority, timeout, onReply) ->
                 real.send(to, change.apply(request), priority, timeout, onReply));
     }
 
-    static Blueprint disk(UnaryOperator<Disk> change) {
+    static NodeFactory disk(UnaryOperator<Disk> change) {
         return ports(p -> withDisk(p, change.apply(p.disk())));
     }
 
@@ -139,12 +139,12 @@ final class MutantSeams {
         void handle(NodeId from, Request request, Consumer<Reply> onReply);
     }
 
-    static Blueprint replica(Replicating change) {
+    static NodeFactory replica(Replicating change) {
         return (options, ports) -> new TamperedReplica(options, ports, change);
     }
 
     /** A replica that acknowledges such requests before they are durable. */
-    static Blueprint acknowledgingAtOnce(Predicate<Request> which) {
+    static NodeFactory acknowledgingAtOnce(Predicate<Request> which) {
         return replica((parts, from, request, onReply) -> {
             if (which.test(request)) {
                 parts.real().handle(from, request, reply -> {});
@@ -155,7 +155,7 @@ final class MutantSeams {
         });
     }
 
-    private static final class TamperedReplica extends Blueprint.Production {
+    private static final class TamperedReplica extends NodeFactory.Production {
 
         private final NodeOptions options;
         private final Replicating change;
@@ -195,19 +195,19 @@ final class MutantSeams {
 
     /** What becomes of the shipped coordinator. */
     interface Coordinating {
-        QuorumCoordinator wrap(QuorumCoordinator real, PassingCoordinator.Parts parts);
+        QuorumCoordinator wrap(QuorumCoordinator real, ForwardingCoordinator.Parts parts);
     }
 
     /** A node whose coordinator does something wrong. */
-    static Blueprint coordinatedBy(Coordinating change) {
+    static NodeFactory coordinatedBy(Coordinating change) {
         return (options, ports) ->
-                new Blueprint.Production(options, ports) {
+                new NodeFactory.Production(options, ports) {
                     @Override
                     protected QuorumCoordinator coordinator(
                             QuorumCoordinator real, CoordinatorPorts world) {
                         return change.wrap(
                                 real,
-                                new PassingCoordinator.Parts(
+                                new ForwardingCoordinator.Parts(
                                         options, ports, SimCluster.ring(options.cluster()), world));
                     }
                 };
@@ -218,14 +218,14 @@ final class MutantSeams {
         NodeAssembly make(NodeOptions options, NodePorts ports);
     }
 
-    static Blueprint assembly(Assembling make) {
+    static NodeFactory assembly(Assembling make) {
         return make::make;
     }
 
     /** A disk whose files are wrapped. */
-    static Blueprint files(UnaryOperator<DiskFile> wrap) {
+    static NodeFactory files(UnaryOperator<DiskFile> wrap) {
         return disk(real ->
-                new PassingDisk(real) {
+                new ForwardingDisk(real) {
                     @Override
                     public DiskFile open(String path) throws IOException {
                         return wrap.apply(super.open(path));

@@ -2,10 +2,10 @@ package dev.minidynamo.simulation.mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.teaching.simulator.Scenario;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
 import dev.minidynamo.simulation.support.Simulation;
-import dev.minidynamo.simulation.invariants.Violation;
-import dev.minidynamo.teaching.simulator.generator.ScenarioGenerator;
+import dev.minidynamo.simulation.invariants.InvariantViolation;
+import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,10 +37,10 @@ class MutantTest {
     private static final List<Long> KINDS =
             List.of(
                     0L,
-                    ScenarioGenerator.MEMBERS,
-                    ScenarioGenerator.FILES,
-                    ScenarioGenerator.BACKUPS,
-                    ScenarioGenerator.SPEEDS);
+                    PlanGenerator.MEMBERS,
+                    PlanGenerator.FILES,
+                    PlanGenerator.BACKUPS,
+                    PlanGenerator.SPEEDS);
 
     /** So few seeds catch these that the search takes long. */
     private static final Set<String> RARE =
@@ -51,18 +51,18 @@ class MutantTest {
                     "a value expires by the clock of the node that is asked",
                     "an old backup passes for the last data");
 
-    static List<Mutants.Mutant> mutants() {
-        return Mutants.all().stream().filter(mutant -> !RARE.contains(mutant.name())).toList();
+    static List<MutantCatalog.Mutant> mutants() {
+        return MutantCatalog.all().stream().filter(mutant -> !RARE.contains(mutant.name())).toList();
     }
 
-    static List<Mutants.Mutant> rareMutants() {
-        return Mutants.all().stream().filter(mutant -> RARE.contains(mutant.name())).toList();
+    static List<MutantCatalog.Mutant> rareMutants() {
+        return MutantCatalog.all().stream().filter(mutant -> RARE.contains(mutant.name())).toList();
     }
 
     @Tag("soak")
     @ParameterizedTest
     @MethodSource("rareMutants")
-    void isCaughtInTheEnd(Mutants.Mutant mutant) {
+    void isCaughtInTheEnd(MutantCatalog.Mutant mutant) {
         isCaught(mutant);
     }
 
@@ -71,12 +71,12 @@ class MutantTest {
      *
      * @param seed the first that catches it, {@link Long#MAX_VALUE} if none does
      */
-    record Catch(long seed, Violation violation) {}
+    record Catch(long seed, InvariantViolation violation) {}
 
     /** Tries the seed that caught the mutant last. If it does not any more, tries all others. */
-    private static Catch find(Mutants.Mutant mutant) {
+    private static Catch find(MutantCatalog.Mutant mutant) {
         Long before = lastCaughtBy().get(mutant.name());
-        Violation again = before == null ? null : violation(mutant, ScenarioGenerator.of(before));
+        InvariantViolation again = before == null ? null : violation(mutant, PlanGenerator.of(before));
         if (again != null) {
             return new Catch(before, again);
         }
@@ -98,13 +98,13 @@ class MutantTest {
     }
 
     /** Runs seeds on all processors until one breaks a promise; the lowest of those found. */
-    private static Catch hunt(Mutants.Mutant mutant) {
+    private static Catch hunt(MutantCatalog.Mutant mutant) {
         AtomicReference<Catch> found = new AtomicReference<>(new Catch(Long.MAX_VALUE, null));
         IntStream.range(0, KINDS.size() * SEEDS)
                 .mapToLong(i -> KINDS.get(i % KINDS.size()) + i / KINDS.size() + 1)
                 .parallel()
                 .filter(seed -> found.get().violation == null)
-                .mapToObj(ScenarioGenerator::of)
+                .mapToObj(PlanGenerator::of)
                 .filter(mutant.mayShowIn())
                 .map(scenario -> new Catch(scenario.seed(), violation(mutant, scenario)))
                 .filter(caught -> caught.violation != null)
@@ -114,14 +114,14 @@ class MutantTest {
     }
 
     /** What breaks with the planted bug, and not without it; null if nothing does. */
-    private static Violation violation(Mutants.Mutant mutant, Scenario scenario) {
-        Violation found = Simulation.run(scenario, mutant.blueprint(), false).violation();
+    private static InvariantViolation violation(MutantCatalog.Mutant mutant, SimulationPlan scenario) {
+        InvariantViolation found = Simulation.run(scenario, mutant.blueprint(), false).violation();
         return found != null && Simulation.run(scenario).violation() == null ? found : null;
     }
 
     @ParameterizedTest
     @MethodSource("mutants")
-    void isCaught(Mutants.Mutant mutant) {
+    void isCaught(MutantCatalog.Mutant mutant) {
         Catch caught = find(mutant);
         assertThat(caught.violation).as(mutant + " survived " + SEEDS + " seeds").isNotNull();
         assertThat(caught.violation.invariant()).isNotEqualTo("exception");

@@ -5,15 +5,15 @@ import static dev.minidynamo.simulation.mutants.MutantSeams.options;
 import static dev.minidynamo.simulation.mutants.MutantSeams.replies;
 import static dev.minidynamo.simulation.mutants.MutantSeams.requests;
 import static dev.minidynamo.simulation.mutants.MutantSeams.sending;
-import static dev.minidynamo.simulation.mutants.Mutants.onReplySoon;
+import static dev.minidynamo.simulation.mutants.MutantCatalog.onReplySoon;
 
 import dev.minidynamo.store.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
-import dev.minidynamo.store.merkle.OwnNode;
+import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.replica.MayAnswer;
+import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
@@ -24,9 +24,9 @@ import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
 import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.protocol.Transport;
-import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.SimCluster;
-import dev.minidynamo.simulation.mutants.Mutants.Mutant;
+import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
 import dev.minidynamo.store.storage.WalStore;
 
 import java.util.ArrayList;
@@ -169,14 +169,14 @@ final class RepairMutants {
                 : reply;
     }
 
-    private static final class ServingWhatItGained extends Blueprint.Production {
+    private static final class ServingWhatItGained extends NodeFactory.Production {
 
         ServingWhatItGained(NodeOptions options, NodePorts ports) {
             super(options, ports);
         }
 
         @Override
-        protected Function<Key, MayAnswer> mayAnswer(AntiEntropyScheduler antiEntropy) {
+        protected Function<Key, ReadEligibility> mayAnswer(AntiEntropyScheduler antiEntropy) {
             return key -> antiEntropy.mayAnswer();
         }
     }
@@ -198,7 +198,7 @@ final class RepairMutants {
                 o.coordinator());
     }
 
-    private static final class EveryoneOwnsAll extends Blueprint.Production {
+    private static final class EveryoneOwnsAll extends NodeFactory.Production {
 
         private final NodeOptions options;
 
@@ -208,13 +208,13 @@ final class RepairMutants {
         }
 
         @Override
-        protected AntiEntropyScheduler antiEntropy(OwnNode own, HintManager hints) {
+        protected AntiEntropyScheduler antiEntropy(RepairContext own, HintManager hints) {
             ClusterConfig c = options.cluster();
             ClusterConfig all =
                     new ClusterConfig(
                             c.cluster(), c.nodes(), c.vnodes(), c.nodes().size(), c.r(), c.w());
             return super.antiEntropy(
-                    new OwnNode(
+                    new RepairContext(
                             own.self(),
                             SimCluster.ring(all),
                             own.store(),
@@ -228,14 +228,14 @@ final class RepairMutants {
     }
 
     /** Nor do its peers tell it that it once had more. */
-    private static final class AlwaysSynchronised extends Blueprint.Production {
+    private static final class AlwaysSynchronised extends NodeFactory.Production {
 
         private final NodePorts ports;
 
         AlwaysSynchronised(NodeOptions options, NodePorts ports) {
             super(
                     options,
-                    Blueprint.withRemote(
+                    NodeFactory.withRemote(
                             ports,
                             (to, request, priority, timeout, onReply) ->
                                     ports.remote()
@@ -252,7 +252,7 @@ final class RepairMutants {
         }
 
         @Override
-        protected AntiEntropyScheduler antiEntropy(OwnNode own, HintManager hints) {
+        protected AntiEntropyScheduler antiEntropy(RepairContext own, HintManager hints) {
             own.store().setSynchronised(true, () -> {});
             ports.scheduler().execute(() -> {});
             return super.antiEntropy(own, hints);
@@ -260,7 +260,7 @@ final class RepairMutants {
     }
 
     /** Takes the differences in one half of a partition's leaves for those in the other. */
-    private static final class WrongHalf implements Blueprint {
+    private static final class WrongHalf implements NodeFactory {
 
         private static final int LEAF_LEVEL = 3;
         private static final int HALF = 2;
@@ -285,7 +285,7 @@ final class RepairMutants {
                                 };
                         real.send(to, other, priority, timeout, compare);
                     };
-            return new Blueprint.Production(options, Blueprint.withRemote(ports, wrong)) {
+            return new NodeFactory.Production(options, NodeFactory.withRemote(ports, wrong)) {
                 @Override
                 protected RequestHandler handler(
                         RequestHandler answering, WalStore store, HintManager hints) {

@@ -3,7 +3,7 @@ package dev.minidynamo.simulation.mutants;
 import static dev.minidynamo.simulation.mutants.MutantSeams.coordinatedBy;
 import static dev.minidynamo.simulation.mutants.MutantSeams.options;
 import static dev.minidynamo.simulation.mutants.MutantSeams.replica;
-import static dev.minidynamo.simulation.mutants.Mutants.isClientWrite;
+import static dev.minidynamo.simulation.mutants.MutantCatalog.isClientWrite;
 
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
@@ -13,9 +13,9 @@ import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.teaching.simulator.Blueprint;
-import dev.minidynamo.teaching.simulator.Shape;
-import dev.minidynamo.simulation.mutants.Mutants.Mutant;
+import dev.minidynamo.teaching.simulator.NodeFactory;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
 
 import java.util.List;
 import java.util.Map;
@@ -74,7 +74,7 @@ final class ReplicaMutants {
                         "a replica says it holds nothing",
                         replica((parts, from, request, onReply) -> {
                             if (request instanceof Request.Read
-                                    && parts.options().self().equals(Shape.id(0))) {
+                                    && parts.options().self().equals(ClusterSpec.id(0))) {
                                 onReply.accept(new Reply.Missing());
                             } else {
                                 parts.real().handle(from, request, onReply);
@@ -111,7 +111,7 @@ final class ReplicaMutants {
         return key.equals(Key.utf8("key-1")) ? Key.utf8("key-0") : key;
     }
 
-    private static final class CachingBlueprint implements Blueprint {
+    private static final class CachingBlueprint implements NodeFactory {
 
         @Override
         public NodeAssembly assembly(NodeOptions options, NodePorts ports) {

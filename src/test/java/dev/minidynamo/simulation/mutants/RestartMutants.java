@@ -3,16 +3,16 @@ package dev.minidynamo.simulation.mutants;
 import static dev.minidynamo.simulation.mutants.MutantSeams.assembly;
 import static dev.minidynamo.simulation.mutants.MutantSeams.coordinatedBy;
 import static dev.minidynamo.simulation.mutants.MutantSeams.sending;
-import static dev.minidynamo.simulation.mutants.Mutants.onReplySoon;
+import static dev.minidynamo.simulation.mutants.MutantCatalog.onReplySoon;
 
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
-import dev.minidynamo.store.coordinator.Value;
+import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.replica.MayAnswer;
+import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
@@ -21,11 +21,11 @@ import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport.Priority;
-import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.teaching.simulator.Scenario;
-import dev.minidynamo.teaching.simulator.Scenarios;
-import dev.minidynamo.simulation.mutants.Mutants.Mutant;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.teaching.simulator.PlanQueries;
+import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
 import dev.minidynamo.store.storage.RingFile;
 
 import java.io.IOException;
@@ -44,12 +44,12 @@ final class RestartMutants {
                 new Mutant(
                         "r and w that change in nodes.json have no effect",
                         RestartMutants::withOldQuorums,
-                        Scenarios::changesCopies));
+                        PlanQueries::changesCopies));
         all.add(
                 new Mutant(
                         "nodes.json says whether a write is strict, whatever the ring's n",
                         coordinatedBy(JudgingByTheFile::new),
-                        Scenarios::changesCopies));
+                        PlanQueries::changesCopies));
         all.add(
                 new Mutant(
                         "new owners of a partition do not wait for its former ones",
@@ -67,7 +67,7 @@ final class RestartMutants {
                                         reply -> onReply.accept(withoutFormerCopies(reply)));
                             }
                         }),
-                        Scenarios::changesCopies));
+                        PlanQueries::changesCopies));
         all.add(
                 new Mutant(
                         "a node that reaches nobody when it starts counts from then on",
@@ -84,9 +84,9 @@ final class RestartMutants {
         return reply;
     }
 
-    private static boolean startsCutOff(Scenario scenario) {
-        return Scenarios.has(scenario, FaultKind.OLD_BACKUP)
-                && Scenarios.has(scenario, FaultKind.ISOLATE);
+    private static boolean startsCutOff(SimulationPlan scenario) {
+        return PlanQueries.has(scenario, FaultKind.OLD_BACKUP)
+                && PlanQueries.has(scenario, FaultKind.ISOLATE);
     }
 
     /** A node that takes r and w from its file {@code ring}, if it has one. */
@@ -94,7 +94,7 @@ final class RestartMutants {
         Membership known = ring(ports);
         ClusterConfig cluster =
                 known == null ? o.cluster() : o.cluster().withQuorumsOf(known.config());
-        return new Blueprint.Production(
+        return new NodeFactory.Production(
                 new NodeOptions(
                         o.self(), cluster, o.store(), o.hints(), o.antiEntropy(), o.coordinator()),
                 ports);
@@ -110,20 +110,20 @@ final class RestartMutants {
         }
     }
 
-    private static final class JudgingByTheFile extends PassingCoordinator {
+    private static final class JudgingByTheFile extends ForwardingCoordinator {
 
         JudgingByTheFile(QuorumCoordinator real, Parts parts) {
             super(real, parts);
         }
 
         @Override
-        public void put(Key key, Value value, OperationOptions how, Consumer<WriteOutcome> done) {
+        public void put(Key key, ClientValue value, OperationOptions how, Consumer<WriteOutcome> done) {
             boolean strict = WriteMutants.isStrict(how, parts.options().cluster());
             real.put(key, value, how, outcome -> done.accept(WriteMutants.called(strict, outcome)));
         }
     }
 
-    private static final class CountingWhenCutOff extends Blueprint.Production {
+    private static final class CountingWhenCutOff extends NodeFactory.Production {
 
         private boolean counts;
 
@@ -132,10 +132,10 @@ final class RestartMutants {
         }
 
         @Override
-        protected Function<Key, MayAnswer> mayAnswer(AntiEntropyScheduler antiEntropy) {
+        protected Function<Key, ReadEligibility> mayAnswer(AntiEntropyScheduler antiEntropy) {
             return key -> {
-                counts |= antiEntropy.mayAnswer() == MayAnswer.CUT_OFF;
-                return counts ? MayAnswer.YES : antiEntropy.mayAnswer(key);
+                counts |= antiEntropy.mayAnswer() == ReadEligibility.CUT_OFF;
+                return counts ? ReadEligibility.YES : antiEntropy.mayAnswer(key);
             };
         }
     }

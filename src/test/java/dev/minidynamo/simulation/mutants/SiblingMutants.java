@@ -2,7 +2,7 @@ package dev.minidynamo.simulation.mutants;
 
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
-import dev.minidynamo.store.coordinator.Value;
+import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
@@ -10,7 +10,7 @@ import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.NodeFactory;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -26,7 +26,7 @@ public final class SiblingMutants {
      *
      * @param name what the code would do wrong, in one sentence
      */
-    public record Mutant(String name, Blueprint blueprint) {
+    public record Mutant(String name, NodeFactory blueprint) {
 
         @Override
         public String toString() {
@@ -65,7 +65,7 @@ public final class SiblingMutants {
     }
 
     /** Replicas that get other cells than the coordinator has made for clients' writes. */
-    private static Blueprint written(UnaryOperator<Siblings> change) {
+    private static NodeFactory written(UnaryOperator<Siblings> change) {
         return MutantSeams.replica((parts, from, request, onReply) -> {
             Request wrong = request;
             if (request instanceof Request.Write(var key, Siblings sent, var cause, var hintFor)
@@ -98,14 +98,14 @@ public final class SiblingMutants {
     }
 
     /** Gives clients their own context back, which does not include the write that failed. */
-    private static final class ForgettingFailures extends PassingCoordinator {
+    private static final class ForgettingFailures extends ForwardingCoordinator {
 
         ForgettingFailures(QuorumCoordinator real, Parts parts) {
             super(real, parts);
         }
 
         @Override
-        public void put(Key key, Value value, OperationOptions how, Consumer<WriteOutcome> done) {
+        public void put(Key key, ClientValue value, OperationOptions how, Consumer<WriteOutcome> done) {
             Siblings seen = how.context() == null ? Siblings.NONE : how.context();
             real.put(
                     key,

@@ -1,7 +1,7 @@
 package dev.minidynamo.simulation.mutants;
 
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
-import dev.minidynamo.store.merkle.OwnNode;
+import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.coordinator.CoordinatorPorts;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
@@ -18,8 +18,8 @@ import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.protocol.Transport.Priority;
-import dev.minidynamo.teaching.simulator.Blueprint;
-import dev.minidynamo.teaching.simulator.Scenarios;
+import dev.minidynamo.teaching.simulator.NodeFactory;
+import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimOptions;
 import dev.minidynamo.simulation.mutants.SiblingMutants.Mutant;
 
@@ -64,9 +64,9 @@ public final class SizeMutants {
                         "hints do not wait for an owner to accept the write", HintingAtOnce::new));
     }
 
-    private static Blueprint limits(UnaryOperator<SiblingLimits> change) {
+    private static NodeFactory limits(UnaryOperator<SiblingLimits> change) {
         return MutantSeams.options(
-                o -> Scenarios.withLimits(o, change.apply(o.coordinator().siblingLimits())));
+                o -> PlanQueries.withLimits(o, change.apply(o.coordinator().siblingLimits())));
     }
 
     /** Has no limit for vectors. Pruning gets no answers while a key has been written lately. */
@@ -139,14 +139,14 @@ public final class SizeMutants {
         }
     }
 
-    private static final class JoiningAtAnyTime extends Blueprint.Production {
+    private static final class JoiningAtAnyTime extends NodeFactory.Production {
 
         JoiningAtAnyTime(NodeOptions options, NodePorts ports) {
             super(options, ports);
         }
 
         @Override
-        protected AntiEntropyScheduler antiEntropy(OwnNode own, HintManager hints) {
+        protected AntiEntropyScheduler antiEntropy(RepairContext own, HintManager hints) {
             return new AntiEntropyScheduler(own, hints::all) {
                 @Override
                 public boolean isRingChanging() {
@@ -157,20 +157,20 @@ public final class SizeMutants {
     }
 
     /** Its coordinator takes a silent owner for a dead one, and sends any number of hints. */
-    private static final class HintingAtOnce extends Blueprint.Production {
+    private static final class HintingAtOnce extends NodeFactory.Production {
 
         private final CoordinatorOptions unlimited;
-        private OwnNode own;
+        private RepairContext own;
 
         HintingAtOnce(NodeOptions options, NodePorts ports) {
             super(options, ports);
             SiblingLimits none =
                     new SiblingLimits(UNLIMITED, UNLIMITED, UNLIMITED, UNLIMITED, UNLIMITED);
-            unlimited = Scenarios.withLimits(options, none).coordinator();
+            unlimited = PlanQueries.withLimits(options, none).coordinator();
         }
 
         @Override
-        protected AntiEntropyScheduler antiEntropy(OwnNode node, HintManager hints) {
+        protected AntiEntropyScheduler antiEntropy(RepairContext node, HintManager hints) {
             own = node;
             return super.antiEntropy(node, hints);
         }
@@ -194,7 +194,7 @@ public final class SizeMutants {
                 Priority priority,
                 long timeout,
                 Consumer<Reply> onReply) {
-            boolean toOwner = Mutants.isClientWrite(request);
+            boolean toOwner = MutantCatalog.isClientWrite(request);
             Reply dead = new Reply.Failed(Reply.Failure.UNREACHABLE, "");
             own.transport()
                     .send(

@@ -3,14 +3,14 @@ package dev.minidynamo.simulation.mutants;
 import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.DiskFile;
 import dev.minidynamo.store.ports.DiskFullException;
-import dev.minidynamo.store.ports.PassingDisk;
-import dev.minidynamo.store.ports.PassingFile;
+import dev.minidynamo.store.ports.ForwardingDisk;
+import dev.minidynamo.store.ports.ForwardingFile;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /** A disk that has no space for some files from when the reserve is given up until it is back. */
-final class WithoutReserve extends PassingDisk {
+final class WithoutReserve extends ForwardingDisk {
 
     private final String files;
 
@@ -28,7 +28,7 @@ final class WithoutReserve extends PassingDisk {
         return path.startsWith(files) ? new Limited(file) : file;
     }
 
-    private final class Limited extends PassingFile {
+    private final class Limited extends ForwardingFile {
 
         Limited(DiskFile file) {
             super(file);

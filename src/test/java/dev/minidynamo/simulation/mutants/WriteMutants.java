@@ -6,16 +6,16 @@ import static dev.minidynamo.simulation.mutants.MutantSeams.options;
 import static dev.minidynamo.simulation.mutants.MutantSeams.replies;
 import static dev.minidynamo.simulation.mutants.MutantSeams.requests;
 import static dev.minidynamo.simulation.mutants.MutantSeams.sending;
-import static dev.minidynamo.simulation.mutants.Mutants.isClientWrite;
-import static dev.minidynamo.simulation.mutants.Mutants.onReplySoon;
+import static dev.minidynamo.simulation.mutants.MutantCatalog.isClientWrite;
+import static dev.minidynamo.simulation.mutants.MutantCatalog.onReplySoon;
 
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
-import dev.minidynamo.store.coordinator.ReplicaAnswer.Answer;
-import dev.minidynamo.store.coordinator.Rounds;
-import dev.minidynamo.store.coordinator.Value;
+import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
+import dev.minidynamo.store.coordinator.RoundsReport;
+import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.model.Cell;
@@ -25,10 +25,10 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
 import dev.minidynamo.store.protocol.Transport;
-import dev.minidynamo.teaching.simulator.Blueprint;
-import dev.minidynamo.teaching.simulator.Scenarios;
+import dev.minidynamo.teaching.simulator.NodeFactory;
+import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimCluster;
-import dev.minidynamo.simulation.mutants.Mutants.Mutant;
+import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
 import dev.minidynamo.store.storage.wal.LogOptions;
 
 import java.util.List;
@@ -65,12 +65,12 @@ final class WriteMutants {
                 new Mutant(
                         "no request is shed",
                         options(o -> with(o, o.coordinator().fallbackAfterMillis(), 64 << 20)),
-                        Scenarios::overloads));
+                        PlanQueries::overloads));
         all.add(
                 new Mutant(
                         "what waits for a slow disk has no bound",
                         options(WriteMutants::withEndlessQueue),
-                        Scenarios::overloads));
+                        PlanQueries::overloads));
         all.add(
                 new Mutant(
                         "a strict write is stamped by its coordinator's clock alone",
@@ -79,12 +79,12 @@ final class WriteMutants {
                 new Mutant(
                         "nobody stands in for a silent primary in time",
                         options(o -> with(o, 5_000, o.coordinator().maxInFlightBytes())),
-                        Scenarios::asksTheHealthy));
+                        PlanQueries::asksTheHealthy));
         all.add(
                 new Mutant(
                         "a read asks no more replicas than it needs",
                         askingFew(),
-                        Scenarios::asksTheHealthy));
+                        PlanQueries::asksTheHealthy));
         all.add(
                 new Mutant(
                         "a request that gets no answer never ends",
@@ -130,19 +130,19 @@ final class WriteMutants {
     }
 
     /** Carries out strict puts as sloppy ones. */
-    private static final class AskingNobody extends PassingCoordinator {
+    private static final class AskingNobody extends ForwardingCoordinator {
 
         AskingNobody(QuorumCoordinator real, Parts parts) {
             super(real, parts);
         }
 
         @Override
-        public void put(Key key, Value value, OperationOptions how, Consumer<WriteOutcome> done) {
+        public void put(Key key, ClientValue value, OperationOptions how, Consumer<WriteOutcome> done) {
             if (isStrict(how, parts.options().cluster())) {
                 real.put(
                         key,
                         value,
-                        new OperationOptions(how.quorum(), Mode.SLOPPY, how.timeoutMillis()),
+                        new OperationOptions(how.quorum(), QuorumMode.SLOPPY, how.timeoutMillis()),
                         outcome -> done.accept(called(true, outcome)));
             } else {
                 real.put(key, value, how, done);
@@ -152,14 +152,14 @@ final class WriteMutants {
 
     /** Whether a write in strict mode has quorums that overlap in this cluster. */
     static boolean isStrict(OperationOptions how, ClusterConfig cluster) {
-        return how.mode() == Mode.STRICT
+        return how.mode() == QuorumMode.STRICT
                 && how.quorum() >= cluster.w()
                 && how.quorum() + cluster.r() > cluster.n();
     }
 
     /** The same outcome, said to be that of a strict write or of another one. */
     static WriteOutcome called(boolean strict, WriteOutcome outcome) {
-        Rounds rounds = new Rounds(strict, outcome.rounds().asked(), outcome.rounds().stored());
+        RoundsReport rounds = new RoundsReport(strict, outcome.rounds().asked(), outcome.rounds().stored());
         return switch (outcome) {
             case WriteOutcome.Written o -> new WriteOutcome.Written(o.version(), rounds);
             case WriteOutcome.Rejected o ->
@@ -173,7 +173,7 @@ final class WriteMutants {
     }
 
     /** Stores a value again, above what superseded it: others may have seen it, and then that. */
-    private static final class StampingAgain extends PassingCoordinator {
+    private static final class StampingAgain extends ForwardingCoordinator {
 
         /** Within what {@code I11} leaves to a request. */
         private static final long AGAIN_MILLIS = 500;
@@ -183,7 +183,7 @@ final class WriteMutants {
         }
 
         @Override
-        public void put(Key key, Value value, OperationOptions how, Consumer<WriteOutcome> done) {
+        public void put(Key key, ClientValue value, OperationOptions how, Consumer<WriteOutcome> done) {
             real.put(
                     key,
                     value,
@@ -191,8 +191,8 @@ final class WriteMutants {
                     outcome -> {
                         boolean superseded =
                                 outcome.replicas().stream()
-                                        .anyMatch(one -> one.answer() == Answer.SUPERSEDED);
-                        if (how.mode() == Mode.STRICT && superseded) {
+                                        .anyMatch(one -> one.answer() == Kind.SUPERSEDED);
+                        if (how.mode() == QuorumMode.STRICT && superseded) {
                             real.put(
                                     key,
                                     value,
@@ -226,7 +226,7 @@ final class WriteMutants {
                         c.maxLargeReadBytes()));
     }
 
-    private static Blueprint askingFew() {
+    private static NodeFactory askingFew() {
         return (options, ports) -> {
             int needed = Math.max(options.cluster().r(), options.cluster().w());
             Transport asking =
@@ -243,7 +243,7 @@ final class WriteMutants {
                             ports.remote().send(to, request, priority, timeout, onReply);
                         }
                     };
-            return new Blueprint.Production(options, Blueprint.withRemote(ports, asking));
+            return new NodeFactory.Production(options, NodeFactory.withRemote(ports, asking));
         };
     }
 

@@ -2,7 +2,7 @@ package dev.minidynamo.simulation.siblings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
@@ -11,7 +11,7 @@ import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.protocol.ContextCodec;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimOptions;
 
 import org.junit.jupiter.api.DisplayName;
@@ -33,10 +33,10 @@ class CartContextOutgrowsItsLimitTest {
 
     @Test
     void theContextOfAReadCanAlwaysBeSentBack() {
-        SimScript script = new SimScript(3, 3, 2, 2, Shape.Comparison.ALWAYS);
+        SimScript script = new SimScript(3, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
         script.cluster.observe(new ClusterObserver() {});
         script.restartWithLimits(new SiblingLimits(100, 1 << 20, 10_000, 3_000, MAX_CACHED_CHAINS));
-        Key cart = Key.utf8(Shape.SIBLINGS + "ann");
+        Key cart = Key.utf8(ClusterSpec.SIBLINGS + "ann");
         List<Request.Update> others =
                 IntStream.range(0, MAX_CACHED_CHAINS)
                         .mapToObj(i -> new Request.Update(Key.utf8("cart/" + i), Siblings.NONE))
@@ -49,7 +49,7 @@ class CartContextOutgrowsItsLimitTest {
                     .isInstanceOf(WriteOutcome.Written.class);
             script.call(0, coordinator -> others.forEach(coordinator::answer));
             script.run(PERIOD_MILLIS);
-            Siblings held = ((ReadOutcome.Several) script.get(0, cart, 2, Mode.SLOPPY)).held();
+            Siblings held = ((ReadOutcome.Several) script.get(0, cart, 2, QuorumMode.SLOPPY)).held();
             assertThat(held.values()).hasSize(1);
             String text = ContextCodec.DEFAULT.ofRead(cart, held);
             assertThat(text).hasSizeLessThanOrEqualTo(3_000);

@@ -2,17 +2,17 @@ package dev.minidynamo.simulation.siblings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.ReadOutcome;
-import dev.minidynamo.store.coordinator.Value;
+import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimFile;
 import dev.minidynamo.teaching.simulator.SimNode;
@@ -38,11 +38,11 @@ class CartFaultsTest {
 
     private static final int MEGABYTE = 1_000_000;
 
-    private Key cart = Key.utf8(Shape.SIBLINGS + "ann");
+    private Key cart = Key.utf8(ClusterSpec.SIBLINGS + "ann");
     private SimScript script;
 
     private void cluster(int nodes, int spares) {
-        script = new SimScript(nodes, spares, 3, 2, 2, Shape.Comparison.ALWAYS, SyncMode.ALWAYS);
+        script = new SimScript(nodes, spares, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
         script.cluster.observe(new ClusterObserver() {}); // Watch knows no siblings
     }
 
@@ -51,7 +51,7 @@ class CartFaultsTest {
     }
 
     private Siblings held(int at) {
-        return ((ReadOutcome.Several) script.get(at, cart, 2, Mode.SLOPPY)).held();
+        return ((ReadOutcome.Several) script.get(at, cart, 2, QuorumMode.SLOPPY)).held();
     }
 
     private List<String> read(int at) {
@@ -104,7 +104,7 @@ class CartFaultsTest {
     void aWriteThatAllOwnersRefuseIsAnsweredByItsTimeout(String full, int linkMillis) {
         cluster(4, 0);
         Ring ring = SimCluster.ring(script.cluster.shape.config());
-        List<Integer> order = Shape.order(ring, cart);
+        List<Integer> order = ClusterSpec.order(ring, cart);
         fill(full, order);
         int coordinator = order.get(3);
         for (int owner : order.subList(0, 3)) {
@@ -112,8 +112,8 @@ class CartFaultsTest {
             script.cluster.network.links().slow(coordinator, owner, linkMillis);
         }
         WriteOutcome[] put = {null};
-        Value value = new Value(new byte[9], "a/b", 0);
-        OperationOptions how = new OperationOptions(2, Mode.SLOPPY, 2_000);
+        ClientValue value = new ClientValue(new byte[9], "a/b", 0);
+        OperationOptions how = new OperationOptions(2, QuorumMode.SLOPPY, 2_000);
         script.call(coordinator, node -> node.put(cart, value, how, o -> put[0] = o));
         assertThat(script.runUntil(() -> put[0] != null, 2_100)).isTrue();
         if (full.equals("cart") && linkMillis == 50) {
@@ -133,7 +133,7 @@ class CartFaultsTest {
             node.disk().setCapacityBytes(node.disk().usedBytes());
         }
         for (int i = 0; i < 60; i++) { // until the space that the logs have reserved is used
-            script.put(order.getFirst(), Shape.key(0), 2, Mode.STRICT);
+            script.put(order.getFirst(), ClusterSpec.key(0), 2, QuorumMode.STRICT);
             script.write(order.get(1), cart, "old", null);
         }
     }
@@ -186,9 +186,9 @@ class CartFaultsTest {
         Ring after = SimCluster.ring(script.cluster.shape.config(0b11111));
         List<Integer> owners = List.of();
         for (int i = 0; owners.isEmpty(); i++) {
-            cart = Key.utf8(Shape.SIBLINGS + i);
-            List<Integer> three = Shape.order(before, cart).subList(0, 3);
-            boolean stays = three.equals(Shape.order(after, cart).subList(0, 3));
+            cart = Key.utf8(ClusterSpec.SIBLINGS + i);
+            List<Integer> three = ClusterSpec.order(before, cart).subList(0, 3);
+            boolean stays = three.equals(ClusterSpec.order(after, cart).subList(0, 3));
             owners = stays && !three.contains(0) ? three : List.of();
         }
         script.node(4).bootAsNewcomer();
@@ -204,9 +204,9 @@ class CartFaultsTest {
                 _ ->
                         leader.rings()
                                 .changes()
-                                .change(leader.ring().members().with(Shape.member(4)), a -> {}));
+                                .change(leader.ring().members().with(ClusterSpec.member(4)), a -> {}));
         script.run(50);
-        WriteOutcome[] put = script.beginPut(0, cart, 2, Mode.SLOPPY, "milk".getBytes());
+        WriteOutcome[] put = script.beginPut(0, cart, 2, QuorumMode.SLOPPY, "milk".getBytes());
         assertThat(script.runUntil(() -> put[0] != null, 3_000)).isTrue();
         assertThat(put[0]).isInstanceOf(WriteOutcome.Written.class);
         int reader = owners.get(2);

@@ -11,10 +11,10 @@ import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.store.version.FreeStamps;
-import dev.minidynamo.store.version.Stamps;
+import dev.minidynamo.store.version.ExactVersionSource;
+import dev.minidynamo.store.version.VersionSource;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +29,7 @@ class ExpiredCartValuesTest {
     @ParameterizedTest
     @CsvSource({"true, 1", "false, 2"})
     void aNodeThatIsCutOffDoesNotTrustItsOwnClock(boolean knowsMajority, int left) {
-        SimScript script = new SimScript(3, 3, 2, 2, Shape.Comparison.NEVER);
+        SimScript script = new SimScript(3, 3, 2, 2, ClusterSpec.Comparison.NEVER);
         script.cluster.observe(new ClusterObserver() {});
         Replica real = script.node(0).node().replica();
         long now = script.cluster.loop.nowMillis();
@@ -41,7 +41,7 @@ class ExpiredCartValuesTest {
                         real.mayAnswer(),
                         inADay(real.stamps(), knowsMajority),
                         real.siblingLimits());
-        Key cart = Key.utf8(Shape.SIBLINGS + "ann");
+        Key cart = Key.utf8(ClusterSpec.SIBLINGS + "ann");
         long expiresAtMillis = real.stamps().nowMillis() + 3_600_000;
         for (int chain = 0; chain < 2; chain++) {
             Version write = new Version(Version.timestampOf(now) + chain, WRITER, chain);
@@ -61,7 +61,7 @@ class ExpiredCartValuesTest {
     }
 
     /** The clock of a node that is a day ahead of all others. */
-    private static Stamps inADay(Stamps real, boolean knowsMajority) {
+    private static VersionSource inADay(VersionSource real, boolean knowsMajority) {
         Clock clock =
                 new Clock() {
                     @Override
@@ -74,6 +74,6 @@ class ExpiredCartValuesTest {
                         return 0;
                     }
                 };
-        return new FreeStamps(WRITER, clock, knowsMajority);
+        return new ExactVersionSource(WRITER, clock, knowsMajority);
     }
 }

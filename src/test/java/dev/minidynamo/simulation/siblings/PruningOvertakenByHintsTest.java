@@ -2,13 +2,13 @@ package dev.minidynamo.simulation.siblings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
 
@@ -27,12 +27,12 @@ import dev.minidynamo.simulation.support.SimScript;
  */
 class PruningOvertakenByHintsTest {
 
-    private final SimScript script = new SimScript(5, 3, 2, 2, Shape.Comparison.ALWAYS);
-    private final Key cart = Key.utf8(Shape.SIBLINGS + "ann");
+    private final SimScript script = new SimScript(5, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
+    private final Key cart = Key.utf8(ClusterSpec.SIBLINGS + "ann");
 
     @Test
     void anAcknowledgedValueSurvivesPruning() {
-        List<Integer> order = Shape.order(SimCluster.ring(script.cluster.shape.config()), cart);
+        List<Integer> order = ClusterSpec.order(SimCluster.ring(script.cluster.shape.config()), cart);
         List<Integer> owners = order.subList(0, 3);
         List<Integer> fallbacks = order.subList(3, 5);
         int first = owners.getFirst();
@@ -66,7 +66,7 @@ class PruningOvertakenByHintsTest {
         fallbacks.forEach(f -> script.node(f).node().hints().setPaused(false));
         script.run(20_000);
 
-        ReadOutcome.Several read = (ReadOutcome.Several) script.get(first, cart, 3, Mode.SLOPPY);
+        ReadOutcome.Several read = (ReadOutcome.Several) script.get(first, cart, 3, QuorumMode.SLOPPY);
         assertThat(read.alive().stream().map(v -> new String(v.value(), StandardCharsets.UTF_8)))
                 .containsExactlyInAnyOrder("milk", "bread");
     }

@@ -2,13 +2,13 @@ package dev.minidynamo.simulation.siblings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimOptions;
 import dev.minidynamo.store.storage.wal.SyncMode;
@@ -27,11 +27,11 @@ import dev.minidynamo.simulation.support.SimScript;
 @Execution(ExecutionMode.CONCURRENT)
 class SiblingFaultsTest {
 
-    private final Key cart = Key.utf8(Shape.SIBLINGS + "ann");
+    private final Key cart = Key.utf8(ClusterSpec.SIBLINGS + "ann");
     private SimScript script;
 
     private void cluster(int nodes, SyncMode sync) {
-        script = new SimScript(nodes, 3, 2, 2, Shape.Comparison.ALWAYS, sync);
+        script = new SimScript(nodes, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, sync);
         script.cluster.observe(new ClusterObserver() {}); // Watch knows no siblings
     }
 
@@ -40,11 +40,11 @@ class SiblingFaultsTest {
     }
 
     private Siblings context(int at) {
-        return ((ReadOutcome.Several) script.get(at, cart, 2, Mode.SLOPPY)).held().context();
+        return ((ReadOutcome.Several) script.get(at, cart, 2, QuorumMode.SLOPPY)).held().context();
     }
 
     private List<String> read(int at) {
-        return script.get(at, cart, 2, Mode.SLOPPY) instanceof ReadOutcome.Several found
+        return script.get(at, cart, 2, QuorumMode.SLOPPY) instanceof ReadOutcome.Several found
                 ? found.alive().stream()
                         .map(value -> new String(value.value(), StandardCharsets.UTF_8))
                         .toList()
@@ -119,7 +119,7 @@ class SiblingFaultsTest {
         for (int round = 0; round < 5; round++) {
             for (int i = 0; i < 150; i++) {
                 byte[] value = (round + " " + i).getBytes(StandardCharsets.UTF_8);
-                script.beginPut(i % 3, cart, 2, Mode.SLOPPY, value);
+                script.beginPut(i % 3, cart, 2, QuorumMode.SLOPPY, value);
             }
             script.run(2_000);
             // A write that a full cart has refused leaves a chain that is not continued either.
@@ -138,7 +138,7 @@ class SiblingFaultsTest {
         Siblings seen = context(0);
         for (int node = 0; node < 3; node++) {
             for (int i = 0; i < 60; i++) {
-                script.beginPut(node, cart, 1, Mode.SLOPPY, (node + " " + i).getBytes());
+                script.beginPut(node, cart, 1, QuorumMode.SLOPPY, (node + " " + i).getBytes());
             }
             script.run(node == 2 ? 5_000 : 5);
         }
@@ -193,16 +193,16 @@ class SiblingFaultsTest {
 
     @Test
     void aKeyIsNotSimplifiedWhileAValueOfItIsOnOneOwnerAlone() {
-        script = new SimScript(3, 3, 2, 2, Shape.Comparison.NEVER);
+        script = new SimScript(3, 3, 2, 2, ClusterSpec.Comparison.NEVER);
         script.cluster.observe(new ClusterObserver() {});
         script.cluster.nodes.forEach(node -> node.node().hints().setPaused(true));
         List.of(0, 1).forEach(other -> script.cut(2, other));
-        assertThat(script.put(2, cart, 1, Mode.SLOPPY)).isInstanceOf(WriteOutcome.Written.class);
+        assertThat(script.put(2, cart, 1, QuorumMode.SLOPPY)).isInstanceOf(WriteOutcome.Written.class);
         script.run(10);
         isWritten(0, "bread", null);
         List.of(0, 1).forEach(other -> script.join(2, other));
-        script.run(3 * SimOptions.graceMillis(Shape.Comparison.NEVER));
-        assertThat(script.get(1, cart, 3, Mode.SLOPPY))
+        script.run(3 * SimOptions.graceMillis(ClusterSpec.Comparison.NEVER));
+        assertThat(script.get(1, cart, 3, QuorumMode.SLOPPY))
                 .isInstanceOfSatisfying(
                         ReadOutcome.Several.class, found -> assertThat(found.alive()).hasSize(2));
     }

@@ -2,14 +2,14 @@ package dev.minidynamo.simulation.siblings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.SiblingLimits;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
 
@@ -26,10 +26,10 @@ import dev.minidynamo.simulation.support.SimScript;
 @DisplayName("P14: hints do not carry writes into a full cart")
 class SlowOwnersBypassTheCartLimitTest {
 
-    private final SimScript script = new SimScript(5, 3, 2, 2, Shape.Comparison.ALWAYS);
-    private final Key cart = Key.utf8(Shape.SIBLINGS + "ann");
+    private final SimScript script = new SimScript(5, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
+    private final Key cart = Key.utf8(ClusterSpec.SIBLINGS + "ann");
     private final List<Integer> order =
-            Shape.order(SimCluster.ring(script.cluster.shape.config()), cart);
+            ClusterSpec.order(SimCluster.ring(script.cluster.shape.config()), cart);
     private final List<Integer> owners = order.subList(0, 3);
     private final int coordinator = order.get(3);
 
@@ -48,7 +48,7 @@ class SlowOwnersBypassTheCartLimitTest {
         script.run(5_000);
         assertThat(script.cluster.nodes)
                 .allMatch(node -> node.node().hints().status().count() == 0);
-        return ((ReadOutcome.Several) script.get(order.getFirst(), cart, 2, Mode.SLOPPY)).held();
+        return ((ReadOutcome.Several) script.get(order.getFirst(), cart, 2, QuorumMode.SLOPPY)).held();
     }
 
     /** The owners' refusals take longer than a coordinator waits before it asks fallbacks. */
@@ -92,7 +92,7 @@ class SlowOwnersBypassTheCartLimitTest {
             assertThat(script.write(coordinator, cart, "t" + i, context))
                     .isInstanceOf(WriteOutcome.Written.class);
             context =
-                    ((ReadOutcome.Several) script.get(coordinator, cart, 2, Mode.SLOPPY))
+                    ((ReadOutcome.Several) script.get(coordinator, cart, 2, QuorumMode.SLOPPY))
                             .held()
                             .context();
         }

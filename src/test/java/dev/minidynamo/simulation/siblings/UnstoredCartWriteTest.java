@@ -2,13 +2,13 @@ package dev.minidynamo.simulation.siblings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -20,8 +20,8 @@ import dev.minidynamo.simulation.support.SimScript;
 @DisplayName("P14: a write of a cart that no owner has stored replaces nothing")
 class UnstoredCartWriteTest {
 
-    private final Key cart = Key.utf8(Shape.SIBLINGS + "ann");
-    private final SimScript script = new SimScript(3, 3, 2, 2, Shape.Comparison.ALWAYS);
+    private final Key cart = Key.utf8(ClusterSpec.SIBLINGS + "ann");
+    private final SimScript script = new SimScript(3, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
 
     UnstoredCartWriteTest() {
         script.cluster.observe(new ClusterObserver() {});
@@ -32,7 +32,7 @@ class UnstoredCartWriteTest {
     }
 
     private Siblings held() {
-        return ((ReadOutcome.Several) script.get(0, cart, 3, Mode.SLOPPY)).held();
+        return ((ReadOutcome.Several) script.get(0, cart, 3, QuorumMode.SLOPPY)).held();
     }
 
     private List<String> values() {
@@ -51,7 +51,7 @@ class UnstoredCartWriteTest {
             script.node(i).disk().setCapacityBytes(script.node(i).disk().usedBytes());
         }
         for (int i = 0; i < 200; i++) {
-            script.put(i % 3, Shape.key(1000 + i), 2, Mode.STRICT);
+            script.put(i % 3, ClusterSpec.key(1000 + i), 2, QuorumMode.STRICT);
         }
     }
 

@@ -2,13 +2,13 @@ package dev.minidynamo.simulation.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Reply;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import java.nio.charset.StandardCharsets;
@@ -23,18 +23,18 @@ public abstract class FailingCluster {
     public static final String REFUSED = "refused";
     public static final String UNCERTAIN = "uncertain";
 
-    public final Key key = Shape.key(0);
+    public final Key key = ClusterSpec.key(0);
     public SimScript cluster;
     public List<Integer> nodes;
 
     /** Starts this many nodes and waits until they know each other. */
     public void start(int size) {
-        cluster = new SimScript(size, 3, 2, 2, Shape.Comparison.ALWAYS);
+        cluster = new SimScript(size, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
         nodes = cluster.order(0);
     }
 
     /** Writes through one node; returns the value if that succeeds. */
-    public String write(int place, String value, Mode mode) {
+    public String write(int place, String value, QuorumMode mode) {
         byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
         WriteOutcome[] outcome = cluster.beginPut(nodes.get(place), key, 2, mode, bytes);
         assertThat(cluster.runUntil(() -> outcome[0] != null, 3_000)).isTrue();
@@ -47,7 +47,7 @@ public abstract class FailingCluster {
     }
 
     /** Reads through one node; returns the value, "nothing" or {@link #REFUSED}. */
-    public String read(int place, int r, Mode mode) {
+    public String read(int place, int r, QuorumMode mode) {
         return switch (cluster.get(nodes.get(place), key, r, mode)) {
             case ReadOutcome.Value one -> new String(one.cell().value(), StandardCharsets.UTF_8);
             case ReadOutcome.Unavailable _ -> REFUSED;
@@ -55,7 +55,7 @@ public abstract class FailingCluster {
         };
     }
 
-    public String read(int place, Mode mode) {
+    public String read(int place, QuorumMode mode) {
         return read(place, 2, mode);
     }
 

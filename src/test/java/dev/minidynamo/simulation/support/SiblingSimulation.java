@@ -1,27 +1,27 @@
 package dev.minidynamo.simulation.support;
 
 import dev.minidynamo.store.Node;
-import dev.minidynamo.store.replica.MayAnswer;
+import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.protocol.Reply;
-import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.FaultInjector;
-import dev.minidynamo.teaching.simulator.Scenario;
-import dev.minidynamo.teaching.simulator.Scenarios;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimCrash;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimOptions;
-import dev.minidynamo.teaching.simulator.Step;
+import dev.minidynamo.teaching.simulator.PlanStep;
 
 import java.util.ArrayList;
 import java.util.List;
-import dev.minidynamo.simulation.invariants.SiblingBounds;
-import dev.minidynamo.simulation.invariants.SiblingHistory;
-import dev.minidynamo.simulation.invariants.Upkeep;
-import dev.minidynamo.simulation.invariants.Violation;
+import dev.minidynamo.simulation.invariants.SiblingBoundsChecker;
+import dev.minidynamo.simulation.invariants.SiblingHistoryChecker;
+import dev.minidynamo.simulation.invariants.ResourceBoundsChecker;
+import dev.minidynamo.simulation.invariants.InvariantViolation;
 
 /** One run of one scenario in which clients use keys that keep siblings. */
 public final class SiblingSimulation {
@@ -38,45 +38,45 @@ public final class SiblingSimulation {
 
     /** How a run ended; {@code violation} is null if all was well. */
     public record Verdict(
-            Scenario scenario,
-            Violation violation,
+            SimulationPlan scenario,
+            InvariantViolation violation,
             int written,
             int siblings,
             List<String> lines) {}
 
-    private final Scenario scenario;
+    private final SimulationPlan scenario;
     final SimCluster cluster;
-    private final SiblingHistory history;
+    private final SiblingHistoryChecker history;
     private final TraceHash trace;
     private final FaultInjector injector;
-    private final Upkeep upkeep;
-    private final SiblingBounds bounds;
+    private final ResourceBoundsChecker upkeep;
+    private final SiblingBoundsChecker bounds;
 
-    SiblingSimulation(Scenario scenario, Blueprint blueprint, boolean verbose) {
+    SiblingSimulation(SimulationPlan scenario, NodeFactory blueprint, boolean verbose) {
         this.scenario = scenario;
         this.cluster = new SimCluster(scenario, blueprint);
         this.trace = new TraceHash(cluster.loop, verbose);
         cluster.trace = trace;
-        this.history = new SiblingHistory(cluster);
-        this.bounds = new SiblingBounds(cluster, keys());
+        this.history = new SiblingHistoryChecker(cluster);
+        this.bounds = new SiblingBoundsChecker(cluster, keys());
         cluster.observe(bounds);
         this.injector = new FaultInjector(cluster);
-        this.upkeep = new Upkeep(cluster);
+        this.upkeep = new ResourceBoundsChecker(cluster);
     }
 
-    public static Verdict run(Scenario scenario, Blueprint blueprint, boolean verbose) {
+    public static Verdict run(SimulationPlan scenario, NodeFactory blueprint, boolean verbose) {
         return new SiblingSimulation(scenario, blueprint, verbose).run();
     }
 
     Verdict run() {
-        Violation violation = null;
+        InvariantViolation violation = null;
         try {
             live();
-        } catch (Violation found) {
+        } catch (InvariantViolation found) {
             violation = found;
         } catch (RuntimeException | SimCrash thrown) {
             StackTraceElement[] at = thrown.getStackTrace();
-            violation = new Violation("exception", thrown + (at.length > 0 ? " at " + at[0] : ""));
+            violation = new InvariantViolation("exception", thrown + (at.length > 0 ? " at " + at[0] : ""));
         }
         return new Verdict(
                 scenario, violation, history.acknowledged(), history.siblings(), trace.lines());
@@ -85,7 +85,7 @@ public final class SiblingSimulation {
     private void live() {
         cluster.nodes.forEach(SimNode::boot);
         runFor(200);
-        for (Step step : scenario.steps()) {
+        for (PlanStep step : scenario.steps()) {
             cluster.after(step.atMillis(), () -> take(step));
         }
         long over = cluster.loop.nowMillis() + scenario.activeMillis() + 1;
@@ -109,25 +109,25 @@ public final class SiblingSimulation {
     }
 
     private void checkBounds() {
-        long copies = Scenarios.highestN(scenario);
+        long copies = PlanQueries.highestN(scenario);
         upkeep.checkBounds(
                 CART_BYTES, node -> copies * history.answers().openAt(node) * CART_BYTES);
     }
 
-    private void take(Step step) {
+    private void take(PlanStep step) {
         switch (step) {
-            case Step.Request request -> history.invoke(request);
-            case Step.Fault fault -> injector.inject(fault);
-            case Step.NewRing change -> cluster.restartWith(change);
-            case Step.Members wish -> cluster.operator.wish(wish.members());
+            case PlanStep.Request request -> history.invoke(request);
+            case PlanStep.Fault fault -> injector.inject(fault);
+            case PlanStep.NewRing change -> cluster.restartWith(change);
+            case PlanStep.Members wish -> cluster.operator.wish(wish.members());
         }
     }
 
     private void converge() {
-        long end = cluster.loop.nowMillis() + QUIET_MILLIS * Scenarios.slowness(scenario);
+        long end = cluster.loop.nowMillis() + QUIET_MILLIS * PlanQueries.slowness(scenario);
         for (String left = pending(); !left.isEmpty(); left = pending()) {
             String pending = left;
-            Violation.check(
+            InvariantViolation.check(
                     cluster.loop.nowMillis() < end, "I3", () -> "after healing: " + pending);
             runFor(STEP_MILLIS);
         }
@@ -140,7 +140,7 @@ public final class SiblingSimulation {
         }
         for (SimNode member : cluster.members()) {
             Node node = member.node();
-            if (node == null || node.antiEntropy().mayAnswer() != MayAnswer.YES) {
+            if (node == null || node.antiEntropy().mayAnswer() != ReadEligibility.YES) {
                 return member.id + " is not there yet";
             }
             node.antiEntropy().setEnabled(true);
@@ -163,7 +163,7 @@ public final class SiblingSimulation {
     private List<Key> keys() {
         List<Key> keys = new ArrayList<>();
         for (int i = 0; i < scenario.shape().keys(); i++) {
-            keys.add(SiblingHistory.key(i));
+            keys.add(SiblingHistoryChecker.key(i));
         }
         return keys;
     }
@@ -187,10 +187,10 @@ public final class SiblingSimulation {
 
     /** Deletes are forgotten, and so is who wrote what is left. */
     private void forgets() {
-        long end = cluster.loop.nowMillis() + QUIET_MILLIS * Scenarios.slowness(scenario);
+        long end = cluster.loop.nowMillis() + QUIET_MILLIS * PlanQueries.slowness(scenario);
         for (Key key : keys()) {
             while (copies(key).stream().anyMatch(SiblingSimulation::remembers)) {
-                Violation.check(
+                InvariantViolation.check(
                         cluster.loop.nowMillis() < end, "P7", () -> key + ": " + copies(key));
                 runFor(STEP_MILLIS);
             }

@@ -2,16 +2,16 @@ package dev.minidynamo.simulation.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.ReadOutcome;
-import dev.minidynamo.store.coordinator.Value;
+import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.replica.MayAnswer;
+import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
@@ -23,15 +23,15 @@ import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
-import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.teaching.simulator.Scenario;
-import dev.minidynamo.teaching.simulator.Scenarios;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.teaching.simulator.PlanQueries;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNetwork;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.teaching.simulator.Step;
+import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.store.storage.wal.SyncMode;
 
 import java.nio.charset.StandardCharsets;
@@ -40,7 +40,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import dev.minidynamo.simulation.invariants.Watch;
+import dev.minidynamo.simulation.invariants.InvariantMonitor;
 
 /** A simulated cluster that a test takes through one story, step by step. */
 public final class SimScript {
@@ -49,7 +49,7 @@ public final class SimScript {
     private final RingOfNextStart rings = new RingOfNextStart();
 
     /** The shipped node, with the ring that holds when it starts. */
-    private static final class RingOfNextStart implements Blueprint {
+    private static final class RingOfNextStart implements NodeFactory {
         private ClusterConfig config;
         private NodeId only;
         private NodeId older;
@@ -57,7 +57,7 @@ public final class SimScript {
 
         private NodePorts talkingToOlder(NodePorts ports) {
             Transport real = ports.remote();
-            return Blueprint.withRemote(
+            return NodeFactory.withRemote(
                     ports,
                     (to, request, priority, timeout, onReply) -> {
                         boolean unknown =
@@ -74,7 +74,7 @@ public final class SimScript {
 
         @Override
         public NodeAssembly assembly(NodeOptions given, NodePorts real) {
-            NodeOptions o = limits == null ? given : Scenarios.withLimits(given, limits);
+            NodeOptions o = limits == null ? given : PlanQueries.withLimits(given, limits);
             NodePorts ports = talkingToOlder(real);
             if (config == null || (only != null && !only.equals(o.self()))) {
                 return new Production(o, ports);
@@ -97,11 +97,11 @@ public final class SimScript {
     }
 
     /** Starts the nodes and waits until they know each other. */
-    public SimScript(int nodes, int n, int r, int w, Shape.Comparison comparison) {
+    public SimScript(int nodes, int n, int r, int w, ClusterSpec.Comparison comparison) {
         this(nodes, n, r, w, comparison, SyncMode.ALWAYS);
     }
 
-    public SimScript(int nodes, int n, int r, int w, Shape.Comparison comparison, SyncMode sync) {
+    public SimScript(int nodes, int n, int r, int w, ClusterSpec.Comparison comparison, SyncMode sync) {
         this(nodes, 0, n, r, w, comparison, sync);
     }
 
@@ -112,51 +112,51 @@ public final class SimScript {
             int n,
             int r,
             int w,
-            Shape.Comparison comparison,
+            ClusterSpec.Comparison comparison,
             SyncMode sync) {
         this(shape(nodes, spares, n, r, w, comparison, sync), List.of());
         cluster.nodes.forEach(SimNode::boot);
         run(6_000);
     }
 
-    private SimScript(Shape shape, List<Step> faults) {
-        cluster = new SimCluster(new Scenario(1, shape, faults), rings);
-        cluster.observe(new Watch(cluster));
+    private SimScript(ClusterSpec shape, List<PlanStep> faults) {
+        cluster = new SimCluster(new SimulationPlan(1, shape, faults), rings);
+        cluster.observe(new InvariantMonitor(cluster));
     }
 
-    private static Shape shape(
+    private static ClusterSpec shape(
             int nodes,
             int spares,
             int n,
             int r,
             int w,
-            Shape.Comparison comparison,
+            ClusterSpec.Comparison comparison,
             SyncMode sync) {
-        return new Shape(
+        return new ClusterSpec(
                 nodes,
                 spares,
                 n,
                 r,
                 w,
-                Shape.Traffic.MIXED,
+                ClusterSpec.Traffic.MIXED,
                 4,
                 1_000,
                 new SimNetwork.Rates(0, 0, 0, 100, 300),
                 comparison,
                 sync,
-                Shape.USUAL_VNODES,
+                ClusterSpec.USUAL_VNODES,
                 false);
     }
 
     /** Nodes whose clocks are all to be ahead for a time; none is started. */
     public static SimScript withClocksAhead(int nodes, int n, int r, int w, long millis) {
-        List<Step> faults = new ArrayList<>();
+        List<PlanStep> faults = new ArrayList<>();
         for (int i = 0; i < nodes; i++) {
-            faults.add(new Step.Fault(0, FaultKind.CLOCK_JUMP, i, 0, 0, millis));
+            faults.add(new PlanStep.Fault(0, FaultKind.CLOCK_JUMP, i, 0, 0, millis));
         }
         SimScript script =
                 new SimScript(
-                        shape(nodes, 0, n, r, w, Shape.Comparison.ALWAYS, SyncMode.ALWAYS), faults);
+                        shape(nodes, 0, n, r, w, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS), faults);
         script.cluster.nodes.forEach(node -> node.clock.jump(millis));
         return script;
     }
@@ -213,7 +213,7 @@ public final class SimScript {
         rings.config =
                 new ClusterConfig(
                         all.cluster(), all.nodes(), all.vnodes(), all.n(), r, w, all.siblings());
-        rings.only = Shape.id(node);
+        rings.only = ClusterSpec.id(node);
     }
 
     /** Restarts nodes with a ring of these members; others that start later get it too. */
@@ -221,7 +221,7 @@ public final class SimScript {
         rings.only = null;
         List<ClusterConfig.Member> left =
                 cluster.shape.config().nodes().stream()
-                        .filter(member -> members.contains(Shape.index(member.id())))
+                        .filter(member -> members.contains(ClusterSpec.index(member.id())))
                         .toList();
         rings.config = new ClusterConfig("sim", left, 8, n, r, w);
         nodes.forEach(i -> node(i).endFor(SimNode.End.KILL, 200));
@@ -252,7 +252,7 @@ public final class SimScript {
             if (node == null
                     || first == null
                     || node.ring().fingerprint() != first.ring().fingerprint()
-                    || node.antiEntropy().mayAnswer() != MayAnswer.YES
+                    || node.antiEntropy().mayAnswer() != ReadEligibility.YES
                     || node.antiEntropy().status().partitionsToSynchronise() > 0
                     || node.antiEntropy().status().strays() > 0) {
                 return false;
@@ -262,26 +262,26 @@ public final class SimScript {
     }
 
     /** Begins a put; the outcome is in the first place once there is one. */
-    public WriteOutcome[] beginPut(int at, Key key, int w, Mode mode, byte[] value) {
+    public WriteOutcome[] beginPut(int at, Key key, int w, QuorumMode mode, byte[] value) {
         return begin(at, key, value, new OperationOptions(w, mode, 1_000));
     }
 
     private WriteOutcome[] begin(int at, Key key, byte[] value, OperationOptions how) {
         WriteOutcome[] outcome = {null};
-        Value put = new Value(value, Cell.DEFAULT_CONTENT_TYPE, 0);
+        ClientValue put = new ClientValue(value, Cell.DEFAULT_CONTENT_TYPE, 0);
         call(at, coordinator -> coordinator.put(key, put, how, o -> outcome[0] = o));
         return outcome;
     }
 
     /** Writes what replaces all that its context tells of, or is kept beside it if that is null. */
     public WriteOutcome write(int at, Key key, String text, Siblings context) {
-        OperationOptions how = new OperationOptions(2, Mode.SLOPPY, 1_000, context);
+        OperationOptions how = new OperationOptions(2, QuorumMode.SLOPPY, 1_000, context);
         WriteOutcome[] outcome = begin(at, key, text.getBytes(StandardCharsets.UTF_8), how);
         assertThat(runUntil(() -> outcome[0] != null, 3_000)).isTrue();
         return outcome[0];
     }
 
-    public WriteOutcome put(int at, Key key, int w, Mode mode) {
+    public WriteOutcome put(int at, Key key, int w, QuorumMode mode) {
         WriteOutcome[] outcome = beginPut(at, key, w, mode, new byte[20]);
         assertThat(runUntil(() -> outcome[0] != null, 3_000)).isTrue();
         return outcome[0];
@@ -294,13 +294,13 @@ public final class SimScript {
                 coordinator ->
                         coordinator.delete(
                                 key,
-                                new OperationOptions(w, Mode.SLOPPY, 1_000),
+                                new OperationOptions(w, QuorumMode.SLOPPY, 1_000),
                                 o -> outcome[0] = o));
         assertThat(runUntil(() -> outcome[0] != null, 3_000)).isTrue();
         return outcome[0];
     }
 
-    public ReadOutcome get(int at, Key key, int r, Mode mode) {
+    public ReadOutcome get(int at, Key key, int r, QuorumMode mode) {
         ReadOutcome[] outcome = {null};
         call(
                 at,

@@ -1,24 +1,24 @@
 package dev.minidynamo.simulation.support;
 
-import dev.minidynamo.teaching.simulator.Blueprint;
+import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.FaultInjector;
 import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.teaching.simulator.Scenario;
-import dev.minidynamo.teaching.simulator.Scenarios;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.teaching.simulator.PlanQueries;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimClock;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimCrash;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimOptions;
-import dev.minidynamo.teaching.simulator.Step;
+import dev.minidynamo.teaching.simulator.PlanStep;
 
 import java.util.List;
-import dev.minidynamo.simulation.invariants.FinalCheck;
-import dev.minidynamo.simulation.invariants.History;
-import dev.minidynamo.simulation.invariants.Upkeep;
-import dev.minidynamo.simulation.invariants.Violation;
-import dev.minidynamo.simulation.invariants.Watch;
+import dev.minidynamo.simulation.invariants.ConvergenceChecker;
+import dev.minidynamo.simulation.invariants.ClientHistoryChecker;
+import dev.minidynamo.simulation.invariants.ResourceBoundsChecker;
+import dev.minidynamo.simulation.invariants.InvariantViolation;
+import dev.minidynamo.simulation.invariants.InvariantMonitor;
 
 /**
  * One run of one scenario: the active phase with faults and requests, then healing, then the wait
@@ -32,7 +32,7 @@ public final class Simulation {
     private static final long QUIET_MILLIS = 60_000;
     private static final long STEP_MILLIS = 500;
     private static final long REAPED_MILLIS = 12_000;
-    private static final int LAST_IDS = 2 * Step.Request.SERVED;
+    private static final int LAST_IDS = 2 * PlanStep.Request.SERVED;
 
     /** How long nodes that have just come back may take to know each other. */
     private static final long MEETING_MILLIS = 3_500;
@@ -45,8 +45,8 @@ public final class Simulation {
      * @param lines the last events as text, if they were asked for
      */
     public record Verdict(
-            Scenario scenario,
-            Violation violation,
+            SimulationPlan scenario,
+            InvariantViolation violation,
             long traceHash,
             long events,
             int written,
@@ -59,42 +59,42 @@ public final class Simulation {
         }
     }
 
-    private final Scenario scenario;
+    private final SimulationPlan scenario;
     private final SimCluster cluster;
-    private final Watch watch;
+    private final InvariantMonitor watch;
     private final TraceHash trace;
     private final FaultInjector injector;
-    private final FinalCheck finalCheck;
+    private final ConvergenceChecker finalCheck;
 
-    private Simulation(Scenario scenario, Blueprint blueprint, boolean verbose) {
+    private Simulation(SimulationPlan scenario, NodeFactory blueprint, boolean verbose) {
         this.scenario = scenario;
         this.cluster = new SimCluster(scenario, blueprint);
         this.trace = new TraceHash(cluster.loop, verbose);
         cluster.trace = trace;
-        this.watch = new Watch(cluster);
+        this.watch = new InvariantMonitor(cluster);
         cluster.observe(watch);
         this.injector = new FaultInjector(cluster);
-        this.finalCheck = new FinalCheck(cluster, watch);
+        this.finalCheck = new ConvergenceChecker(cluster, watch);
     }
 
-    public static Verdict run(Scenario scenario, Blueprint blueprint, boolean verbose) {
+    public static Verdict run(SimulationPlan scenario, NodeFactory blueprint, boolean verbose) {
         return new Simulation(scenario, blueprint, verbose).run();
     }
 
-    public static Verdict run(Scenario scenario) {
-        return run(scenario, Blueprint.PRODUCTION, false);
+    public static Verdict run(SimulationPlan scenario) {
+        return run(scenario, NodeFactory.PRODUCTION, false);
     }
 
     private Verdict run() {
-        Violation violation = null;
+        InvariantViolation violation = null;
         try {
             live();
-        } catch (Violation found) {
+        } catch (InvariantViolation found) {
             violation = found;
         } catch (RuntimeException | SimCrash thrown) {
-            violation = new Violation("exception", describe(thrown));
+            violation = new InvariantViolation("exception", describe(thrown));
         }
-        History history = watch.history();
+        ClientHistoryChecker history = watch.history();
         return new Verdict(
                 scenario,
                 violation,
@@ -119,7 +119,7 @@ public final class Simulation {
     private void live() {
         cluster.nodes.forEach(SimNode::boot);
         runFor(200);
-        for (Step step : scenario.steps()) {
+        for (PlanStep step : scenario.steps()) {
             cluster.after(step.atMillis(), () -> take(step));
         }
         long over = cluster.loop.nowMillis() + scenario.activeMillis() + 1;
@@ -132,7 +132,7 @@ public final class Simulation {
         watch.history().checkServed();
         watch.history().strict().check();
         injector.heal();
-        runFor(History.LONGEST_MILLIS);
+        runFor(ClientHistoryChecker.LONGEST_MILLIS);
         converge();
         outlastHeldMessages();
         outlastTheDead();
@@ -141,43 +141,43 @@ public final class Simulation {
         serveAgain();
         converge();
         finalCheck.check();
-        new Upkeep(cluster).compactAll();
+        new ResourceBoundsChecker(cluster).compactAll();
     }
 
     /** P3: once all is well, every node writes and reads. */
     private void serveAgain() {
         runFor(MEETING_MILLIS);
-        History history = watch.history();
-        Shape shape = scenario.shape();
+        ClientHistoryChecker history = watch.history();
+        ClusterSpec shape = scenario.shape();
         List<SimNode> members = cluster.members();
         for (int i = 0; i < members.size(); i++) {
             int key = i % shape.keys();
             int node = members.get(i).index;
-            history.invoke(request(LAST_IDS + 2 * i, Step.Verb.PUT, node, key));
+            history.invoke(request(LAST_IDS + 2 * i, PlanStep.Verb.PUT, node, key));
             runFor(STEP_MILLIS);
             int other = members.get((i + 1) % members.size()).index;
-            history.invoke(request(LAST_IDS + 2 * i + 1, Step.Verb.GET, other, key));
+            history.invoke(request(LAST_IDS + 2 * i + 1, PlanStep.Verb.GET, other, key));
             runFor(STEP_MILLIS);
         }
         history.checkServed();
         history.strict().check();
     }
 
-    private static Step.Request request(int id, Step.Verb verb, int node, int key) {
-        return new Step.Request(0, id, verb, node, key, true, 0, 20, 0, 0);
+    private static PlanStep.Request request(int id, PlanStep.Verb verb, int node, int key) {
+        return new PlanStep.Request(0, id, verb, node, key, true, 0, 20, 0, 0);
     }
 
-    private void take(Step step) {
+    private void take(PlanStep step) {
         switch (step) {
-            case Step.Request request -> watch.clients().take(request);
-            case Step.Fault fault -> injector.inject(fault);
-            case Step.NewRing change -> cluster.restartWith(change);
-            case Step.Members wish -> cluster.operator.wish(wish.members());
+            case PlanStep.Request request -> watch.clients().take(request);
+            case PlanStep.Fault fault -> injector.inject(fault);
+            case PlanStep.NewRing change -> cluster.restartWith(change);
+            case PlanStep.Members wish -> cluster.operator.wish(wish.members());
         }
     }
 
     private void converge() {
-        long end = cluster.loop.nowMillis() + QUIET_MILLIS * Scenarios.slowness(scenario);
+        long end = cluster.loop.nowMillis() + QUIET_MILLIS * PlanQueries.slowness(scenario);
         String pending = "not looked yet";
         while (!pending.isEmpty()) {
             mayStillBe(pending, end);
@@ -188,7 +188,7 @@ public final class Simulation {
     }
 
     private void mayStillBe(String pending, long endMillis) {
-        Violation.check(
+        InvariantViolation.check(
                 cluster.loop.nowMillis() < endMillis,
                 invariantOf(pending),
                 () -> "after healing: " + pending);
@@ -200,7 +200,7 @@ public final class Simulation {
 
     /** What the network held back arrives now, long after it was sent. */
     private void outlastHeldMessages() {
-        if (Scenarios.has(scenario, FaultKind.HOLD)) {
+        if (PlanQueries.has(scenario, FaultKind.HOLD)) {
             runFor(SimOptions.GRACE_MILLIS + 12_000);
             converge();
         }
@@ -216,7 +216,7 @@ public final class Simulation {
         String left = finalCheck.unreaped(dead);
         while (!left.isEmpty()) {
             String unreaped = left;
-            Violation.check(
+            InvariantViolation.check(
                     cluster.loop.nowMillis() < end,
                     "P7",
                     () -> "after the grace and the heal, " + unreaped);

@@ -29,7 +29,7 @@ class ConvergenceTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void anyDifferencesAreRepairedBothWaysDeletesToo(long seed) {
-        ReplicaNet net = new ReplicaNet(seed, 5, 3, 2);
+        ReplicaClusterFixture net = new ReplicaClusterFixture(seed, 5, 3, 2);
         net.startFresh();
         for (int i = 0; i < 2_000; i++) {
             String key = "key-" + i;
@@ -50,7 +50,7 @@ class ConvergenceTest {
 
     @Test
     void cellsOfOneTimestampThatDifferEndTheSameEverywhere() {
-        ReplicaNet net = new ReplicaNet(1, 3, 3, 2);
+        ReplicaClusterFixture net = new ReplicaClusterFixture(1, 3, 3, 2);
         net.startFresh();
         Cell.Live one = (Cell.Live) net.live(OLD, 10);
         byte[] bytes = one.value().clone();
@@ -64,7 +64,7 @@ class ConvergenceTest {
 
     @Test
     void howLongTheLastRoundTookDoesNotGrowAfterIt() {
-        ReplicaNet net = new ReplicaNet(1, 3, 3, 2);
+        ReplicaClusterFixture net = new ReplicaClusterFixture(1, 3, 3, 2);
         net.startFresh();
         AntiEntropyScheduler rounds = net.node(1).antiEntropy;
         assertThat(net.loop.runUntil(() -> rounds.status().lastRunMillis() > 0, 60_000)).isTrue();
@@ -76,7 +76,7 @@ class ConvergenceTest {
 
     @Test
     void oneSecondAfterAWriteNothingHasBeenPushedThatMayStillBeUnderWay() {
-        ReplicaNet net = new ReplicaNet(1, 3, 3, 2);
+        ReplicaClusterFixture net = new ReplicaClusterFixture(1, 3, 3, 2);
         net.startFresh();
         net.forgetCounts();
         net.node(1).put("key", net.live(0, 10));
@@ -88,15 +88,15 @@ class ConvergenceTest {
 
     @Test
     void aWriteWithATimestampAheadOfTheClockIsRepairedAllTheSame() {
-        ReplicaNet net = new ReplicaNet(1, 3, 3, 2);
+        ReplicaClusterFixture net = new ReplicaClusterFixture(1, 3, 3, 2);
         net.startFresh();
-        net.node(1).put("key", net.live(-ReplicaNet.DAY, 10));
+        net.node(1).put("key", net.live(-ReplicaClusterFixture.DAY, 10));
         assertThat(net.converges(10_000)).isTrue();
     }
 
     @Test
     void aKeyThatDiffersCostsLessThanFiveHundredBytes() {
-        ReplicaNet net = new ReplicaNet(1, 3, 3, 2);
+        ReplicaClusterFixture net = new ReplicaClusterFixture(1, 3, 3, 2);
         net.startFresh();
         for (int i = 0; i < 50_000; i++) {
             Cell cell = net.live(OLD, 100);
@@ -115,7 +115,7 @@ class ConvergenceTest {
 
     @Test
     void anIdlePairExchangesLessThanTwoKilobytesASecond() {
-        ReplicaNet net = new ReplicaNet(1, 3, 3, 2);
+        ReplicaClusterFixture net = new ReplicaClusterFixture(1, 3, 3, 2);
         net.startFresh();
         for (int i = 0; i < 20_000; i++) {
             Cell cell = net.live(OLD, 10);
@@ -130,7 +130,7 @@ class ConvergenceTest {
 
     @Test
     void aReplicaWhoseMemoryIsFullGoesOnWithTheKeysThatItHas() {
-        ReplicaNet net = ReplicaNet.filled(3, 3, 2, 100);
+        ReplicaClusterFixture net = ReplicaClusterFixture.filled(3, 3, 2, 100);
         ReplicaNode full = net.node(2);
         full.kill();
         full.memoryBytes = 1;
@@ -156,7 +156,7 @@ class ConvergenceTest {
             "P12: few cells for a peer are read in one task, so that a slow disk holds up no"
                     + " heartbeat")
     void cellsForAPeerAreReadInShortTasks(int micros, int inOneTask) {
-        ReplicaNet net = ReplicaNet.filled(3, 3, 2, 500);
+        ReplicaClusterFixture net = ReplicaClusterFixture.filled(3, 3, 2, 500);
         ReplicaNode node = net.node(1);
         int[] reads = {0};
         node.disk.setFaults((operation, path, ordinal) -> {

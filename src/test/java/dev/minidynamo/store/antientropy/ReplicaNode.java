@@ -1,7 +1,7 @@
 package dev.minidynamo.store.antientropy;
 
 import dev.minidynamo.store.heartbeat.FailureDetector;
-import dev.minidynamo.store.replica.MayAnswer;
+import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
@@ -19,10 +19,10 @@ import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.RequestBatch;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.teaching.simulator.SimDisk;
-import dev.minidynamo.teaching.simulator.SimLife;
+import dev.minidynamo.teaching.simulator.SimProcess;
 import dev.minidynamo.teaching.simulator.SimPorts;
 import dev.minidynamo.store.storage.StoreOptions;
-import dev.minidynamo.store.storage.StoredMeta;
+import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.store.storage.WalStore;
 
 import org.jspecify.annotations.Nullable;
@@ -37,13 +37,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.OwnNode;
+import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.tombstones.TombstoneReaper;
 
-/** One replica of a {@link ReplicaNet}; it can be killed, and its disk changed while it is down. */
+/** One replica of a {@link ReplicaClusterFixture}; it can be killed, and its disk changed while it is down. */
 public final class ReplicaNode implements Transport {
 
-    final ReplicaNet net;
+    final ReplicaClusterFixture net;
     public final NodeId id;
     public final Set<NodeId> cutFrom = new HashSet<>();
     public final Map<Key, Version> olderHints = new TreeMap<>();
@@ -54,21 +54,21 @@ public final class ReplicaNode implements Transport {
     public AntiEntropyScheduler antiEntropy;
     public TombstoneReaper reaper;
     long memoryBytes = Long.MAX_VALUE / 2;
-    private SimLife life;
+    private SimProcess life;
 
     /** The time for which tasks have waited for the disk. */
     long blockedNanos;
 
-    ReplicaNode(ReplicaNet net, NodeId id) {
+    ReplicaNode(ReplicaClusterFixture net, NodeId id) {
         this.net = net;
         this.id = id;
-        life = new SimLife();
+        life = new SimProcess();
         disk = new SimDisk(net.random.split());
     }
 
     /** Starts the process; it is there a moment later. */
     void start() {
-        life = new SimLife();
+        life = new SimProcess();
         NodePorts ports =
                 SimPorts.of(
                         net.loop,
@@ -100,7 +100,7 @@ public final class ReplicaNode implements Transport {
     }
 
     private Clock clock() {
-        Clock ofLoop = SimPorts.clock(net.loop, ReplicaNet.WALL_START);
+        Clock ofLoop = SimPorts.clock(net.loop, ReplicaClusterFixture.WALL_START);
         return new Clock() {
             @Override
             public long wallMillis() {
@@ -117,8 +117,8 @@ public final class ReplicaNode implements Transport {
     private void opened(WalStore opened, NodePorts ports) {
         store = opened;
         failureDetector = new FailureDetector(id, net.ids, ports.clock(), ports.scheduler(), this);
-        OwnNode node =
-                new OwnNode(
+        RepairContext node =
+                new RepairContext(
                         id,
                         net.ring,
                         store,
@@ -205,7 +205,7 @@ public final class ReplicaNode implements Transport {
     }
 
     public boolean synchronised() {
-        return alive && antiEntropy.mayAnswer() == MayAnswer.YES;
+        return alive && antiEntropy.mayAnswer() == ReadEligibility.YES;
     }
 
     /** The cell held for a key, or null. */
@@ -241,7 +241,7 @@ public final class ReplicaNode implements Transport {
             Priority priority,
             long timeoutMillis,
             Consumer<Reply> onReply) {
-        SimLife own = life;
+        SimProcess own = life;
         boolean[] answered = {false};
         Consumer<Reply> once =
                 reply -> {
@@ -296,7 +296,7 @@ public final class ReplicaNode implements Transport {
         }
     }
 
-    private void deliver(long atNanos, SimLife receiver, Runnable task) {
+    private void deliver(long atNanos, SimProcess receiver, Runnable task) {
         net.loop.at(atNanos, receiver, task);
     }
 
@@ -312,7 +312,7 @@ public final class ReplicaNode implements Transport {
                     onReply.accept(
                             new Reply.Pong(
                                     net.now(),
-                                    antiEntropy.mayAnswer() == MayAnswer.YES,
+                                    antiEntropy.mayAnswer() == ReadEligibility.YES,
                                     antiEntropy.blankMillisAgo(),
                                     failureDetector.peer(from).mark()));
             case Request.TreeHashes hashes ->
@@ -326,7 +326,7 @@ public final class ReplicaNode implements Transport {
                             new Reply.SharedRing(
                                     net.ring.members(), 0, antiEntropy.status().strays(), 0));
             case Request.Inspect(Key key) -> {
-                StoredMeta held = store.meta(key);
+                IndexEntry held = store.meta(key);
                 onReply.accept(
                         new Reply.Inspected(
                                 held == null ? null : held.entry(held.deadSinceMillis()),

@@ -2,7 +2,7 @@ package dev.minidynamo.store.antientropy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.replica.MayAnswer;
+import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.simulator.SimDisk;
@@ -23,9 +23,9 @@ class SynchronisationTest {
 
     @Test
     void aNodeThatWasAwayForLongerThanTheGraceDoesNotBringBackWhatWasReaped() {
-        ReplicaNet net = ReplicaNet.filled(3, 3, 2, 1_000);
-        net.node(2).rememberLastAlive(net.now() - 11 * ReplicaNet.DAY);
-        net.node(2).plantAndKill("zombie", net.live(20 * ReplicaNet.DAY, 20));
+        ReplicaClusterFixture net = ReplicaClusterFixture.filled(3, 3, 2, 1_000);
+        net.node(2).rememberLastAlive(net.now() - 11 * ReplicaClusterFixture.DAY);
+        net.node(2).plantAndKill("zombie", net.live(20 * ReplicaClusterFixture.DAY, 20));
         net.node(2).startAndWait();
         assertThat(net.node(2).synchronised()).isFalse();
         assertThat(net.node(2).hasLive("zombie")).isTrue();
@@ -45,10 +45,10 @@ class SynchronisationTest {
 
     @Test
     void anOldBackupThatCrashesBeforeItHasSynchronisedStillBringsNothingBack() {
-        ReplicaNet net = ReplicaNet.filled(3, 3, 2, 100);
+        ReplicaClusterFixture net = ReplicaClusterFixture.filled(3, 3, 2, 100);
         net.node(3).kill();
-        net.node(2).rememberLastAlive(net.now() - 11 * ReplicaNet.DAY);
-        net.node(2).plantAndKill("zombie", net.live(20 * ReplicaNet.DAY, 20));
+        net.node(2).rememberLastAlive(net.now() - 11 * ReplicaClusterFixture.DAY);
+        net.node(2).plantAndKill("zombie", net.live(20 * ReplicaClusterFixture.DAY, 20));
         net.node(2).startAndWait();
         net.loop.runFor(2_000);
         net.node(2).rememberLastAlive(net.now());
@@ -63,7 +63,7 @@ class SynchronisationTest {
 
     @Test
     void aBackupThatIsYoungerThanTheGraceIsRecognisedByWhatThePeersSaw() {
-        ReplicaNet net = ReplicaNet.filled(3, 3, 2, 100);
+        ReplicaClusterFixture net = ReplicaClusterFixture.filled(3, 3, 2, 100);
         net.loop.runFor(2_000);
         SimDisk backup = net.node(2).copyOfDisk();
         Cell later = net.live(0, 20);
@@ -84,7 +84,7 @@ class SynchronisationTest {
 
     @Test
     void aNodeThatLostNothingMayAnswerAsSoonAsItsPeersHaveAnswered() {
-        ReplicaNet net = ReplicaNet.filled(3, 3, 2, 100);
+        ReplicaClusterFixture net = ReplicaClusterFixture.filled(3, 3, 2, 100);
         net.loop.runFor(2_000);
         net.node(2).kill();
         net.node(2).startAndWait();
@@ -95,7 +95,7 @@ class SynchronisationTest {
 
     @Test
     void aNodeWhosePeerIsSilentMayAnswerAfterAWhile() {
-        ReplicaNet net = ReplicaNet.filled(3, 3, 2, 100);
+        ReplicaClusterFixture net = ReplicaClusterFixture.filled(3, 3, 2, 100);
         net.node(2).kill();
         net.node(2).cutFrom.add(net.node(1).id);
         net.node(2).startAndWait();
@@ -106,9 +106,9 @@ class SynchronisationTest {
 
     @Test
     void aNodeThatWasAwayKeepsAnAcknowledgedWriteThatOneSynchronisedOwnerLacks() {
-        ReplicaNet net = ReplicaNet.filled(3, 3, 2, 10);
-        Cell acknowledged = net.live(20 * ReplicaNet.DAY, 20);
-        net.node(2).rememberLastAlive(net.now() - 11 * ReplicaNet.DAY);
+        ReplicaClusterFixture net = ReplicaClusterFixture.filled(3, 3, 2, 10);
+        Cell acknowledged = net.live(20 * ReplicaClusterFixture.DAY, 20);
+        net.node(2).rememberLastAlive(net.now() - 11 * ReplicaClusterFixture.DAY);
         net.node(2).plantAndKill("kept", acknowledged);
         net.node(3).plantAndKill("kept", acknowledged);
         net.node(2).startAndWait();
@@ -120,10 +120,10 @@ class SynchronisationTest {
 
     @Test
     void aClusterThatWasSwitchedOffForLongerThanTheGraceLosesNothing() {
-        ReplicaNet net = ReplicaNet.filled(3, 3, 2, 300);
+        ReplicaClusterFixture net = ReplicaClusterFixture.filled(3, 3, 2, 300);
         for (ReplicaNode node : net.nodes.values()) {
-            node.rememberLastAlive(net.now() - 30 * ReplicaNet.DAY);
-            node.plantAndKill("of-" + node.id, net.live(20 * ReplicaNet.DAY, 20));
+            node.rememberLastAlive(net.now() - 30 * ReplicaClusterFixture.DAY);
+            node.plantAndKill("of-" + node.id, net.live(20 * ReplicaClusterFixture.DAY, 20));
         }
         net.nodes.values().forEach(ReplicaNode::startAndWait);
         assertThat(net.loop.runUntil(net::allSynchronised, 30_000)).isTrue();
@@ -133,9 +133,9 @@ class SynchronisationTest {
 
     @Test
     void aClusterThatWasSwitchedOffForLongStartsWithoutItsDeadMember() {
-        ReplicaNet net = ReplicaNet.filled(3, 3, 2, 300);
-        net.node(1).rememberLastAlive(net.now() - 30 * ReplicaNet.DAY);
-        net.node(2).rememberLastAlive(net.now() - 30 * ReplicaNet.DAY);
+        ReplicaClusterFixture net = ReplicaClusterFixture.filled(3, 3, 2, 300);
+        net.node(1).rememberLastAlive(net.now() - 30 * ReplicaClusterFixture.DAY);
+        net.node(2).rememberLastAlive(net.now() - 30 * ReplicaClusterFixture.DAY);
         net.nodes.values().forEach(ReplicaNode::kill);
         net.node(1).startAndWait();
         net.node(2).startAndWait();
@@ -144,9 +144,9 @@ class SynchronisationTest {
 
     @Test
     void twoNodesThatWereAwayWhileTheThirdWasNotFindTogetherAgain() {
-        ReplicaNet net = ReplicaNet.filled(3, 3, 2, 300);
-        net.node(1).rememberLastAlive(net.now() - 30 * ReplicaNet.DAY);
-        net.node(2).rememberLastAlive(net.now() - 30 * ReplicaNet.DAY);
+        ReplicaClusterFixture net = ReplicaClusterFixture.filled(3, 3, 2, 300);
+        net.node(1).rememberLastAlive(net.now() - 30 * ReplicaClusterFixture.DAY);
+        net.node(2).rememberLastAlive(net.now() - 30 * ReplicaClusterFixture.DAY);
         net.node(1).kill();
         net.node(2).kill();
         net.node(1).startAndWait();
@@ -158,9 +158,9 @@ class SynchronisationTest {
 
     @Test
     void aLostDiskAndALongAbsenceAtOnceLoseNothingThatWasAcknowledged() {
-        ReplicaNet net = ReplicaNet.filled(3, 3, 2, 300);
-        net.node(1).rememberLastAlive(net.now() - 30 * ReplicaNet.DAY);
-        net.node(1).plantAndKill("last-copy", net.live(20 * ReplicaNet.DAY, 20));
+        ReplicaClusterFixture net = ReplicaClusterFixture.filled(3, 3, 2, 300);
+        net.node(1).rememberLastAlive(net.now() - 30 * ReplicaClusterFixture.DAY);
+        net.node(1).plantAndKill("last-copy", net.live(20 * ReplicaClusterFixture.DAY, 20));
         net.node(2).loseDisk();
         net.node(1).startAndWait();
         net.node(2).startAndWait();
@@ -172,7 +172,7 @@ class SynchronisationTest {
     @Test
     @DisplayName("A record that fails its checksum is fetched again from the others (P11)")
     void aRecordThatFailsItsChecksumIsFetchedAgain() {
-        ReplicaNet net = ReplicaNet.filled(3, 3, 2, 300);
+        ReplicaClusterFixture net = ReplicaClusterFixture.filled(3, 3, 2, 300);
         net.node(2).flipBitIn("key-17");
         assertThat(net.node(2).cell("key-17")).isNull();
         assertThat(net.node(2).store.damagedLeaves().cardinality()).isEqualTo(1);
@@ -186,7 +186,7 @@ class SynchronisationTest {
     @Test
     @DisplayName("The same key damaged on two of three replicas comes back from the third (P11)")
     void theSameKeyDamagedOnTwoReplicasComesBackFromTheThird() {
-        ReplicaNet net = ReplicaNet.filled(3, 3, 2, 300);
+        ReplicaClusterFixture net = ReplicaClusterFixture.filled(3, 3, 2, 300);
         Cell cell = net.node(3).cell("key-17");
         for (int i = 1; i <= 2; i++) {
             net.node(i).flipBitIn("key-17");
@@ -203,7 +203,7 @@ class SynchronisationTest {
     @ValueSource(booleans = {false, true})
     @DisplayName("P5: a node that lost its disk waits for what a peer cannot give")
     void aPartitionOfWhichACellCannotBeHadStaysOpen(boolean met) {
-        ReplicaNet net = ReplicaNet.filled(3, 3, 3, 300);
+        ReplicaClusterFixture net = ReplicaClusterFixture.filled(3, 3, 3, 300);
         Cell cell = net.node(3).cell("key-17");
         net.node(3).kill();
         net.node(2).flipBitIn("key-17");
@@ -222,7 +222,7 @@ class SynchronisationTest {
     @Test
     @DisplayName("A damaged record keeps a node that starts from no other key (P3)")
     void aNodeWithADamagedRecordStartsWhileAPeerIsDown() {
-        ReplicaNet net = ReplicaNet.filled(3, 3, 2, 300);
+        ReplicaClusterFixture net = ReplicaClusterFixture.filled(3, 3, 2, 300);
         net.node(3).kill();
         net.node(2).store.snapshot(done -> {}); // Else nobody knows whose record is damaged.
         net.loop.runFor(1_000);
@@ -234,14 +234,14 @@ class SynchronisationTest {
         assertThat(net.loop.runUntil(() -> net.node(2).synchronised(), 10_000)).isTrue();
         assertThat(net.node(2).antiEntropy.status().partitionsToSynchronise()).isEqualTo(1);
         assertThat(net.node(2).antiEntropy.mayAnswer(Key.utf8("key-17")))
-                .isNotEqualTo(MayAnswer.YES);
-        assertThat(net.node(2).antiEntropy.mayAnswer(Key.utf8("key-18"))).isEqualTo(MayAnswer.YES);
+                .isNotEqualTo(ReadEligibility.YES);
+        assertThat(net.node(2).antiEntropy.mayAnswer(Key.utf8("key-18"))).isEqualTo(ReadEligibility.YES);
         net.node(3).startAndWait();
         assertThat(
                         net.loop.runUntil(
                                 () ->
                                         net.node(2).antiEntropy.mayAnswer(Key.utf8("key-17"))
-                                                == MayAnswer.YES,
+                                                == ReadEligibility.YES,
                                 30_000))
                 .isTrue();
         assertThat(net.node(2).cell("key-17")).isEqualTo(net.node(1).cell("key-17")).isNotNull();
@@ -250,7 +250,7 @@ class SynchronisationTest {
     @Test
     @DisplayName("Damage in the log makes a node compare itself before it counts (P11)")
     void twoNodesWithDamagedLogsDoNotWaitForEachOther() {
-        ReplicaNet net = ReplicaNet.filled(3, 3, 2, 300);
+        ReplicaClusterFixture net = ReplicaClusterFixture.filled(3, 3, 2, 300);
         Cell later = net.live(OLD, 20); // Tells recovery that what lies before it was durable.
         net.nodes.values().forEach(node -> node.put("later", later));
         net.loop.runFor(10);
@@ -270,7 +270,7 @@ class SynchronisationTest {
 
     @Test
     void aNodeSynchronisesWithAntiEntropySwitchedOff() {
-        ReplicaNet net = ReplicaNet.filled(3, 3, 2, 500);
+        ReplicaClusterFixture net = ReplicaClusterFixture.filled(3, 3, 2, 500);
         net.nodes.values().forEach(node -> node.antiEntropy.setEnabled(false));
         net.node(2).loseDisk();
         net.node(2).startAndWait();

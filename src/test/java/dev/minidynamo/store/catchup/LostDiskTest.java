@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
-import dev.minidynamo.store.antientropy.ReplicaNet;
+import dev.minidynamo.store.antientropy.ReplicaClusterFixture;
 import dev.minidynamo.store.antientropy.ReplicaNode;
 
 @DisplayName("A node without data synchronises before it serves, but for a first start (P3, P13)")
@@ -27,14 +27,14 @@ class LostDiskTest {
     @ParameterizedTest
     @CsvSource({"1,1,1", "2,2,1", "2,2,2", "3,3,1", "3,3,2", "3,3,3", "5,3,2", "5,5,3", "7,3,2"})
     void aFreshClusterIsReadyWithinASecond(int size, int n, int w) {
-        ReplicaNet net = new ReplicaNet(1, size, n, w);
+        ReplicaClusterFixture net = new ReplicaClusterFixture(1, size, n, w);
         net.nodes.values().forEach(ReplicaNode::startAndWait);
         assertThat(net.loop.runUntil(net::allSynchronised, 900)).isTrue();
     }
 
     @Test
     void whoIsComparedWithCanBeTakenOutOfTheRing() {
-        ReplicaNet net = ReplicaNet.filled(4, 3, 2, 50);
+        ReplicaClusterFixture net = ReplicaClusterFixture.filled(4, 3, 2, 50);
         net.node(1).loseDisk();
         net.loop.runFor(3_000);
         net.node(1).startAndWait();
@@ -50,7 +50,7 @@ class LostDiskTest {
 
     @Test
     void aFreshNodeAloneWaitsForTheOthers() {
-        ReplicaNet net = new ReplicaNet(1, 3, 3, 2);
+        ReplicaClusterFixture net = new ReplicaClusterFixture(1, 3, 3, 2);
         net.node(1).startAndWait();
         net.loop.runFor(60_000);
         assertThat(net.node(1).synchronised()).isFalse();
@@ -60,7 +60,7 @@ class LostDiskTest {
     @ParameterizedTest
     @CsvSource({"3,3,2", "5,3,2", "5,5,3"})
     void aLostDiskIsFilledAgainAndOnlyThenCounts(int size, int n, int w) {
-        ReplicaNet net = ReplicaNet.filled(size, n, w, 3_000);
+        ReplicaClusterFixture net = ReplicaClusterFixture.filled(size, n, w, 3_000);
         net.node(2).loseDisk();
         net.node(2).startAndWait();
         boolean[] early = {false};
@@ -79,7 +79,7 @@ class LostDiskTest {
 
     @Test
     void aBlankNodeNeedsAllOwnersThatCouldHoldTheOnlyCopy() {
-        ReplicaNet net = ReplicaNet.filled(3, 3, 2, 10);
+        ReplicaClusterFixture net = ReplicaClusterFixture.filled(3, 3, 2, 10);
         Cell only = net.live(OLD, 20);
         net.node(3).put("only", only);
         net.node(2).put("only", only);
@@ -96,7 +96,7 @@ class LostDiskTest {
 
     @Test
     void theWriteQuorumThatCountsIsThatOfTheRingNow() {
-        ReplicaNet net = ReplicaNet.filled(3, 3, 3, 10);
+        ReplicaClusterFixture net = ReplicaClusterFixture.filled(3, 3, 3, 10);
         net.w = 2;
         net.ring = net.ringOf(net.ids);
         net.node(3).kill();
@@ -110,7 +110,7 @@ class LostDiskTest {
     @CsvSource({"1,1", "2,1", "2,2"})
     @DisplayName("However many disks are lost, what a running owner holds is copied before")
     void afterTheLossOfWDisksWhatIsLeftIsStillCopiedFirst(int lost, int w) {
-        ReplicaNet net = ReplicaNet.filled(3, 3, w, 3_000);
+        ReplicaClusterFixture net = ReplicaClusterFixture.filled(3, 3, w, 3_000);
         for (int n = 1; n <= lost; n++) {
             net.node(n).loseDisk();
             net.node(n).startAndWait();
@@ -125,7 +125,7 @@ class LostDiskTest {
     @ValueSource(booleans = {false, true})
     @DisplayName("P3: a first start without one member waits only until that has not answered")
     void aFreshClusterStartsWithoutItsDeadMember(boolean cutOff) {
-        ReplicaNet net = new ReplicaNet(1, 3, 3, 2);
+        ReplicaClusterFixture net = new ReplicaClusterFixture(1, 3, 3, 2);
         for (int n = 1; n <= 2; n++) {
             if (cutOff) {
                 net.node(n).cutFrom.add(net.node(3).id);
@@ -140,7 +140,7 @@ class LostDiskTest {
 
     @Test
     void aBlankNodeThatStopsHalfwayIsStillNotSynchronisedAfterItsRestart() {
-        ReplicaNet net = ReplicaNet.filled(3, 3, 2, 3_000);
+        ReplicaClusterFixture net = ReplicaClusterFixture.filled(3, 3, 2, 3_000);
         net.node(3).kill();
         net.node(2).loseDisk();
         net.node(2).startAndWait();
@@ -157,10 +157,10 @@ class LostDiskTest {
     @Test
     @DisplayName("P1, P13: a blank node that restarts before it has synchronised is still blank")
     void aBlankNodeThatRestartsIsStillBlank() {
-        ReplicaNet net = ReplicaNet.filled(3, 3, 2, 300);
-        Cell acknowledged = net.live(20 * ReplicaNet.DAY, 20); // by n2 and n3
+        ReplicaClusterFixture net = ReplicaClusterFixture.filled(3, 3, 2, 300);
+        Cell acknowledged = net.live(20 * ReplicaClusterFixture.DAY, 20); // by n2 and n3
         for (int n = 1; n <= 3; n++) {
-            net.node(n).rememberLastAlive(net.now() - 19 * ReplicaNet.DAY);
+            net.node(n).rememberLastAlive(net.now() - 19 * ReplicaClusterFixture.DAY);
         }
         net.node(1).kill();
         net.node(2).plantAndKill("acknowledged", acknowledged);

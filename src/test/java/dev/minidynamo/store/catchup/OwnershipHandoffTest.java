@@ -9,13 +9,13 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
-import dev.minidynamo.store.antientropy.ReplicaNet;
+import dev.minidynamo.store.antientropy.ReplicaClusterFixture;
 import dev.minidynamo.store.antientropy.ReplicaNode;
 
 @DisplayName("Copies on nodes that do not own them leave once the owners have them (P4)")
 class OwnershipHandoffTest {
 
-    private final ReplicaNet net = new ReplicaNet(3, 5, 3, 2);
+    private final ReplicaClusterFixture net = new ReplicaClusterFixture(3, 5, 3, 2);
 
     @Test
     void afterAChangeOfTheRingEachKeyIsOnItsOwnersOnly() {
@@ -60,12 +60,12 @@ class OwnershipHandoffTest {
         List<ReplicaNode> owners =
                 net.ring.preferenceList(key).primaries().stream().map(net.nodes::get).toList();
         ReplicaNode stranger = net.nodes.get(net.ring.preferenceList(key).fallbacks().getFirst());
-        stranger.put("only", net.live(20 * ReplicaNet.DAY, 30)); // from before a change of the ring
+        stranger.put("only", net.live(20 * ReplicaClusterFixture.DAY, 30)); // from before a change of the ring
         net.loop.runFor(20_000);
         assertThat(stranger.cell("only")).isNull();
         for (ReplicaNode owner : owners) {
             assertThat(owner.hasLive("only")).isTrue();
-            owner.put("only", net.tombstone(11 * ReplicaNet.DAY));
+            owner.put("only", net.tombstone(11 * ReplicaClusterFixture.DAY));
         }
         net.loop.runFor(200_000);
         assertThat(owners).allMatch(owner -> owner.cell("only") == null);

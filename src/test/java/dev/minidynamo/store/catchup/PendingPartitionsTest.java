@@ -2,7 +2,7 @@ package dev.minidynamo.store.catchup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.replica.MayAnswer;
+import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.util.stream.IntStream;
-import dev.minidynamo.store.antientropy.ReplicaNet;
+import dev.minidynamo.store.antientropy.ReplicaClusterFixture;
 import dev.minidynamo.store.antientropy.ReplicaNode;
 
 @DisplayName(
@@ -24,7 +24,7 @@ class PendingPartitionsTest {
 
     private static final int KEYS = 300;
 
-    private final ReplicaNet net = new ReplicaNet(5, 4, 3, 2);
+    private final ReplicaClusterFixture net = new ReplicaClusterFixture(5, 4, 3, 2);
 
     /** A key that the first node owns on the ring of three nodes only. */
     private String gained = "";
@@ -65,7 +65,7 @@ class PendingPartitionsTest {
     }
 
     private boolean answers(String key) {
-        return net.node(1).antiEntropy.mayAnswer(Key.utf8(key)) == MayAnswer.YES;
+        return net.node(1).antiEntropy.mayAnswer(Key.utf8(key)) == ReadEligibility.YES;
     }
 
     private int outstanding(int node) {
@@ -171,8 +171,8 @@ class PendingPartitionsTest {
             last += "+";
         }
         net.node(2).startAndWait();
-        net.node(2).rememberLastAlive(net.now() - 11 * ReplicaNet.DAY);
-        net.node(2).plantAndKill(last, net.live(20 * ReplicaNet.DAY, 20));
+        net.node(2).rememberLastAlive(net.now() - 11 * ReplicaClusterFixture.DAY);
+        net.node(2).plantAndKill(last, net.live(20 * ReplicaClusterFixture.DAY, 20));
         start(1, 2, 3);
         assertThat(net.loop.runUntil(() -> allIsCompared(3), 30_000)).isTrue();
         assertThat(net.node(2).hasLive(last)).isTrue();

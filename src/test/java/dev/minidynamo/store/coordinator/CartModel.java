@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /**
  * Tries every order of events for the writes of one cart, with the store's own {@link CellMerge}
- * and {@link Chains}. There are three owners, W=2, and two clients. A client may get a 503 and
+ * and {@link DotChains}. There are three owners, W=2, and two clients. A client may get a 503 and
  * repeat its write, and one fault may occur.
  *
  * <p>Merging commutes. So a message need not arrive before somebody looks at the owner's copy,
@@ -64,7 +64,7 @@ final class CartModel {
     private CartState start() {
         Copy empty = copy(Siblings.NONE, 0);
         List<Copy> copies = List.of(empty, empty, empty);
-        List<Chains> chains = List.of(forgotten(0), forgotten(1), forgotten(2));
+        List<DotChains> chains = List.of(forgotten(0), forgotten(1), forgotten(2));
         List<Client> clients = Collections.nCopies(2, new Client(0, -1, unread));
         int faults = setting.fault() == Fault.NONE ? 0 : 1;
         return new CartState(0, copies, chains, List.of(), clients, 0, 0, 0)
@@ -106,8 +106,8 @@ final class CartModel {
                 .allMatch(c -> state.clients().get(c).step() == setting.kinds().get(c).size());
     }
 
-    private static Chains forgotten(int number) {
-        return new Chains(1_000 * number, 0, List.of());
+    private static DotChains forgotten(int number) {
+        return new DotChains(1_000 * number, 0, List.of());
     }
 
     private Copy copy(Siblings cell, int made) {
@@ -166,13 +166,13 @@ final class CartModel {
     /** A coordinator gets a write. It may first read two owners, if that teaches it something. */
     private void put(CartState state, int c, BiConsumer<String, CartState> found) {
         int at = coordinator(state.clients().get(c), c);
-        Chains chains = state.chains().get(at);
+        DotChains chains = state.chains().get(at);
         send(state, c, found);
         for (int[] pair : chains.all().isEmpty() ? new int[0][] : PAIRS) {
             for (CartState then : arrivals(state, pair)) {
                 Copy a = then.copies().get(pair[0]);
                 Copy b = then.copies().get(pair[1]);
-                Chains learnt = chains.learn(List.of(a.cell, b.cell), W);
+                DotChains learnt = chains.learn(List.of(a.cell, b.cell), W);
                 if (a != damaged && b != damaged && !learnt.equals(chains)) {
                     send(then.withChains(with(then.chains(), at, learnt)), c, found);
                 }
@@ -191,7 +191,7 @@ final class CartModel {
         int clock = state.clock() + 1;
         int bit = 1 << state.writes().size();
         Version stamp = new Version(clock, new NodeId("n" + at), 0);
-        Chains chains = state.chains().get(at).next(client.context().cell, stamp);
+        DotChains chains = state.chains().get(at).next(client.context().cell, stamp);
         Version version = chains.last();
         Siblings seen = client.context().cell.including(version);
         Cell.Live value = new Cell.Live(version, new byte[0], "", Cell.NEVER);

@@ -17,7 +17,7 @@ import java.util.List;
 record CartState(
         int clock,
         List<Copy> copies,
-        List<Chains> chains,
+        List<DotChains> chains,
         List<Sent> writes,
         List<Client> clients,
         int faults,
@@ -50,7 +50,7 @@ record CartState(
         return new CartState(clock, now, chains, writes, clients, faults, repeats, prunings);
     }
 
-    CartState withChains(List<Chains> now) {
+    CartState withChains(List<DotChains> now) {
         return new CartState(clock, copies, now, writes, clients, faults, repeats, prunings);
     }
 

@@ -1,6 +1,6 @@
 package dev.minidynamo.store.coordinator;
 
-import static dev.minidynamo.store.coordinator.CoordinatorBench.FAILED;
+import static dev.minidynamo.store.coordinator.CoordinatorFixture.FAILED;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,10 +25,10 @@ class CartWriteTest {
     private static final Reply ACK = new Reply.Written();
     private static final Reply CONFLICT = new Reply.Refused(Reply.Reason.CONFLICT, "merge first");
 
-    private final CoordinatorBench bench = new CoordinatorBench(4, 3, 2, 2, "k");
+    private final CoordinatorFixture bench = new CoordinatorFixture(4, 3, 2, 2, "k");
 
     private Version write(Reply reply) {
-        bench.put(2, Mode.SLOPPY);
+        bench.put(2, QuorumMode.SLOPPY);
         Version write = bench.stores(0, reply).cell().version();
         bench.stores(1, reply);
         bench.stores(2, reply);
@@ -47,7 +47,7 @@ class CartWriteTest {
     @Test
     void manyChainsLetTheCoordinatorReadTheCartToContinueOneThatWasReplaced() {
         Version first = manyChains();
-        bench.put(2, Mode.SLOPPY);
+        bench.put(2, QuorumMode.SLOPPY);
         Reply replaced = new Reply.Found(Siblings.NONE.including(first));
         bench.tells(0, replaced);
         bench.nobodyWasSentAWrite();
@@ -59,7 +59,7 @@ class CartWriteTest {
     @DisplayName("P3: a silent owner delays that read only as long as a healthy one may take")
     void aWriteDoesNotWaitForTheReadBeforeIt() {
         manyChains();
-        bench.put(2, Mode.SLOPPY);
+        bench.put(2, QuorumMode.SLOPPY);
         bench.nobodyWasSentAWrite();
         bench.silence();
         assertThat(bench.stores(0, ACK)).isNotNull();
@@ -78,7 +78,7 @@ class CartWriteTest {
     @DisplayName("P14: one PUT is stored as one value, even if its read fails while the disk hangs")
     void aLateReplyOfAFailedReadDoesNotStoreTheWriteTwice() {
         manyChains();
-        bench.put(2, Mode.SLOPPY);
+        bench.put(2, QuorumMode.SLOPPY);
         bench.diskHangs = true;
         bench.tells(0, FAILED);
         bench.tells(1, FAILED);
@@ -92,8 +92,8 @@ class CartWriteTest {
     @DisplayName(
             "P14: an ordinary write that meets a ring on which its key keeps siblings adds to them")
     void aWriteThatBeganAsAnOrdinaryOneReplacesNoValue() {
-        CoordinatorBench ordinary = new CoordinatorBench(4, 3, 2, 2);
-        ordinary.put(2, Mode.SLOPPY);
+        CoordinatorFixture ordinary = new CoordinatorFixture(4, 3, 2, 2);
+        ordinary.put(2, QuorumMode.SLOPPY);
         ordinary.stores(0, ACK);
         ordinary.keysBeginToKeepSiblings();
         ordinary.stores(1, ACK);

@@ -16,7 +16,7 @@ import java.util.Random;
 /** A chain that is withdrawn no longer counts toward the limit of the memory. */
 class ChainMemoryLeakTest {
 
-    private final ChainMemory memory = new ChainMemory(new Random(1), SiblingLimits.DEFAULT);
+    private final DotChainCache memory = new DotChainCache(new Random(1), SiblingLimits.DEFAULT);
     private long time = 1;
 
     private Siblings write(Key key, Siblings context) {

@@ -16,11 +16,11 @@ class ListOperationTest {
     private static final long WRITTEN = 900_000;
     private static final long DELETED = 950_000;
 
-    private final CoordinatorBench bench = new CoordinatorBench(3, 3, 2, 2);
+    private final CoordinatorFixture bench = new CoordinatorFixture(3, 3, 2, 2);
 
     private static Reply.PageEntry entry(String key, long writtenAt, long deadSince) {
         return new Reply.PageEntry(
-                Key.utf8(key), CoordinatorBench.version(writtenAt), 1, deadSince);
+                Key.utf8(key), CoordinatorFixture.version(writtenAt), 1, deadSince);
     }
 
     private static Reply page(boolean more, String... keys) {
@@ -51,7 +51,7 @@ class ListOperationTest {
         bench.list(10);
         bench.lists(0, page(false, "a", "b", "c"));
         bench.lists(1, page(false, "c"));
-        bench.lists(2, CoordinatorBench.FAILED);
+        bench.lists(2, CoordinatorFixture.FAILED);
         assertThat(bench.listed).isNull();
         bench.inspects(1, "a", knows("a", DELETED, DELETED));
         bench.inspects(1, "b", new Reply.Inspected(null, false, List.of()));

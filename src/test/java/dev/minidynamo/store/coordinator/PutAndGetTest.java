@@ -1,9 +1,9 @@
 package dev.minidynamo.store.coordinator;
 
-import static dev.minidynamo.store.coordinator.CoordinatorBench.FAILED;
-import static dev.minidynamo.store.coordinator.CoordinatorBench.NOT_SYNCHRONISED;
-import static dev.minidynamo.store.coordinator.CoordinatorBench.found;
-import static dev.minidynamo.store.coordinator.CoordinatorBench.version;
+import static dev.minidynamo.store.coordinator.CoordinatorFixture.FAILED;
+import static dev.minidynamo.store.coordinator.CoordinatorFixture.NOT_SYNCHRONISED;
+import static dev.minidynamo.store.coordinator.CoordinatorFixture.found;
+import static dev.minidynamo.store.coordinator.CoordinatorFixture.version;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,8 +28,8 @@ class PutAndGetTest {
     @Test
     @DisplayName("P2: a sloppy write is done at W acknowledgements, in one round")
     void aSloppyWriteIsDoneAtWAcknowledgements() {
-        CoordinatorBench bench = new CoordinatorBench(3, 3, 2, 2);
-        bench.put(2, Mode.SLOPPY);
+        CoordinatorFixture bench = new CoordinatorFixture(3, 3, 2, 2);
+        bench.put(2, QuorumMode.SLOPPY);
         bench.stores(0, ACK);
         assertThat(bench.written).isNull();
         bench.stores(1, ACK);
@@ -39,8 +39,8 @@ class PutAndGetTest {
     @Test
     @DisplayName("P1: a primary and its fallback are one copy")
     void aPrimaryAndItsFallbackCountOnce() {
-        CoordinatorBench bench = new CoordinatorBench(4, 3, 2, 2);
-        bench.put(2, Mode.SLOPPY);
+        CoordinatorFixture bench = new CoordinatorFixture(4, 3, 2, 2);
+        bench.put(2, QuorumMode.SLOPPY);
         bench.silence();
         for (int fallbackThenTwoHints = 0; fallbackThenTwoHints < 3; fallbackThenTwoHints++) {
             bench.stores(3, ACK);
@@ -54,8 +54,8 @@ class PutAndGetTest {
     @Test
     @DisplayName("P5: a strict write is stamped once, above the newest version of a quorum")
     void aStrictWriteIsStampedAboveWhatAQuorumHolds() {
-        CoordinatorBench bench = new CoordinatorBench(4, 3, 2, 2);
-        bench.put(2, Mode.STRICT);
+        CoordinatorFixture bench = new CoordinatorFixture(4, 3, 2, 2);
+        bench.put(2, QuorumMode.STRICT);
         bench.tells(0, NOTHING);
         bench.nobodyWasSentAWrite();
         bench.tells(1, found(LATE));
@@ -75,8 +75,8 @@ class PutAndGetTest {
     @Test
     @DisplayName("P5: who cannot tell what it holds does not count as a copy either")
     void aReplicaThatHasNotCaughtUpDoesNotCount() {
-        CoordinatorBench bench = new CoordinatorBench(4, 3, 2, 2);
-        bench.put(2, Mode.STRICT);
+        CoordinatorFixture bench = new CoordinatorFixture(4, 3, 2, 2);
+        bench.put(2, QuorumMode.STRICT);
         bench.tells(0, NOT_SYNCHRONISED);
         bench.tells(1, NOTHING);
         bench.tells(2, NOTHING);
@@ -90,8 +90,8 @@ class PutAndGetTest {
     @Test
     @DisplayName("P2: a strict write whose replicas do not tell their versions never appears")
     void aStrictWriteWithoutAQuorumIsRejectedUnsent() {
-        CoordinatorBench bench = new CoordinatorBench(4, 3, 2, 2);
-        bench.put(2, Mode.STRICT);
+        CoordinatorFixture bench = new CoordinatorFixture(4, 3, 2, 2);
+        bench.put(2, QuorumMode.STRICT);
         bench.tells(0, NOT_SYNCHRONISED);
         bench.tells(1, FAILED);
         assertThat(bench.written).isInstanceOf(WriteOutcome.Rejected.class);
@@ -102,8 +102,8 @@ class PutAndGetTest {
     @Test
     @DisplayName("P5: a write that meets another ring is stored there, under the stamp that it had")
     void aWriteGoesOnAfterAChangeOfTheRing() {
-        CoordinatorBench bench = new CoordinatorBench(5, 3, 2, 2);
-        bench.put(2, Mode.STRICT);
+        CoordinatorFixture bench = new CoordinatorFixture(5, 3, 2, 2);
+        bench.put(2, QuorumMode.STRICT);
         bench.tells(0, NOTHING);
         bench.tells(1, NOTHING);
         Version stamped = bench.stores(0, ACK).cell().version();
@@ -120,8 +120,8 @@ class PutAndGetTest {
     @Test
     @DisplayName("P5: a read that meets another ring asks there")
     void aReadBeginsAnewAfterAChangeOfTheRing() {
-        CoordinatorBench bench = new CoordinatorBench(5, 3, 2, 2);
-        bench.get(2, Mode.STRICT);
+        CoordinatorFixture bench = new CoordinatorFixture(5, 3, 2, 2);
+        bench.get(2, QuorumMode.STRICT);
         bench.tells(0, NOTHING);
         bench.firstOwnerLeaves();
         bench.tells(0, NOTHING);
@@ -134,8 +134,8 @@ class PutAndGetTest {
     @Test
     @DisplayName("P5: a strict read answers once W replicas hold its value")
     void aStrictReadHasAQuorumHoldWhatItAnswers() {
-        CoordinatorBench bench = new CoordinatorBench(4, 3, 2, 2);
-        bench.get(2, Mode.STRICT);
+        CoordinatorFixture bench = new CoordinatorFixture(4, 3, 2, 2);
+        bench.get(2, QuorumMode.STRICT);
         bench.tells(0, found(EARLY));
         bench.tells(1, found(EARLY + 1));
         assertThat(bench.read).isNull();
@@ -146,8 +146,8 @@ class PutAndGetTest {
     @Test
     @DisplayName("P3: a strict read also takes the answer of one that it did not need at first")
     void aStrictReadGoesOnWithTheThirdReplica() {
-        CoordinatorBench bench = new CoordinatorBench(4, 3, 2, 2);
-        bench.get(2, Mode.STRICT);
+        CoordinatorFixture bench = new CoordinatorFixture(4, 3, 2, 2);
+        bench.get(2, QuorumMode.STRICT);
         bench.tells(0, NOTHING);
         bench.tells(1, found(EARLY));
         bench.stores(0, FAILED);
@@ -158,8 +158,8 @@ class PutAndGetTest {
 
     @Test
     void aStrictReadOfWhatAQuorumHoldsNeedsNoSecondRound() {
-        CoordinatorBench bench = new CoordinatorBench(4, 3, 2, 2);
-        bench.get(2, Mode.STRICT);
+        CoordinatorFixture bench = new CoordinatorFixture(4, 3, 2, 2);
+        bench.get(2, QuorumMode.STRICT);
         bench.tells(0, found(EARLY));
         bench.tells(1, found(EARLY));
         assertThat(bench.read).isInstanceOf(ReadOutcome.Value.class);
@@ -169,9 +169,9 @@ class PutAndGetTest {
     @Test
     @DisplayName("P3: a fallback that holds nothing does not say that there is nothing")
     void aFallbackThatHoldsNothingSaysNothing() {
-        CoordinatorBench bench = new CoordinatorBench(3, 2, 1, 2);
+        CoordinatorFixture bench = new CoordinatorFixture(3, 2, 1, 2);
         bench.down(0);
-        bench.get(1, Mode.SLOPPY);
+        bench.get(1, QuorumMode.SLOPPY);
         bench.tells(2, NOTHING);
         assertThat(bench.read).isNull();
         bench.tells(1, FAILED);
@@ -180,9 +180,9 @@ class PutAndGetTest {
 
     @Test
     void aFallbackThatHoldsNothingCountsBesideAValue() {
-        CoordinatorBench bench = new CoordinatorBench(3, 2, 2, 2);
+        CoordinatorFixture bench = new CoordinatorFixture(3, 2, 2, 2);
         bench.down(0);
-        bench.get(2, Mode.SLOPPY);
+        bench.get(2, QuorumMode.SLOPPY);
         bench.tells(2, NOTHING);
         bench.tells(1, found(EARLY));
         assertThat(bench.read).isInstanceOf(ReadOutcome.Value.class);
@@ -191,10 +191,10 @@ class PutAndGetTest {
     @Test
     @DisplayName("P7: an old hint answers nothing while an owner may know of a delete")
     void anOwnersWordCountsBeforeAHint() {
-        CoordinatorBench bench = new CoordinatorBench(5, 3, 2, 2);
+        CoordinatorFixture bench = new CoordinatorFixture(5, 3, 2, 2);
         bench.down(0);
         bench.down(1);
-        bench.get(2, Mode.SLOPPY);
+        bench.get(2, QuorumMode.SLOPPY);
         bench.tells(4, NOTHING);
         bench.tells(3, found(EARLY));
         assertThat(bench.read).isNull();
@@ -205,10 +205,10 @@ class PutAndGetTest {
     @Test
     @DisplayName("P3: hints answer where no owner can")
     void hintsAnswerWhereNoOwnerCan() {
-        CoordinatorBench bench = new CoordinatorBench(5, 3, 2, 2);
+        CoordinatorFixture bench = new CoordinatorFixture(5, 3, 2, 2);
         bench.down(0);
         bench.down(1);
-        bench.get(2, Mode.SLOPPY);
+        bench.get(2, QuorumMode.SLOPPY);
         bench.tells(4, NOTHING);
         bench.tells(3, found(EARLY));
         bench.tells(2, FAILED);
@@ -218,10 +218,10 @@ class PutAndGetTest {
     @Test
     @DisplayName("P3: a node that leaves the ring still answers for what it owned")
     void aNodeThatLeavesStillAnswers() {
-        CoordinatorBench bench = new CoordinatorBench(4, 3, 2, 2);
+        CoordinatorFixture bench = new CoordinatorFixture(4, 3, 2, 2);
         bench.firstOwnerBeginsToLeave();
         bench.down(1);
-        bench.get(2, Mode.SLOPPY);
+        bench.get(2, QuorumMode.SLOPPY);
         bench.tells(2, NOT_SYNCHRONISED);
         bench.tells(0, found(EARLY));
         bench.tells(3, found(EARLY));
@@ -231,9 +231,9 @@ class PutAndGetTest {
     @Test
     @DisplayName("P3: that there is nothing is said only when no fallback may hold a hint")
     void aReadAwaitsAHint() {
-        CoordinatorBench bench = new CoordinatorBench(4, 2, 1, 2);
+        CoordinatorFixture bench = new CoordinatorFixture(4, 2, 1, 2);
         bench.down(0);
-        bench.get(1, Mode.SLOPPY);
+        bench.get(1, QuorumMode.SLOPPY);
         bench.tells(1, NOTHING);
         assertThat(bench.read).isNull();
         bench.tells(2, found(EARLY));
@@ -242,8 +242,8 @@ class PutAndGetTest {
 
     @Test
     void aReadOfNothingIsAnAnswerToo() {
-        CoordinatorBench bench = new CoordinatorBench(4, 3, 2, 2);
-        bench.get(2, Mode.SLOPPY);
+        CoordinatorFixture bench = new CoordinatorFixture(4, 3, 2, 2);
+        bench.get(2, QuorumMode.SLOPPY);
         bench.tells(0, NOTHING);
         bench.tells(1, NOTHING);
         assertThat(bench.read).isInstanceOf(ReadOutcome.NotFound.class);
@@ -254,8 +254,8 @@ class PutAndGetTest {
     void aReadKeepsItsValueForRepairsOnlyWhereThereIsRoom() {
         for (int bytes : new int[] {1, 40 << 20}) {
             boolean room = bytes == 1;
-            CoordinatorBench bench = new CoordinatorBench(4, 3, 1, 3);
-            bench.get(1, Mode.SLOPPY);
+            CoordinatorFixture bench = new CoordinatorFixture(4, 3, 1, 3);
+            bench.get(1, QuorumMode.SLOPPY);
             bench.tells(0, found(EARLY, bytes));
             assertThat(bench.read).isInstanceOf(ReadOutcome.Value.class);
             assertThat(bench.heldBytes()).isEqualTo(room ? bytes : 0);
@@ -276,8 +276,8 @@ class PutAndGetTest {
     @Test
     @DisplayName("P2: a full cart refuses a write only if no owner may have stored it")
     void aConflictAtOneOwnerDoesNotHideWhatASilentOneMayHaveStored() {
-        CoordinatorBench bench = new CoordinatorBench(4, 3, 2, 2, "k");
-        bench.put(2, Mode.SLOPPY);
+        CoordinatorFixture bench = new CoordinatorFixture(4, 3, 2, 2, "k");
+        bench.put(2, QuorumMode.SLOPPY);
         bench.stores(0, CONFLICT);
         bench.stores(1, CONFLICT);
         assertThat(bench.written).isNull();
@@ -287,9 +287,9 @@ class PutAndGetTest {
 
     @Test
     void aWriteThatAllOwnersRefuseLeavesNoHintEvenIfOneIsDown() {
-        CoordinatorBench bench = new CoordinatorBench(4, 3, 2, 2, "k");
+        CoordinatorFixture bench = new CoordinatorFixture(4, 3, 2, 2, "k");
         bench.down(2);
-        bench.put(2, Mode.SLOPPY);
+        bench.put(2, QuorumMode.SLOPPY);
         bench.stores(0, CONFLICT);
         bench.stores(1, CONFLICT);
         assertThat(bench.written).isInstanceOf(WriteOutcome.Conflict.class);
@@ -298,9 +298,9 @@ class PutAndGetTest {
 
     @Test
     void aCartsHintForAnOwnerThatIsDownFollowsTheFirstAnswer() {
-        CoordinatorBench bench = new CoordinatorBench(4, 3, 2, 3, "k");
+        CoordinatorFixture bench = new CoordinatorFixture(4, 3, 2, 3, "k");
         bench.down(2);
-        bench.put(3, Mode.SLOPPY);
+        bench.put(3, QuorumMode.SLOPPY);
         bench.stores(0, ACK);
         bench.stores(1, ACK);
         assertThat(bench.written).isNull();
@@ -312,8 +312,8 @@ class PutAndGetTest {
     @DisplayName("P2: a write that all clocks refuse is rejected once the last one has answered")
     void aWriteThatAllReplicasRefuseIsRejected() {
         Reply ahead = new Reply.Refused(Reply.Reason.CLOCK_AHEAD, "");
-        CoordinatorBench bench = new CoordinatorBench(4, 3, 2, 2);
-        bench.put(2, Mode.SLOPPY);
+        CoordinatorFixture bench = new CoordinatorFixture(4, 3, 2, 2);
+        bench.put(2, QuorumMode.SLOPPY);
         bench.stores(0, ahead);
         bench.stores(1, ahead);
         assertThat(bench.written).isNull();
@@ -325,8 +325,8 @@ class PutAndGetTest {
     @DisplayName(
             "P14: a 503 has the context with which a repeated write replaces the first attempt")
     void theContextOfAFailedWriteIncludesTheWriteWhateverTheOwnersAnswered() {
-        CoordinatorBench bench = new CoordinatorBench(3, 3, 2, 2, "k");
-        bench.put(2, Mode.SLOPPY);
+        CoordinatorFixture bench = new CoordinatorFixture(3, 3, 2, 2, "k");
+        bench.put(2, QuorumMode.SLOPPY);
         Version first =
                 bench.stores(0, new Reply.Refused(Reply.Reason.DEADLINE_PASSED, ""))
                         .cell()
@@ -345,8 +345,8 @@ class PutAndGetTest {
     @Test
     @DisplayName("P14: the timer of a round on an earlier ring sends nothing")
     void aRoundThatAChangeOfTheRingHasEndedSendsNoHints() {
-        CoordinatorBench bench = new CoordinatorBench(6, 3, 2, 2, "k");
-        bench.put(2, Mode.SLOPPY);
+        CoordinatorFixture bench = new CoordinatorFixture(6, 3, 2, 2, "k");
+        bench.put(2, QuorumMode.SLOPPY);
         Version first = bench.stores(0, ACK).cell().version();
         bench.firstOwnerLeaves();
         bench.silence();

@@ -7,7 +7,7 @@ import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.BatchHeader;
-import dev.minidynamo.store.protocol.DataMark;
+import dev.minidynamo.store.protocol.DataWatermark;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Failure;
 import dev.minidynamo.store.protocol.Reply.Reason;
@@ -27,15 +27,15 @@ class FailureDetectorTest {
     private static final Reply REFUSED =
             new Reply.Failed(Failure.UNREACHABLE, "connection refused");
 
-    private static PingNet started(long seed, int size) {
-        PingNet net = new PingNet(seed, size);
+    private static HeartbeatFixture started(long seed, int size) {
+        HeartbeatFixture net = new HeartbeatFixture(seed, size);
         net.startAll();
         net.loop.runFor(30_000);
         assertThat(net.beliefs().values()).containsOnly(Liveness.UP);
         return net;
     }
 
-    private static long millisUntil(PingNet net, PingNet.Node who, PingNet.Node of, Liveness is) {
+    private static long millisUntil(HeartbeatFixture net, HeartbeatFixture.Node who, HeartbeatFixture.Node of, Liveness is) {
         long from = net.loop.nowMillis();
         assertThat(net.loop.runUntil(() -> who.sees(of) == is, 60_000)).isTrue();
         return net.loop.nowMillis() - from;
@@ -43,7 +43,7 @@ class FailureDetectorTest {
 
     @Test
     void aPeerThatWasNeverHeardIsSuspectForAWhileAndThenDown() {
-        PingNet net = new PingNet(1, 2);
+        HeartbeatFixture net = new HeartbeatFixture(1, 2);
         net.loss = 1;
         net.startAll();
         net.loop.runFor(2_400);
@@ -57,8 +57,8 @@ class FailureDetectorTest {
                 .isEqualTo(Liveness.DOWN);
     }
 
-    private static void tells(PingNet net, long timestamp, int incarnation, long records) {
-        DataMark mark = new DataMark(incarnation, records);
+    private static void tells(HeartbeatFixture net, long timestamp, int incarnation, long records) {
+        DataWatermark mark = new DataWatermark(incarnation, records);
         BatchHeader header = new BatchHeader(net.node(2).id, 1, timestamp, 1, mark);
         net.node(1).failureDetector.observe(header, "");
     }
@@ -66,7 +66,7 @@ class FailureDetectorTest {
     @ParameterizedTest
     @ValueSource(ints = {7, 8})
     void aSecondProcessThatRunsAsAPeerIsDetected(int incarnationOfCopy) {
-        PingNet net = new PingNet(1, 2);
+        HeartbeatFixture net = new HeartbeatFixture(1, 2);
         List<NodeId> twice = new ArrayList<>();
         net.startAll();
         net.node(1).failureDetector.onSecondProcess(twice::add);
@@ -87,11 +87,11 @@ class FailureDetectorTest {
 
     @Test
     void twoProcessesWithEqualDataAreToldApartByTheirNames() {
-        PingNet net = new PingNet(1, 2);
+        HeartbeatFixture net = new HeartbeatFixture(1, 2);
         List<NodeId> twice = new ArrayList<>();
         net.startAll();
         net.node(1).failureDetector.onSecondProcess(twice::add);
-        DataMark same = new DataMark(7, 100);
+        DataWatermark same = new DataWatermark(7, 100);
         BatchHeader header = new BatchHeader(net.node(2).id, 1, 10, 1, same);
         for (String process : List.of("a", "b", "a", "b", "c", "d", "d")) {
             net.node(1).failureDetector.observe(header, process); // restarts, one message overtaken
@@ -105,7 +105,7 @@ class FailureDetectorTest {
 
     @Test
     void aPeerIsUpWithItsFirstAnswer() {
-        PingNet net = new PingNet(1, 3);
+        HeartbeatFixture net = new HeartbeatFixture(1, 3);
         net.startAll();
         net.loop.runFor(10);
         assertThat(net.beliefs().values()).containsOnly(Liveness.UP);
@@ -113,7 +113,7 @@ class FailureDetectorTest {
 
     @Test
     void aPeerThatStartsLaterIsUpWithinASecond() {
-        PingNet net = new PingNet(1, 2);
+        HeartbeatFixture net = new HeartbeatFixture(1, 2);
         net.node(1).start();
         net.loop.runFor(20_000);
         assertThat(net.node(1).sees(net.node(2))).isEqualTo(Liveness.DOWN);
@@ -124,7 +124,7 @@ class FailureDetectorTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void aKilledProcessIsDownWithTheNextHeartbeat(long seed) {
-        PingNet net = started(seed, 3);
+        HeartbeatFixture net = started(seed, 3);
         net.loop.runFor(seed * 83);
         net.node(2).kill();
         assertThat(millisUntil(net, net.node(1), net.node(2), Liveness.DOWN)).isLessThan(700);
@@ -133,7 +133,7 @@ class FailureDetectorTest {
 
     @Test
     void nothingIsSaidOfAPeerThatIsInTheRingNoMore() {
-        PingNet net = started(1, 3);
+        HeartbeatFixture net = started(1, 3);
         net.node(2).pause();
         net.loop.runFor(600);
         net.node(1).failureDetector.watch(List.of(net.node(1).id, net.node(3).id));
@@ -144,7 +144,7 @@ class FailureDetectorTest {
 
     @Test
     void aRefusedRequestFindsAKilledProcessAtOnce() {
-        PingNet net = started(1, 3);
+        HeartbeatFixture net = started(1, 3);
         net.node(2).kill();
         net.node(1).failureDetector.observe(net.node(2).id, REFUSED, 1_000);
         assertThat(net.node(1).sees(net.node(2))).isEqualTo(Liveness.SUSPECT);
@@ -153,7 +153,7 @@ class FailureDetectorTest {
 
     @Test
     void manyRequestsOnOneRefusedConnectionDoNotMakeALivePeerDown() {
-        PingNet net = started(1, 3);
+        HeartbeatFixture net = started(1, 3);
         for (int i = 0; i < 64; i++) {
             net.node(1).failureDetector.observe(net.node(2).id, REFUSED, 1_000 + i);
         }
@@ -166,7 +166,7 @@ class FailureDetectorTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void aPausedProcessIsDownWithinThreeSecondsAndUpWithinOneOfItsReturn(long seed) {
-        PingNet net = started(seed, 3);
+        HeartbeatFixture net = started(seed, 3);
         net.loss = seed > 4 ? 0.2 : 0;
         net.loop.runFor(60_000 + seed * 71);
         net.node(2).pause();
@@ -180,7 +180,7 @@ class FailureDetectorTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
     void aNetworkThatLosesEveryFifthMessageMakesNobodyDown(long seed) {
-        PingNet net = started(seed, 3);
+        HeartbeatFixture net = started(seed, 3);
         net.loss = 0.2;
         net.mostDelayNanos = 80_000_000;
         net.loop.runFor(3_600_000);
@@ -191,7 +191,7 @@ class FailureDetectorTest {
 
     @Test
     void aLostHeartbeatOrTwoRaiseNoSuspicion() {
-        PingNet net = started(1, 2);
+        HeartbeatFixture net = started(1, 2);
         net.node(1).changes.clear();
         net.loss = 1;
         net.loop.runFor(700);
@@ -203,7 +203,7 @@ class FailureDetectorTest {
     @ParameterizedTest
     @ValueSource(longs = {700, 3_000, 30_000, 3_600_000})
     void aNodeThatStoodStillItselfDoesNotBlameItsPeers(long millis) {
-        PingNet net = started(3, 3);
+        HeartbeatFixture net = started(3, 3);
         net.node(1).changes.clear();
         net.loop.runFor(333);
         net.node(1).pause();
@@ -223,7 +223,7 @@ class FailureDetectorTest {
 
     @Test
     void aPeerThatDiesWhileThisNodeStandsStillIsFoundAfterwards() {
-        PingNet net = started(3, 3);
+        HeartbeatFixture net = started(3, 3);
         net.node(1).pause();
         net.node(2).pause();
         net.loop.runFor(30_000);
@@ -234,7 +234,7 @@ class FailureDetectorTest {
 
     @Test
     void anyAnswerIsASignOfLifeARefusalToo() {
-        PingNet net = started(1, 2);
+        HeartbeatFixture net = started(1, 2);
         net.loss = 1;
         Reply refusal = new Reply.Refused(Reason.RING_MISMATCH, "other ring");
         for (int i = 0; i < 100; i++) {
@@ -248,7 +248,7 @@ class FailureDetectorTest {
 
     @Test
     void aRequestThatWasNeverSentIsNoEvidence() {
-        PingNet net = started(1, 2);
+        HeartbeatFixture net = started(1, 2);
         for (int i = 0; i < 100; i++) {
             net.node(1)
                     .failureDetector
@@ -259,7 +259,7 @@ class FailureDetectorTest {
 
     @Test
     void aTimeoutRaisesSuspicionOnlyIfNothingWasHeardSinceItWasSent() {
-        PingNet net = started(1, 2);
+        HeartbeatFixture net = started(1, 2);
         FailureDetector failureDetector = net.node(1).failureDetector;
         NodeId peer = net.node(2).id;
         Reply timeout = new Reply.Failed(Failure.TIMEOUT, "");
@@ -273,7 +273,7 @@ class FailureDetectorTest {
 
     @Test
     void whatAPeerSaysOfItsStateIsKnownFromItsLastHeartbeat() {
-        PingNet net = new PingNet(1, 2);
+        HeartbeatFixture net = new HeartbeatFixture(1, 2);
         net.node(2).synchronised = false;
         net.node(2).blankMillisAgo = 0;
         NodeId peer = net.node(2).id;
@@ -293,7 +293,7 @@ class FailureDetectorTest {
     @ParameterizedTest(name = "{0} ms ago: {1}")
     @CsvSource({"-1, false", "0, true", "400, true", "5000, false"})
     void aPeerCountsAsSeenBlankOnlyIfItWasSoSinceTheOwnStart(long millisAgo, boolean seen) {
-        PingNet net = new PingNet(1, 2);
+        HeartbeatFixture net = new HeartbeatFixture(1, 2);
         net.node(2).blankMillisAgo = millisAgo;
         net.startAll();
         net.loop.runFor(900);
@@ -303,7 +303,7 @@ class FailureDetectorTest {
 
     @Test
     void aNodeWhoseClockIsAnHourAheadKnowsIt() {
-        PingNet net = new PingNet(1, 3);
+        HeartbeatFixture net = new HeartbeatFixture(1, 3);
         net.mostDelayNanos = 40_000_000;
         net.node(2).wallOffsetMillis = 3_600_000;
         net.startAll();
@@ -311,7 +311,7 @@ class FailureDetectorTest {
         assertThat(net.node(2).failureDetector.clockOffsetMillis())
                 .isCloseTo(3_600_000, within(40L));
         assertThat(net.node(1).failureDetector.clockOffsetMillis()).isCloseTo(0, within(40L));
-        long truth = PingNet.WALL_START + net.loop.nowMillis();
+        long truth = HeartbeatFixture.WALL_START + net.loop.nowMillis();
         net.nodes
                 .values()
                 .forEach(n ->
@@ -321,9 +321,9 @@ class FailureDetectorTest {
 
     @Test
     void aClockThatJumpsIsSeenAtOnceByItselfAndWithTheNextHeartbeatByOthers() {
-        PingNet net = started(1, 3);
+        HeartbeatFixture net = started(1, 3);
         net.node(1).wallOffsetMillis = -3_600_000;
-        long truth = PingNet.WALL_START + net.loop.nowMillis();
+        long truth = HeartbeatFixture.WALL_START + net.loop.nowMillis();
         assertThat(net.node(1).failureDetector.clockOffsetMillis())
                 .isCloseTo(-3_600_000, within(5L));
         assertThat(net.node(1).failureDetector.clusterMillis()).isCloseTo(truth, within(5L));
@@ -334,7 +334,7 @@ class FailureDetectorTest {
 
     @Test
     void theMajorityIsStillKnownWhileOneOfThreeIsDead() {
-        PingNet net = started(1, 3);
+        HeartbeatFixture net = started(1, 3);
         net.node(3).kill();
         net.loop.runFor(60_000);
         net.node(1).wallOffsetMillis = 3_600_000;
@@ -346,7 +346,7 @@ class FailureDetectorTest {
 
     @Test
     void theEarliestClockCountsWhileNoMajorityAgrees() {
-        PingNet net = started(1, 3);
+        HeartbeatFixture net = started(1, 3);
         net.node(1).wallOffsetMillis = 1_800_000;
         net.node(3).wallOffsetMillis = 43_200_000;
         net.loop.runFor(2_000);
@@ -359,11 +359,11 @@ class FailureDetectorTest {
 
     @Test
     void allNodesHaveTheSameTimeWhereHalfOfTheClocksAreAhead() {
-        PingNet net = started(1, 4);
+        HeartbeatFixture net = started(1, 4);
         net.node(1).wallOffsetMillis = 400;
         net.node(2).wallOffsetMillis = 400;
         net.loop.runFor(2_000);
-        long truth = PingNet.WALL_START + net.loop.nowMillis();
+        long truth = HeartbeatFixture.WALL_START + net.loop.nowMillis();
         assertThat(net.nodes.values())
                 .allSatisfy(node ->
                         assertThat(node.failureDetector.clusterMillis())
@@ -372,7 +372,7 @@ class FailureDetectorTest {
 
     @Test
     void anIdlePeerIsAskedTwiceASecond() {
-        PingNet net = started(1, 2);
+        HeartbeatFixture net = started(1, 2);
         int before = net.node(1).pings;
         net.loop.runFor(60_000);
         assertThat(net.node(1).pings - before).isBetween(118, 122);
@@ -380,7 +380,7 @@ class FailureDetectorTest {
 
     @Test
     void suspicionGrowsWithSilence() {
-        PingNet net = started(1, 2);
+        HeartbeatFixture net = started(1, 2);
         assertThat(phi(net)).isLessThan(0.5);
         net.node(2).pause();
         net.loop.runFor(1_500);
@@ -391,7 +391,7 @@ class FailureDetectorTest {
     }
 
     /** The suspicion of node 1 towards its only peer. */
-    private static double phi(PingNet net) {
+    private static double phi(HeartbeatFixture net) {
         return net.node(1).failureDetector.status().peers().getFirst().phi();
     }
 }

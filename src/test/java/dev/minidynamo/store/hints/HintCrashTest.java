@@ -1,7 +1,7 @@
 package dev.minidynamo.store.hints;
 
-import static dev.minidynamo.store.hints.HintWorld.N2;
-import static dev.minidynamo.store.hints.HintWorld.N3;
+import static dev.minidynamo.store.hints.HintFixture.N2;
+import static dev.minidynamo.store.hints.HintFixture.N3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,9 +27,9 @@ class HintCrashTest {
 
     private final Map<NodeId, Map<Key, Cell>> acknowledged = new TreeMap<>();
 
-    private HintWorld world(long seed) {
-        HintWorld world = new HintWorld(seed);
-        world.options = HintWorld.inSegments(SEGMENT_BYTES);
+    private HintFixture world(long seed) {
+        HintFixture world = new HintFixture(seed);
+        world.options = HintFixture.inSegments(SEGMENT_BYTES);
         acknowledged.clear();
         acknowledged.put(N2, new TreeMap<>());
         acknowledged.put(N3, new TreeMap<>());
@@ -37,7 +37,7 @@ class HintCrashTest {
     }
 
     /** Stores, replaces and delivers hints until the end, or until the process dies. */
-    private void work(HintWorld world, long seed) {
+    private void work(HintFixture world, long seed) {
         SimRandom random = new SimRandom(seed);
         if (!world.start()) {
             return;
@@ -56,7 +56,7 @@ class HintCrashTest {
         }
     }
 
-    private void check(HintWorld world, String when) {
+    private void check(HintFixture world, String when) {
         assertThat(world.start()).as("start after " + when).isTrue();
         acknowledged.forEach((target, cells) ->
                 cells.forEach((key, cell) -> checkHeld(world, target, key, cell, when)));
@@ -72,7 +72,7 @@ class HintCrashTest {
                                 .isGreaterThanOrEqualTo(cell.version())));
     }
 
-    private void checkHeld(HintWorld world, NodeId target, Key key, Cell cell, String when) {
+    private void checkHeld(HintFixture world, NodeId target, Key key, Cell cell, String when) {
         boolean hinted =
                 world.hints().heldFor(key).stream()
                         .anyMatch(h ->
@@ -86,12 +86,12 @@ class HintCrashTest {
     @Test
     void noAcknowledgedHintIsLostByAPowerLossAtAnyOperation() {
         for (long seed = 1; seed <= 3; seed++) {
-            HintWorld whole = world(seed);
+            HintFixture whole = world(seed);
             work(whole, seed);
             long operations = whole.disk.operations();
             assertThat(operations).isGreaterThan(200);
             for (long at = 0; at < operations; at++) {
-                HintWorld world = world(seed * 1_000_003 + at);
+                HintFixture world = world(seed * 1_000_003 + at);
                 world.disk.crashAtOperation(at);
                 work(world, seed);
                 world.losePower();
@@ -103,7 +103,7 @@ class HintCrashTest {
     @Test
     void noAcknowledgedHintIsLostByTwoCrashesInARow() {
         for (long seed = 10; seed < 60; seed++) {
-            HintWorld world = world(seed);
+            HintFixture world = world(seed);
             SimRandom random = new SimRandom(seed);
             for (int crash = 0; crash < 3; crash++) {
                 world.disk.crashAtOperation(world.disk.operations() + random.nextInt(150));
@@ -122,7 +122,7 @@ class HintCrashTest {
     @DisplayName("P7: what was delivered and written down does not come back with a crash")
     void redeliveryAfterACrashIsHarmless() {
         for (long seed = 1; seed <= 20; seed++) {
-            HintWorld world = world(seed);
+            HintFixture world = world(seed);
             world.start();
             Cell cell = world.cell("v");
             world.store(N2, "k", cell);

@@ -1,7 +1,7 @@
 package dev.minidynamo.store.hints;
 
-import static dev.minidynamo.store.hints.HintWorld.N2;
-import static dev.minidynamo.store.hints.HintWorld.N3;
+import static dev.minidynamo.store.hints.HintFixture.N2;
+import static dev.minidynamo.store.hints.HintFixture.N3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,7 +28,7 @@ class HintDeliveryTest {
     @Test
     @DisplayName("P12: a stopped or slow target delays no other target's hints")
     void aStoppedTargetDelaysNoOther() {
-        HintWorld world = HintWorld.started();
+        HintFixture world = HintFixture.started();
         world.hints().setPaused(true);
         world.storeMany(N2, 0, 500);
         world.storeMany(N3, 0, 500);
@@ -48,7 +48,7 @@ class HintDeliveryTest {
     @Tag("thorough")
     @DisplayName("P12: delivery is fast, bounded, and slower when the target is slow")
     void deliveryAdaptsToTheTarget() {
-        HintWorld world = HintWorld.started();
+        HintFixture world = HintFixture.started();
         world.storeMany(N2, 0, 20_000);
         world.storeMany(N3, 0, 2_000);
         world.target(N2).alive = true;
@@ -69,8 +69,8 @@ class HintDeliveryTest {
     @Test
     @DisplayName("P7: a hint that is too old is counted and never delivered")
     void aHintThatIsTooOldIsNeverDelivered() {
-        HintWorld world = new HintWorld(1);
-        world.options = HintWorld.ageing(60_000);
+        HintFixture world = new HintFixture(1);
+        world.options = HintFixture.ageing(60_000);
         world.start();
         Cell old = world.cell("old");
         world.store(N2, "k", old);
@@ -94,8 +94,8 @@ class HintDeliveryTest {
     @Test
     @DisplayName("P1: a hint that may be the last copy of a write is delivered however old it is")
     void aHintOfANodeThatIsNoReplicaDoesNotExpire() {
-        HintWorld world = new HintWorld(1);
-        world.options = HintWorld.ageing(60_000);
+        HintFixture world = new HintFixture(1);
+        world.options = HintFixture.ageing(60_000);
         world.isReplica = false;
         world.start();
         world.store(N2, "k", world.cell("only copy"));
@@ -110,8 +110,8 @@ class HintDeliveryTest {
     @Test
     @DisplayName("P1: a replica that lacks the write itself takes it in before its hint is too old")
     void aHintThatIsTooOldIsAdoptedWhereTheOwnCopyIsMissing() {
-        HintWorld world = new HintWorld(1);
-        world.options = HintWorld.ageing(60_000);
+        HintFixture world = new HintFixture(1);
+        world.options = HintFixture.ageing(60_000);
         world.start();
         Cell missing = world.cell("missing here");
         world.store(N2, "k", missing);
@@ -127,8 +127,8 @@ class HintDeliveryTest {
     @Test
     @DisplayName("P1: a node that has to catch up takes in no hint, not even while it starts")
     void aNodeThatIsBehindTakesInNoHint() {
-        HintWorld world = new HintWorld(1);
-        world.options = HintWorld.ageing(60_000);
+        HintFixture world = new HintFixture(1);
+        world.options = HintFixture.ageing(60_000);
         world.start();
         world.storeMany(N2, 0, 100);
         world.kill();
@@ -144,8 +144,8 @@ class HintDeliveryTest {
     @Tag("thorough")
     @DisplayName("P12: however many hints expire, the event loop deals with a window at a time")
     void manyHintsExpireInBoundedParts() {
-        HintWorld world = new HintWorld(1);
-        world.options = HintWorld.ageing(60_000);
+        HintFixture world = new HintFixture(1);
+        world.options = HintFixture.ageing(60_000);
         world.own.atOnce = true;
         world.start();
         world.storeMany(N2, 0, 5_000);
@@ -162,7 +162,7 @@ class HintDeliveryTest {
     @Test
     void nothingIsSentOnceDeliveryIsHeldBack() {
         for (int step = 0; step < 40; step++) {
-            HintWorld world = HintWorld.started();
+            HintFixture world = HintFixture.started();
             world.storeMany(N2, 0, 10);
             world.loop.runFor(10_000);
             world.target(N2).alive = true;
@@ -181,12 +181,12 @@ class HintDeliveryTest {
 
     @Test
     void aNodeThatIsBackInTheRingGetsItsHints() {
-        HintWorld world = HintWorld.started();
+        HintFixture world = HintFixture.started();
         world.storeMany(N2, 0, 10);
         world.own.full = true;
-        world.ring = List.of(HintWorld.SELF, N3);
+        world.ring = List.of(HintFixture.SELF, N3);
         world.loop.runFor(10_000);
-        world.ring = List.of(HintWorld.SELF, N2, N3);
+        world.ring = List.of(HintFixture.SELF, N2, N3);
         world.target(N2).alive = true;
         assertThat(world.drained(20_000)).isTrue();
         assertThat(world.target(N2).held).hasSize(10);
@@ -195,7 +195,7 @@ class HintDeliveryTest {
     @Test
     @DisplayName("P7: a hint that a crash would bring back counts as held")
     void aDeliveredHintCountsAsHeldUntilItsEndIsDurable() {
-        HintWorld world = HintWorld.started();
+        HintFixture world = HintFixture.started();
         world.store(N2, "k", world.cell("v"));
         world.target(N2).alive = true;
         world.loop.runUntil(() -> world.target(N2).writes == 1, 15_000);
@@ -212,7 +212,7 @@ class HintDeliveryTest {
             value = Reason.class,
             names = {"DISK_FULL", "CLOCK_AHEAD", "OVERLOADED", "STORAGE_FAILED", "STALE_MESSAGE"})
     void aHintThatTheTargetRefusesIsTriedAgainButNotAllTheTime(Reason reason) {
-        HintWorld world = HintWorld.started();
+        HintFixture world = HintFixture.started();
         world.storeMany(N2, 0, 100);
         world.target(N2).alive = true;
         world.target(N2).refusal = new Reply.Refused(reason, "not now");
@@ -230,7 +230,7 @@ class HintDeliveryTest {
             value = Reason.class,
             names = {"UNREADABLE", "UNSUPPORTED"})
     void aHintThatTheTargetCannotReadIsSetAsideAndReported(Reason reason) {
-        HintWorld world = HintWorld.started();
+        HintFixture world = HintFixture.started();
         world.storeMany(N2, 0, 10);
         world.target(N2).alive = true;
         world.target(N2).refusal = new Reply.Refused(reason, "what is this");
@@ -247,7 +247,7 @@ class HintDeliveryTest {
 
     @Test
     void aTargetThatIsGoneIsNotAskedAllTheTime() {
-        HintWorld world = HintWorld.started();
+        HintFixture world = HintFixture.started();
         world.storeMany(N2, 0, 10);
         world.loop.runFor(60_000);
         assertThat(world.status(N2).failed()).isZero();
@@ -255,7 +255,7 @@ class HintDeliveryTest {
 
     @Test
     void aTargetThatHoldsSomethingNewerNeedsTheHintNoMore() {
-        HintWorld world = HintWorld.started();
+        HintFixture world = HintFixture.started();
         Cell hinted = world.cell("hinted");
         world.store(N2, "k", hinted);
         Cell newer = world.cell("newer");
@@ -267,7 +267,7 @@ class HintDeliveryTest {
 
     @Test
     void aNewerHintThatComesWhileTheOlderIsUnderWayIsDeliveredToo() {
-        HintWorld world = HintWorld.started();
+        HintFixture world = HintFixture.started();
         world.target(N2).alive = true;
         world.target(N2).delayNanos = 50_000_000;
         world.loop.runFor(1_000);

@@ -1,6 +1,6 @@
 package dev.minidynamo.store.hints;
 
-import static dev.minidynamo.store.hints.HintWorld.N2;
+import static dev.minidynamo.store.hints.HintFixture.N2;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -35,7 +35,7 @@ class HintFuzzTest {
 
     @BeforeEach
     void storeSomeHints() {
-        HintWorld world = world();
+        HintFixture world = world();
         world.start();
         for (int i = 0; i < HINTS; i++) {
             Cell cell = i == 5 ? new Cell.Tombstone(world.version()) : world.cell("value " + i);
@@ -47,20 +47,20 @@ class HintFuzzTest {
         assertThat(image.paths()).contains(FIRST, MANIFEST);
     }
 
-    private static HintWorld world() {
-        HintWorld world = new HintWorld(1);
-        world.options = HintWorld.inSegments(1_024);
+    private static HintFixture world() {
+        HintFixture world = new HintFixture(1);
+        world.options = HintFixture.inSegments(1_024);
         return world;
     }
 
-    private HintWorld copy() {
-        HintWorld world = world();
+    private HintFixture copy() {
+        HintFixture world = world();
         world.disk = SimDisk.copyOf(image, new SimRandom(2));
         return world;
     }
 
     /** Starts on a damaged disk; returns how many of the hints are there, all unharmed. */
-    private int survivors(HintWorld world, String damage) {
+    private int survivors(HintFixture world, String damage) {
         assertThat(world.start()).as("starts with " + damage).isTrue();
         int there = 0;
         for (Map.Entry<Key, Cell> each : stored.entrySet()) {
@@ -80,7 +80,7 @@ class HintFuzzTest {
             byte[] bytes = image.file(path).bytes();
             int before = -1;
             for (int length = 0; length <= bytes.length; length++) {
-                HintWorld world = copy();
+                HintFixture world = copy();
                 world.disk.put(path, Arrays.copyOf(bytes, length));
                 int there = survivors(world, path + " cut to " + length + " bytes");
                 if (!path.equals(MANIFEST)) {
@@ -96,7 +96,7 @@ class HintFuzzTest {
         for (String path : image.paths()) {
             long bits = image.file(path).bytes().length * 8L;
             for (long bit = 0; bit < bits; bit++) {
-                HintWorld world = copy();
+                HintFixture world = copy();
                 world.disk.file(path).flipBit(bit);
                 int there = survivors(world, "bit " + bit + " of " + path + " flipped");
                 assertThat(there).isGreaterThanOrEqualTo(HINTS - 2);
@@ -109,13 +109,13 @@ class HintFuzzTest {
     }
 
     /** Whether the loss is at the very end, where damage and a torn write look alike. */
-    private boolean tailOnly(HintWorld world) {
+    private boolean tailOnly(HintFixture world) {
         return world.hints().find(Key.utf8("key" + (HINTS - 1))) == null;
     }
 
     @Test
     void damageIsSetAsideReportedOnceAndNotFoundAgain() {
-        HintWorld world = copy();
+        HintFixture world = copy();
         int middle = 40 * 8 + 3;
         world.disk.file(FIRST).flipBit(middle);
         assertThat(survivors(world, "a flipped bit")).isLessThan(HINTS);
@@ -134,7 +134,7 @@ class HintFuzzTest {
 
     @Test
     void aHintThatIsDamagedWhileItWaitsIsDroppedAndReported() {
-        HintWorld world = copy();
+        HintFixture world = copy();
         assertThat(survivors(world, "nothing")).isEqualTo(HINTS);
         world.disk.file(FIRST).flipBit(60 * 8);
         world.target(N2).alive = true;

@@ -1,7 +1,7 @@
 package dev.minidynamo.store.hints;
 
-import static dev.minidynamo.store.hints.HintWorld.N2;
-import static dev.minidynamo.store.hints.HintWorld.N3;
+import static dev.minidynamo.store.hints.HintFixture.N2;
+import static dev.minidynamo.store.hints.HintFixture.N3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,7 +22,7 @@ class HintManagerTest {
 
     @Test
     void hintsStoredWhileATargetIsDeadAreAllDeliveredWhenItReturns() {
-        HintWorld world = HintWorld.started();
+        HintFixture world = HintFixture.started();
         world.storeMany(N2, 0, 200);
         world.loop.runFor(20_000);
         assertThat(world.status(N2).count()).isEqualTo(200);
@@ -36,7 +36,7 @@ class HintManagerTest {
     @Test
     @DisplayName("P2: a hint survives the crash of its holder")
     void aHintSurvivesTheCrashOfItsHolder() {
-        HintWorld world = HintWorld.started();
+        HintFixture world = HintFixture.started();
         Cell cell = world.cell("v");
         assertThat(world.store(N2, "k", cell)).matches(Reply::isStored);
         world.losePower();
@@ -49,7 +49,7 @@ class HintManagerTest {
 
     @Test
     void onlyTheNewestVersionOfAKeyIsDeliveredWhateverTheOrderOfArrival() {
-        HintWorld world = HintWorld.started();
+        HintFixture world = HintFixture.started();
         Cell first = world.cell("1");
         Cell second = world.cell("2");
         Cell third = new Cell.Tombstone(world.version());
@@ -70,7 +70,7 @@ class HintManagerTest {
 
     @Test
     void theSameVersionTwiceIsOneHintAndBothHearWhenItIsDurable() {
-        HintWorld world = HintWorld.started();
+        HintFixture world = HintFixture.started();
         Cell cell = world.cell("v");
         int[] stored = {0};
         world.storeLater(N2, "k", cell, result -> stored[0]++);
@@ -82,7 +82,7 @@ class HintManagerTest {
     @Test
     @DisplayName("P4: hints delivered before a clean stop are not delivered again after it")
     void whatWasDeliveredIsNotDeliveredAgain() {
-        HintWorld world = HintWorld.started();
+        HintFixture world = HintFixture.started();
         world.storeMany(N2, 0, 300);
         world.target(N2).alive = true;
         assertThat(world.drained(5_000)).isTrue();
@@ -98,7 +98,7 @@ class HintManagerTest {
 
     @Test
     void aReadGetsTheNewestHintOfAllTargets() {
-        HintWorld world = HintWorld.started();
+        HintFixture world = HintFixture.started();
         Cell older = world.cell("older");
         Cell newer = world.cell("newer");
         world.store(N2, "k", newer);
@@ -112,8 +112,8 @@ class HintManagerTest {
 
     @Test
     void aHintThatComesWhileTheLogOfItsTargetIsDeletedIsKept() {
-        HintWorld world = HintWorld.started();
-        world.ring = List.of(HintWorld.SELF, N3);
+        HintFixture world = HintFixture.started();
+        world.ring = List.of(HintFixture.SELF, N3);
         world.disk.setSyncMillis(20);
         int[] stored = {0};
         for (int i = 0; i < 400; i++) {

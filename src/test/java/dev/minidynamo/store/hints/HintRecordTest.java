@@ -1,6 +1,6 @@
 package dev.minidynamo.store.hints;
 
-import static dev.minidynamo.store.hints.HintWorld.N2;
+import static dev.minidynamo.store.hints.HintFixture.N2;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -48,7 +48,7 @@ class HintRecordTest {
     @Test
     @DisplayName("the hints that version 1 left are there, and those it delivered are not")
     void theHintsOfVersion1AreRead() throws IOException {
-        HintWorld world = new HintWorld(1);
+        HintFixture world = new HintFixture(1);
         world.disk.createDirectories("hints/n2");
         for (String name : List.of("manifest", "0000000001.seg")) {
             world.disk.put("hints/n2/" + name, golden(name));
@@ -84,7 +84,7 @@ class HintRecordTest {
         assertThat(world.hints().status().count()).isZero();
     }
 
-    private static String text(HintWorld world, String key) {
+    private static String text(HintFixture world, String key) {
         return switch (world.hints().find(Key.utf8(key))) {
             case Cell.Live live ->
                     live.contentType() + " " + new String(live.value(), StandardCharsets.UTF_8);

@@ -1,7 +1,7 @@
 package dev.minidynamo.store.hints;
 
-import static dev.minidynamo.store.hints.HintWorld.N2;
-import static dev.minidynamo.store.hints.HintWorld.N3;
+import static dev.minidynamo.store.hints.HintFixture.N2;
+import static dev.minidynamo.store.hints.HintFixture.N3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,10 +29,10 @@ class HintRemovalTest {
     @Test
     @DisplayName("P1: the own store takes what was hinted for a node that left the ring")
     void hintsForANodeThatLeftTheRingAreAdopted() throws IOException {
-        HintWorld world = HintWorld.started();
+        HintFixture world = HintFixture.started();
         world.storeMany(N2, 0, 5);
         world.storeMany(N3, 0, 7);
-        world.ring = List.of(HintWorld.SELF, N3);
+        world.ring = List.of(HintFixture.SELF, N3);
         world.own.full = true;
         world.loop.runFor(20_000);
         assertThat(world.hints().status().count()).isEqualTo(12);
@@ -51,7 +51,7 @@ class HintRemovalTest {
 
     @Test
     void whatIsDroppedByHandStaysDropped() {
-        HintWorld world = HintWorld.started();
+        HintFixture world = HintFixture.started();
         world.storeMany(N2, 0, 5);
         world.hints().dropAll(N2);
         world.target(N2).alive = true;
@@ -68,7 +68,7 @@ class HintRemovalTest {
     @Test
     @DisplayName("P7: what was delivered is not on disk any more, where damage could bring it back")
     void nothingDeliveredStaysOnDisk() {
-        HintWorld world = HintWorld.started();
+        HintFixture world = HintFixture.started();
         world.storeMany(N2, 0, 10);
         assertThat(onDisk(world)).contains("value7");
         world.target(N2).alive = true;
@@ -82,7 +82,7 @@ class HintRemovalTest {
         assertThat(world.hints().status().count()).isEqualTo(2);
     }
 
-    private static String onDisk(HintWorld world) {
+    private static String onDisk(HintFixture world) {
         StringBuilder all = new StringBuilder();
         for (String path : world.disk.paths()) {
             all.append(new String(world.disk.file(path).bytes(), StandardCharsets.ISO_8859_1));
@@ -93,7 +93,7 @@ class HintRemovalTest {
     @Test
     @DisplayName("P7: a delivery that a full disk refused to note is noted once there is space")
     void aDeliveryIsNotedOnceThereIsSpaceAgain() {
-        HintWorld world = ofAFallback();
+        HintFixture world = ofAFallback();
         fillTheDisk(world);
         world.target(N2).alive = true;
         world.loop.runFor(25_000);
@@ -108,7 +108,7 @@ class HintRemovalTest {
     @Test
     @DisplayName("P7: what was dropped by hand on a full disk is held until that is noted")
     void aDropIsNotedOnceThereIsSpaceAgain() {
-        HintWorld world = ofAFallback();
+        HintFixture world = ofAFallback();
         fillTheDisk(world);
         world.hints().dropAll(N2);
         world.loop.runFor(5_000);
@@ -124,7 +124,7 @@ class HintRemovalTest {
     void aDeliveryIsSyncedBeforeAHintCountsAsGone() {
         int gone = 0;
         for (int step = 0; step < 200; step++) {
-            HintWorld world = new HintWorld(step);
+            HintFixture world = new HintFixture(step);
             world.options = HintOptions.of(true, new SyncMode.Interval(1000));
             world.isReplica = false;
             world.start();
@@ -146,7 +146,7 @@ class HintRemovalTest {
     }
 
     /** Leaves a hint for k on a disk that takes nothing more, and has no reserve. */
-    private static void fillTheDisk(HintWorld world) {
+    private static void fillTheDisk(HintFixture world) {
         world.store(N2, "k", world.cell("old"));
         world.disk.setCapacityBytes(world.disk.usedBytes());
         Cell large = world.cell("x".repeat(10_000));
@@ -159,7 +159,7 @@ class HintRemovalTest {
     @Test
     @DisplayName("P7: a hint that could not be read once does not come back after the grace")
     void aHintGivenUpAsDamagedDoesNotComeBack() {
-        HintWorld world = ofAFallback();
+        HintFixture world = ofAFallback();
         world.store(N2, "k", world.cell("old"));
         int[] failures = {1};
         world.disk.setFaults((operation, path, ordinal) ->
@@ -176,14 +176,14 @@ class HintRemovalTest {
     }
 
     /** Its hints do not become too old, since nobody but it may hold the write. */
-    private static HintWorld ofAFallback() {
-        HintWorld world = new HintWorld(1);
+    private static HintFixture ofAFallback() {
+        HintFixture world = new HintFixture(1);
         world.isReplica = false;
         world.start();
         return world;
     }
 
-    private static void assertDeliversNothingAfterTheGrace(HintWorld world) {
+    private static void assertDeliversNothingAfterTheGrace(HintFixture world) {
         world.wallOffsetMillis += 12 * 86_400_000L;
         assertThat(world.hints().holdsOlderThan(Key.utf8("k"), world.version())).isFalse();
         world.target(N2).held.clear(); // the delete that covered it is reaped

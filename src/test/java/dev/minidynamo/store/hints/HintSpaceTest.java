@@ -1,7 +1,7 @@
 package dev.minidynamo.store.hints;
 
-import static dev.minidynamo.store.hints.HintWorld.N2;
-import static dev.minidynamo.store.hints.HintWorld.N3;
+import static dev.minidynamo.store.hints.HintFixture.N2;
+import static dev.minidynamo.store.hints.HintFixture.N3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,7 +30,7 @@ class HintSpaceTest {
 
     @Test
     void whatComesOnTopOfTheLimitIsDroppedCountedAndReported() {
-        HintWorld world = new HintWorld(1);
+        HintFixture world = new HintFixture(1);
         world.options = new HintOptions(3_000, 200_000, 3 * 3_600_000L, SyncMode.ALWAYS, 4 << 20);
         world.start();
         int kept = 0;
@@ -51,7 +51,7 @@ class HintSpaceTest {
 
     @Test
     void theNumberOfHintsIsBoundedToo() {
-        HintWorld world = new HintWorld(1);
+        HintFixture world = new HintFixture(1);
         HintOptions usual = HintOptions.of(true, SyncMode.ALWAYS);
         world.options =
                 new HintOptions(
@@ -73,7 +73,7 @@ class HintSpaceTest {
 
     @Test
     void aFullMemoryTakesHintsOfKeysThatAreHeldButNotOfNewOnes() {
-        HintWorld world = new HintWorld(1);
+        HintFixture world = new HintFixture(1);
         world.start();
         world.storeMany(N2, 0, 100);
         world.kill();
@@ -89,7 +89,7 @@ class HintSpaceTest {
     @Test
     @DisplayName("P9: a log that a crash left unmade on a full disk keeps no node from starting")
     void anUnmadeLogKeepsNoNodeFromStarting() throws IOException {
-        HintWorld world = new HintWorld(1);
+        HintFixture world = new HintFixture(1);
         world.disk.createDirectories("hints/n2");
         world.disk.put("hints/n2/0000000001.seg", new byte[0]);
         world.disk.setFaults((operation, path, ordinal) ->
@@ -107,7 +107,7 @@ class HintSpaceTest {
     @Test
     @DisplayName("P9: a full disk keeps no hint, loses none, and takes hints again later")
     void aFullDiskKeepsNoHintAndLosesNone() {
-        HintWorld world = HintWorld.started();
+        HintFixture world = HintFixture.started();
         Cell first = world.cell("1");
         world.store(N2, "k", first);
         world.disk.setCapacityBytes(world.disk.usedBytes());
@@ -139,7 +139,7 @@ class HintSpaceTest {
     @Test
     @DisplayName("P10: after a failed sync no hint is acknowledged any more")
     void afterAFailedSyncNothingIsAcknowledged() {
-        HintWorld world = HintWorld.started();
+        HintFixture world = HintFixture.started();
         world.store(N2, "a", world.cell("1"));
         world.disk.setFaults((operation, path, ordinal) ->
                 operation == SimDisk.Operation.SYNC ? new IOException("the device is gone") : null);
@@ -152,7 +152,7 @@ class HintSpaceTest {
     @DisplayName(
             "P9: hints that filled the disk go once they are delivered, and their space is free")
     void hintsThatFilledTheDiskLeaveIt() {
-        HintWorld world = HintWorld.started();
+        HintFixture world = HintFixture.started();
         long before = world.disk.usedBytes();
         world.disk.setCapacityBytes(before + 12_000_000);
         int kept = 0;
@@ -171,8 +171,8 @@ class HintSpaceTest {
 
     @Test
     void theSpaceOfDeliveredHintsComesBack() {
-        HintWorld world = new HintWorld(1);
-        world.options = HintWorld.inSegments(16_384);
+        HintFixture world = new HintFixture(1);
+        world.options = HintFixture.inSegments(16_384);
         world.start();
         world.storeMany(N2, 0, 5_000);
         assertThat(world.status(N2).segments()).isGreaterThan(10);
@@ -186,7 +186,7 @@ class HintSpaceTest {
     @Test
     @DisplayName("P12: hints that wait for a log to be opened are bounded")
     void whatWaitsForALogToBeOpenedIsBounded() {
-        HintWorld world = HintWorld.started();
+        HintFixture world = HintFixture.started();
         List<Reply> atOnce = new ArrayList<>();
         world.loop.at(
                 world.loop.nowNanos(),
@@ -205,8 +205,8 @@ class HintSpaceTest {
 
     @Test
     void aLongOutageWithManyWritesOfTheSameKeysTakesBoundedSpace() {
-        HintWorld world = new HintWorld(1);
-        world.options = HintWorld.inSegments(16_384);
+        HintFixture world = new HintFixture(1);
+        world.options = HintFixture.inSegments(16_384);
         world.start();
         for (int round = 0; round < 60; round++) {
             world.storeMany(N2, 0, 200);
@@ -225,8 +225,8 @@ class HintSpaceTest {
 
     @Test
     void aColdSegmentIsRewrittenAndItsHintsStay() {
-        HintWorld world = new HintWorld(1);
-        world.options = HintWorld.inSegments(16_384);
+        HintFixture world = new HintFixture(1);
+        world.options = HintFixture.inSegments(16_384);
         world.start();
         world.storeMany(N2, 0, 20);
         for (int round = 0; round < 60; round++) {
@@ -244,7 +244,7 @@ class HintSpaceTest {
 
     @Test
     void manyHintsShareASync() {
-        HintWorld world = HintWorld.started();
+        HintFixture world = HintFixture.started();
         world.disk.setSyncMillis(1);
         world.storeMany(N2, 0, 1);
         long before = world.syncs;

@@ -8,7 +8,7 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.teaching.simulator.SimRandom;
-import dev.minidynamo.store.storage.EntryRef;
+import dev.minidynamo.store.storage.EntryDigest;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -21,33 +21,33 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import dev.minidynamo.store.antientropy.ReplicaNet;
+import dev.minidynamo.store.antientropy.ReplicaClusterFixture;
 
 @DisplayName("The way down two hash trees (P4)")
 class MerkleWalkTest {
 
     private static final NodeId N1 = new NodeId("n1");
     private static final NodeId N2 = new NodeId("n2");
-    private static final Ring RING = new ReplicaNet(0, 5, 3, 2).ring;
+    private static final Ring RING = new ReplicaClusterFixture(0, 5, 3, 2).ring;
 
     /** The entries of one node with its tree, without a store. */
     private static final class Side1 {
         final MerkleTree tree;
-        final Map<Long, EntryRef> entries = new TreeMap<>(Long::compareUnsigned);
+        final Map<Long, EntryDigest> entries = new TreeMap<>(Long::compareUnsigned);
 
         Side1(NodeId self) {
             tree = new MerkleTree(self, RING);
         }
 
-        void put(EntryRef entry) {
-            EntryRef before = entries.put(entry.token(), entry);
+        void put(EntryDigest entry) {
+            EntryDigest before = entries.put(entry.token(), entry);
             tree.changed(
                     MerkleTree.leafOf(entry.token()),
                     before == null ? 0 : before.hash(),
                     entry.hash());
         }
 
-        List<EntryRef> leaf(int leaf) {
+        List<EntryDigest> leaf(int leaf) {
             return entries.values().stream()
                     .filter(e -> MerkleTree.leafOf(e.token()) == leaf)
                     .toList();
@@ -109,8 +109,8 @@ class MerkleWalkTest {
         Found found = new Found();
         for (long token : tokens) {
             int partition = Ring.partitionOf(token);
-            EntryRef a = own.entries.get(token);
-            EntryRef b = peer.entries.get(token);
+            EntryDigest a = own.entries.get(token);
+            EntryDigest b = peer.entries.get(token);
             boolean shared =
                     RING.preferenceList(partition).primaries().containsAll(List.of(N1, N2));
             if (!shared || (a != null && a.equals(b))) {
@@ -133,8 +133,8 @@ class MerkleWalkTest {
         int keys = 1 + random.nextInt(400);
         int change = 1 + random.nextInt(20);
         for (int i = 0; i < keys; i++) {
-            EntryRef entry =
-                    new EntryRef(
+            EntryDigest entry =
+                    new EntryDigest(
                             random.nextLong(), 1 + random.nextInt(9), random.nextLong() | 1, false);
             int fate = random.nextInt(change);
             if (fate != 1) {
@@ -142,7 +142,7 @@ class MerkleWalkTest {
             }
             if (fate == 2) {
                 peer.put(
-                        new EntryRef(
+                        new EntryDigest(
                                 entry.token(),
                                 1 + random.nextInt(9),
                                 random.nextLong() | 1,
@@ -161,8 +161,8 @@ class MerkleWalkTest {
 
     @Test
     void twoEqualTreesCostOneHash() {
-        peer.put(new EntryRef(42, 1, 7, false));
-        own.put(new EntryRef(42, 1, 7, false));
+        peer.put(new EntryDigest(42, 1, 7, false));
+        own.put(new EntryDigest(42, 1, 7, false));
         assertThat(descend(all())).isEqualTo(new Found());
         assertThat(hashesAsked).isEqualTo(1);
     }
@@ -172,8 +172,8 @@ class MerkleWalkTest {
         int partition = own.tree.shared(N2).nextSetBit(1_000);
         int other = own.tree.shared(N2).nextSetBit(partition + 1);
         long token = (long) partition << (Long.SIZE - Ring.PARTITION_BITS);
-        own.put(new EntryRef(token, 1, 7, false));
-        own.put(new EntryRef((long) other << (Long.SIZE - Ring.PARTITION_BITS), 1, 7, false));
+        own.put(new EntryDigest(token, 1, 7, false));
+        own.put(new EntryDigest((long) other << (Long.SIZE - Ring.PARTITION_BITS), 1, 7, false));
         BitSet wanted = new BitSet();
         wanted.set(partition);
         assertThat(descend(wanted).missing).containsExactly(token);
@@ -181,7 +181,7 @@ class MerkleWalkTest {
 
     @Test
     void anAnswerThatDoesNotFitEndsTheWalk() {
-        own.put(new EntryRef(42, 1, 7, false));
+        own.put(new EntryDigest(42, 1, 7, false));
         MerkleWalk descent = new MerkleWalk(own.tree, N2, own::leaf, all());
         descent.next();
         assertThat(descent.answered(new Reply.Hashes(List.of(1L, 2L)))).isNull();
@@ -192,15 +192,15 @@ class MerkleWalkTest {
     @Test
     void keysThatShareATokenAreNotTakenForEachOther() {
         long token = sharedToken();
-        own.put(new EntryRef(token, 1, 100, false));
-        peer.put(new EntryRef(token, 9, 200, false));
+        own.put(new EntryDigest(token, 1, 100, false));
+        peer.put(new EntryDigest(token, 9, 200, false));
         assertThat(descend(all()).newer).containsExactly(token);
     }
 
     @Test
     void aPeerThatDoesNotAnswerForAPartitionSaysSo() {
         MerkleWalk walk = new MerkleWalk(own.tree, N2, own::leaf, all());
-        own.put(new EntryRef(sharedToken(), 1, 7, false));
+        own.put(new EntryDigest(sharedToken(), 1, 7, false));
         Request request = walk.next();
         while (request instanceof Request.TreeHashes) {
             walk.answered(answer(request));

@@ -30,7 +30,7 @@ class BatchCodecTest {
     @Test
     void everyRequestSurvivesTheWire() throws MalformedMessageException {
         for (int seed = 0; seed < SEEDS; seed++) {
-            RequestBatch batch = new Messages(seed).requests();
+            RequestBatch batch = new MessageGenerator(seed).requests();
             byte[] bytes = BatchCodec.encode(batch);
             RequestBatch read = BatchCodec.decodeRequests(bytes);
             assertThat(read.header()).as("seed %d", seed).isEqualTo(batch.header());
@@ -43,7 +43,7 @@ class BatchCodecTest {
     @Test
     void everyAnswerSurvivesTheWire() throws MalformedMessageException {
         for (int seed = 0; seed < SEEDS; seed++) {
-            BatchAnswer answer = new Messages(seed).answer();
+            BatchAnswer answer = new MessageGenerator(seed).answer();
             byte[] bytes = BatchCodec.encode(answer, NO_BOUND);
             assertThat(BatchCodec.decodeAnswer(bytes)).as("seed %d", seed).isEqualTo(answer);
         }
@@ -55,7 +55,7 @@ class BatchCodecTest {
         int malformed = 0;
         for (int seed = 0; seed < SEEDS; seed++) {
             Random random = new Random(seed);
-            Messages messages = new Messages(seed);
+            MessageGenerator messages = new MessageGenerator(seed);
             malformed +=
                     refused(true, mutated(BatchCodec.encode(messages.requests()), random), seed);
             malformed +=
@@ -182,7 +182,7 @@ class BatchCodecTest {
                 0x0102030405060708L,
                 0x1112131415161718L,
                 1_767_225_600_000L,
-                new DataMark(0x61626364, 11));
+                new DataWatermark(0x61626364, 11));
     }
 
     private static Version goldenVersion() {
@@ -229,7 +229,7 @@ class BatchCodecTest {
                         new Reply.Same(),
                         new Reply.Missing(),
                         new Reply.Refused(Reason.CLOCK_AHEAD, "too far"),
-                        new Reply.Pong(8, true, 9, new DataMark(0x51525354, 10)),
+                        new Reply.Pong(8, true, 9, new DataWatermark(0x51525354, 10)),
                         new Reply.Hashes(List.of(1L, 2L)),
                         new Reply.LeafEntries(List.of(new Reply.LeafEntry(1, 2, 3))),
                         new Reply.Cells(List.of(new Reply.KeyCell(key, cell))),

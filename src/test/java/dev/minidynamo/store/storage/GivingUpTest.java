@@ -1,8 +1,8 @@
 package dev.minidynamo.store.storage;
 
-import static dev.minidynamo.store.storage.StoreRig.key;
-import static dev.minidynamo.store.storage.StoreRig.live;
-import static dev.minidynamo.store.storage.StoreRig.version;
+import static dev.minidynamo.store.storage.StoreFixture.key;
+import static dev.minidynamo.store.storage.StoreFixture.live;
+import static dev.minidynamo.store.storage.StoreFixture.version;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,13 +21,13 @@ class GivingUpTest {
     @DisplayName("P7: a copy that was given up is not there again, even if the snapshot is damaged")
     void whatWasGivenUpStaysAway() {
         for (boolean damaged : new boolean[] {false, true}) {
-            StoreRig own = new StoreRig(1).open();
+            StoreFixture own = new StoreFixture(1).open();
             own.apply("a", live(1, "given up"));
             own.apply("b", live(1, "kept"));
             List<Boolean> outcomes = new ArrayList<>();
             own.store().giveUp(key("a"), version(2), outcomes::add);
             own.store().giveUp(key("a"), version(1), outcomes::add);
-            own.loop.runUntil(() -> outcomes.size() == 2, StoreRig.MINUTE);
+            own.loop.runUntil(() -> outcomes.size() == 2, StoreFixture.MINUTE);
             assertThat(outcomes).containsExactly(false, true);
             own.snapshot();
             own.losePower();
@@ -48,7 +48,7 @@ class GivingUpTest {
     @DisplayName("P7: compaction writes no copy behind the record that gives it up")
     void aCopyIsNotMovedWhileItIsGivenUp() {
         for (int step = 0; step < 120; step++) {
-            StoreRig own = new StoreRig(1).open();
+            StoreFixture own = new StoreFixture(1).open();
             own.apply("a", live(1, "given up"));
             own.fill(20, 10);
             List<String> compacted = new ArrayList<>();
@@ -58,7 +58,7 @@ class GivingUpTest {
             }
             List<Boolean> outcomes = new ArrayList<>();
             own.store().giveUp(key("a"), version(1), outcomes::add);
-            own.loop.runUntil(() -> !outcomes.isEmpty() && !compacted.isEmpty(), StoreRig.MINUTE);
+            own.loop.runUntil(() -> !outcomes.isEmpty() && !compacted.isEmpty(), StoreFixture.MINUTE);
             assertThat(outcomes).containsExactly(true);
             own.killProcess();
             own.disk.remove("kv/snapshot");
@@ -71,12 +71,12 @@ class GivingUpTest {
     @DisplayName("P7: with interval(T) too, what is said to be given up survives no power loss")
     void aPowerLossBringsNothingBackThatWasGivenUp() {
         for (long seed = 1; seed <= 20; seed++) {
-            StoreRig own = withInterval(seed);
+            StoreFixture own = withInterval(seed);
             own.apply("a", live(1, "given up"));
             own.loop.runFor(2_000);
             List<Boolean> outcomes = new ArrayList<>();
             own.store().giveUp(key("a"), version(1), outcomes::add);
-            own.loop.runUntil(() -> !outcomes.isEmpty(), StoreRig.MINUTE);
+            own.loop.runUntil(() -> !outcomes.isEmpty(), StoreFixture.MINUTE);
             assertThat(outcomes).containsExactly(true);
             own.losePower();
             own.open();
@@ -84,8 +84,8 @@ class GivingUpTest {
         }
     }
 
-    private static StoreRig withInterval(long seed) {
-        StoreRig own = new StoreRig(seed);
+    private static StoreFixture withInterval(long seed) {
+        StoreFixture own = new StoreFixture(seed);
         own.options = own.options.withLog(own.options.log().withSync(new SyncMode.Interval(1000)));
         return own.open();
     }
@@ -94,7 +94,7 @@ class GivingUpTest {
     @DisplayName("P7: with interval(T) too, a snapshot brings no copy back that was given up")
     void aSnapshotBesideAGivingUpBringsNothingBack() {
         for (int step = 0; step < 60; step++) {
-            StoreRig own = withInterval(1);
+            StoreFixture own = withInterval(1);
             own.apply("a", live(1, "given up"));
             List<Boolean> outcomes = new ArrayList<>();
             own.store().giveUp(key("a"), version(1), outcomes::add);
@@ -103,7 +103,7 @@ class GivingUpTest {
             }
             List<String> written = new ArrayList<>();
             own.store().snapshot(written::add);
-            own.loop.runUntil(() -> !outcomes.isEmpty() && !written.isEmpty(), StoreRig.MINUTE);
+            own.loop.runUntil(() -> !outcomes.isEmpty() && !written.isEmpty(), StoreFixture.MINUTE);
             assertThat(outcomes).containsExactly(true);
             own.killProcess();
             own.open();

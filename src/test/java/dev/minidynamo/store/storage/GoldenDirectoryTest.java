@@ -1,7 +1,7 @@
 package dev.minidynamo.store.storage;
 
-import static dev.minidynamo.store.storage.StoreRig.live;
-import static dev.minidynamo.store.storage.StoreRig.tombstone;
+import static dev.minidynamo.store.storage.StoreFixture.live;
+import static dev.minidynamo.store.storage.StoreFixture.tombstone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -36,19 +36,19 @@ class GoldenDirectoryTest {
 
     private static final BitSet COMPLETE = BitSet.valueOf(new long[] {0x8001, 1});
 
-    private static StoreRig rig(SimDisk disk) {
-        StoreRig rig = new StoreRig(disk, 1);
+    private static StoreFixture rig(SimDisk disk) {
+        StoreFixture rig = new StoreFixture(disk, 1);
         rig.options = rig.options.withLog(rig.options.log().withSegments(8192, 0).withReserve(0));
         return rig;
     }
 
     /** A small directory: values, a tombstone, an expiry, a snapshot in the middle. */
-    private static StoreRig written() {
-        StoreRig rig = rig(new SimDisk(new SimRandom(1)));
+    private static StoreFixture written() {
+        StoreFixture rig = rig(new SimDisk(new SimRandom(1)));
         rig.loop.runNextUntil(754_000); // A log's identity is drawn from the time.
         rig.open();
         rig.apply("cat", live(1, "meow"));
-        rig.apply("dog", new Cell.Live(StoreRig.version(2), new byte[] {0, -1}, "text/plain", 99));
+        rig.apply("dog", new Cell.Live(StoreFixture.version(2), new byte[] {0, -1}, "text/plain", 99));
         rig.snapshot();
         rig.apply("cow", tombstone(70_000));
         rig.store().persistClock(5, 6, () -> {});
@@ -61,7 +61,7 @@ class GoldenDirectoryTest {
 
     @Test
     void theSameCellsMakeTheSameFiles() throws IOException {
-        StoreRig rig = written();
+        StoreFixture rig = written();
         assertThat(rig.disk.paths()).isEqualTo(FILES);
         TreeMap<String, String> now = new TreeMap<>();
         TreeMap<String, String> kept = new TreeMap<>();
@@ -83,14 +83,14 @@ class GoldenDirectoryTest {
                     disk.put(path, golden(path));
                 }
             }
-            StoreRig rig = rig(disk).open();
+            StoreFixture rig = rig(disk).open();
             assertThat(rig.read("cat")).isEqualTo("meow");
             assertThat(rig.read("cow")).isEqualTo("deleted");
-            assertThat(rig.store().read(StoreRig.key("dog")))
+            assertThat(rig.store().read(StoreFixture.key("dog")))
                     .isEqualTo(
                             new Reply.Found(
                                     new Cell.Live(
-                                            StoreRig.version(2),
+                                            StoreFixture.version(2),
                                             new byte[] {0, -1},
                                             "text/plain",
                                             99)));

@@ -2,15 +2,15 @@ package dev.minidynamo.store.storage;
 
 import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.DiskFile;
-import dev.minidynamo.store.ports.PassingDisk;
-import dev.minidynamo.store.ports.PassingFile;
+import dev.minidynamo.store.ports.ForwardingDisk;
+import dev.minidynamo.store.ports.ForwardingFile;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CountDownLatch;
 
 /** A disk that can be made to hang: nothing that is read, written or synced then ends. */
-final class HangingDisk extends PassingDisk {
+final class HangingDisk extends ForwardingDisk {
 
     private volatile CountDownLatch hang = new CountDownLatch(0);
 
@@ -36,7 +36,7 @@ final class HangingDisk extends PassingDisk {
 
     @Override
     public DiskFile open(String path) throws IOException {
-        return new PassingFile(super.open(path)) {
+        return new ForwardingFile(super.open(path)) {
             @Override
             public int read(long position, ByteBuffer into) throws IOException {
                 answer();

@@ -13,7 +13,7 @@ class IndexMemoryTest {
 
     private static final int KEYS = 100;
 
-    private final StoreRig rig = new StoreRig(1);
+    private final StoreFixture rig = new StoreFixture(1);
 
     /** Opens the store anew, with memory for the keys that it has by then and no more. */
     private void openFull() {
@@ -27,7 +27,7 @@ class IndexMemoryTest {
         rig.open().fill(KEYS, 1);
         openFull();
 
-        assertThat(rig.apply("new", StoreRig.live(1_000, "v")))
+        assertThat(rig.apply("new", StoreFixture.live(1_000, "v")))
                 .isInstanceOfSatisfying(
                         Reply.Refused.class,
                         full -> {
@@ -35,8 +35,8 @@ class IndexMemoryTest {
                             assertThat(full.detail()).contains("the setting heap");
                         });
         assertThat(rig.read("k0")).isEqualTo("value of k0");
-        assertThat(rig.apply("k0", StoreRig.live(1_000, "next"))).isInstanceOf(Reply.Written.class);
-        assertThat(rig.apply("k1", StoreRig.tombstone(1_000))).isInstanceOf(Reply.Written.class);
+        assertThat(rig.apply("k0", StoreFixture.live(1_000, "next"))).isInstanceOf(Reply.Written.class);
+        assertThat(rig.apply("k1", StoreFixture.tombstone(1_000))).isInstanceOf(Reply.Written.class);
         assertThat(rig.snapshot()).startsWith("Wrote");
         assertThat(rig.compact()).startsWith("Compacted");
         rig.killProcess();
@@ -48,7 +48,7 @@ class IndexMemoryTest {
         rig.open().fill(KEYS, 1);
         openFull();
         int deletes = 0;
-        while (rig.apply("unknown" + deletes, StoreRig.tombstone(1_000)).isStored()) {
+        while (rig.apply("unknown" + deletes, StoreFixture.tombstone(1_000)).isStored()) {
             deletes++;
         }
         assertThat(deletes).isBetween(KEYS / 16, KEYS / 4);
@@ -59,8 +59,8 @@ class IndexMemoryTest {
         rig.open().fill(KEYS, 1);
         openFull();
         for (int i = 0; i < 5; i++) {
-            rig.giveUp("k" + i, StoreRig.version(1 + i));
+            rig.giveUp("k" + i, StoreFixture.version(1 + i));
         }
-        assertThat(rig.apply("new", StoreRig.live(1_000, "v"))).isInstanceOf(Reply.Written.class);
+        assertThat(rig.apply("new", StoreFixture.live(1_000, "v"))).isInstanceOf(Reply.Written.class);
     }
 }

@@ -16,18 +16,18 @@ import java.util.List;
 @DisplayName("A store merges siblings")
 class MergedSiblingsTest {
 
-    private final StoreRig rig = new StoreRig(1).open();
+    private final StoreFixture rig = new StoreFixture(1).open();
 
     /** A write that nobody has read, in a chain of its own. */
     private static Siblings added(int counter, int bytes) {
-        Version stamp = StoreRig.version(counter);
+        Version stamp = StoreFixture.version(counter);
         Version write = new Version(stamp.timestamp(), stamp.writer(), counter);
         Cell.Live value = new Cell.Live(write, new byte[bytes], "a/b", Cell.NEVER);
         return Siblings.NONE.including(write).adding(value);
     }
 
     private Siblings held() {
-        return Siblings.of(((Reply.Found) rig.store().read(StoreRig.key("cart"))).cell());
+        return Siblings.of(((Reply.Found) rig.store().read(StoreFixture.key("cart"))).cell());
     }
 
     @Test
@@ -38,7 +38,7 @@ class MergedSiblingsTest {
         assertThat(rig.apply("cart", added(9, 1_000_000)).isRefusal(Reply.Reason.OVERLOADED))
                 .isTrue();
         assertThat(rig.compact()).startsWith("Compacted");
-        Version merged = StoreRig.version(20);
+        Version merged = StoreFixture.version(20);
         assertThat(rig.apply("cart", held().context().including(merged).adding(live(merged))))
                 .isEqualTo(new Reply.Written());
         assertThat(held().values()).hasSize(1);
@@ -50,12 +50,12 @@ class MergedSiblingsTest {
 
     @Test
     void aValueThatArrivesWhileADeleteIsForgottenStaysAlsoAfterARestart() {
-        Siblings deleted = new Siblings(Siblings.NOTHING, List.of(StoreRig.version(9)), List.of());
+        Siblings deleted = new Siblings(Siblings.NOTHING, List.of(StoreFixture.version(9)), List.of());
         rig.apply("cart", deleted);
         List<Boolean> gone = new ArrayList<>();
-        rig.store().giveUp(StoreRig.key("cart"), deleted.version(), gone::add);
+        rig.store().giveUp(StoreFixture.key("cart"), deleted.version(), gone::add);
         assertThat(rig.apply("cart", added(3, 5))).isEqualTo(new Reply.Written());
-        rig.loop.runUntil(() -> !gone.isEmpty(), StoreRig.MINUTE);
+        rig.loop.runUntil(() -> !gone.isEmpty(), StoreFixture.MINUTE);
         assertThat(held().values()).hasSize(1);
         rig.killProcess();
         rig.open();

@@ -1,6 +1,6 @@
 package dev.minidynamo.store.storage;
 
-import static dev.minidynamo.store.storage.StoreRig.version;
+import static dev.minidynamo.store.storage.StoreFixture.version;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,7 +17,7 @@ import java.util.List;
 /** What a data directory records of its node: name, incarnation, clock and synchronisation. */
 class NodeRecordsTest {
 
-    private final StoreRig rig = new StoreRig(1).open();
+    private final StoreFixture rig = new StoreFixture(1).open();
 
     @Test
     @DisplayName(
@@ -57,7 +57,7 @@ class NodeRecordsTest {
         List<String> done = new ArrayList<>();
         rig.store().persistClock(77, 88, () -> done.add("clock"));
         rig.store().setSynchronised(true, () -> done.add("mark"));
-        rig.loop.runUntil(() -> done.size() == 2, StoreRig.MINUTE);
+        rig.loop.runUntil(() -> done.size() == 2, StoreFixture.MINUTE);
         rig.losePower();
         rig.open();
         assertThat(rig.store().hlcFloor()).isEqualTo(77);
@@ -69,7 +69,7 @@ class NodeRecordsTest {
     @DisplayName("P8: the clock's bound survives a power loss although its first write failed")
     void theClockFileIsThereAfterAFailedFirstWrite() {
         for (long seed = 1; seed <= 20; seed++) {
-            StoreRig own = new StoreRig(seed).open();
+            StoreFixture own = new StoreFixture(seed).open();
             own.loop.runFor(3_000);
             int[] failures = {1};
             own.disk.setFaults((operation, path, ordinal) ->
@@ -80,8 +80,8 @@ class NodeRecordsTest {
                             : null);
             long bound = version(1_000_000).timestamp();
             boolean[] durable = {false};
-            own.store().persistClock(bound, StoreRig.START_MILLIS, () -> durable[0] = true);
-            own.loop.runUntil(() -> durable[0], StoreRig.MINUTE);
+            own.store().persistClock(bound, StoreFixture.START_MILLIS, () -> durable[0] = true);
+            own.loop.runUntil(() -> durable[0], StoreFixture.MINUTE);
             own.losePower();
             own.open();
             assertThat(own.store().hlcFloor()).isGreaterThanOrEqualTo(bound);

@@ -109,7 +109,7 @@ class RealDiskIT {
     }
 
     private void assertNothingIsLost() throws IOException {
-        try (RealRig rig = open()) {
+        try (RealStoreFixture rig = open()) {
             assertThat(rig.ask(WalStore::status).start().recovery().damage()).isEmpty();
             rig.ask(store -> {
                 acknowledged.forEach((key, number) -> assertHeld(store, key, number));
@@ -119,8 +119,8 @@ class RealDiskIT {
         next += 1000;
     }
 
-    private RealRig open() throws IOException {
-        return new RealRig(
+    private RealStoreFixture open() throws IOException {
+        return new RealStoreFixture(
                 data(),
                 WriterProcess.options(),
                 sentence -> {
@@ -128,7 +128,7 @@ class RealDiskIT {
                 });
     }
 
-    private static void assertHeld(RealRig rig, int key, int number) {
+    private static void assertHeld(RealStoreFixture rig, int key, int number) {
         rig.ask(store -> {
             assertHeld(store, key, number);
             return true;
@@ -136,7 +136,7 @@ class RealDiskIT {
     }
 
     private static void assertHeld(WalStore store, int key, int number) {
-        Reply result = store.read(RealRig.key(key));
+        Reply result = store.read(RealStoreFixture.key(key));
         assertThat(result).isInstanceOf(Reply.Found.class);
         Cell cell = ((Reply.Found) result).cell();
         Cell least = WriterProcess.cell(number).cell();
@@ -221,7 +221,7 @@ class RealDiskIT {
 
     private void fill(Path small) throws IOException {
         Path filler = small.resolve("filler");
-        try (RealRig rig = open()) {
+        try (RealStoreFixture rig = open()) {
             rig.write(1000, 32, WriterProcess::cell);
             Files.write(filler, new byte[6 << 20]);
             int[] refused = {0};
@@ -232,7 +232,7 @@ class RealDiskIT {
                 refused[0] = 2000 - applied[0];
             }
             assertThat(refused[0]).isPositive();
-            Key key = RealRig.key(7);
+            Key key = RealStoreFixture.key(7);
             Cell tombstone = new Cell.Tombstone(WriterProcess.cell(500_000).cell().version());
             assertThat(apply(rig, key, tombstone)).isEqualTo(new Reply.Written());
             assertHeld(rig, 8, 8);
@@ -241,7 +241,7 @@ class RealDiskIT {
             Awaitility.await()
                     .until(() -> apply(rig, later.key(), later.cell()) instanceof Reply.Written);
         }
-        try (RealRig rig = open()) {
+        try (RealStoreFixture rig = open()) {
             assertHeld(rig, 8, 8);
             assertHeld(rig, 600_000 % WriterProcess.KEYS, 600_000);
         }
@@ -249,11 +249,11 @@ class RealDiskIT {
 
     /** A cell of a key of its own, so that nothing of it is dead. */
     private static KeyCell distinct(int number) {
-        return RealRig.cell(
+        return RealStoreFixture.cell(
                 1_000_000 + number, WriterProcess.cell(number).cell().version().timestamp());
     }
 
-    private static Reply apply(RealRig rig, Key key, Cell cell) {
+    private static Reply apply(RealStoreFixture rig, Key key, Cell cell) {
         return rig.await((Consumer<Reply> done) -> rig.store.apply(key, cell, done));
     }
 }

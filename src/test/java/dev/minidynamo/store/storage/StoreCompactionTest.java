@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
-import dev.minidynamo.store.storage.StoreOptions.Upkeep;
+import dev.minidynamo.store.storage.StoreOptions.Maintenance;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -17,14 +17,14 @@ class StoreCompactionTest {
 
     private static final long COMPACT_FROM = 128 << 10;
 
-    private final StoreRig rig = new StoreRig(1);
+    private final StoreFixture rig = new StoreFixture(1);
 
     @BeforeEach
     void openWithSmallSegments() {
         rig.options =
                 rig.options
                         .withLog(rig.options.log().withSegments(32 << 10, 1024))
-                        .withUpkeep(new Upkeep(1 << 30, Long.MAX_VALUE, COMPACT_FROM, 5));
+                        .withUpkeep(new Maintenance(1 << 30, Long.MAX_VALUE, COMPACT_FROM, 5));
         rig.open();
     }
 
@@ -62,13 +62,13 @@ class StoreCompactionTest {
         rig.disk.setCapacityBytes(kibibytes << 10);
         Reply last = new Reply.Written();
         for (int i = 0; i < 5_000 && last instanceof Reply.Written; i++) {
-            last = rig.apply("k" + i % 50, StoreRig.live(i, "a value of some length"));
+            last = rig.apply("k" + i % 50, StoreFixture.live(i, "a value of some length"));
         }
         assertThat(last).matches(r -> r.isRefusal(Reason.DISK_FULL));
         assertThat(rig.store().status().log().bytes()).isLessThan(COMPACT_FROM);
-        rig.loop.runUntil(() -> rig.store().status().compaction().segments() > 0, StoreRig.MINUTE);
+        rig.loop.runUntil(() -> rig.store().status().compaction().segments() > 0, StoreFixture.MINUTE);
         rig.loop.runFor(3000);
-        assertThat(rig.apply("k1", StoreRig.live(10_000, "x"))).isEqualTo(new Reply.Written());
+        assertThat(rig.apply("k1", StoreFixture.live(10_000, "x"))).isEqualTo(new Reply.Written());
         assertThat(rig.fatal).isEmpty();
     }
 
@@ -77,8 +77,8 @@ class StoreCompactionTest {
     @DisplayName("compaction of a log with next to nothing in it ends, and writes next to nothing")
     void compactionEndsHoweverLittleIsLive(int deleted) {
         for (int i = 0; i < deleted; i++) {
-            rig.apply("k" + i, StoreRig.live(1, "a value of some length"));
-            rig.apply("k" + i, StoreRig.tombstone(2));
+            rig.apply("k" + i, StoreFixture.live(1, "a value of some length"));
+            rig.apply("k" + i, StoreFixture.tombstone(2));
         }
         long before = rig.disk.operations();
         assertThat(rig.compact()).isNotEmpty();
@@ -94,9 +94,9 @@ class StoreCompactionTest {
         rig.disk.setCapacityBytes(20 << 10);
         Reply last = new Reply.Written();
         for (int i = 0; i < 5_000 && last instanceof Reply.Written; i++) {
-            last = rig.apply("k", StoreRig.live(i, "a value of some length"));
+            last = rig.apply("k", StoreFixture.live(i, "a value of some length"));
         }
-        rig.apply("k", StoreRig.tombstone(10_000));
+        rig.apply("k", StoreFixture.tombstone(10_000));
         rig.loop.runFor(10_000);
         long before = rig.store().status().compaction().segments();
         rig.loop.runFor(60_000);

@@ -1,9 +1,9 @@
 package dev.minidynamo.store.storage;
 
-import static dev.minidynamo.store.storage.StoreRig.key;
-import static dev.minidynamo.store.storage.StoreRig.live;
-import static dev.minidynamo.store.storage.StoreRig.tombstone;
-import static dev.minidynamo.store.storage.StoreRig.version;
+import static dev.minidynamo.store.storage.StoreFixture.key;
+import static dev.minidynamo.store.storage.StoreFixture.live;
+import static dev.minidynamo.store.storage.StoreFixture.tombstone;
+import static dev.minidynamo.store.storage.StoreFixture.version;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,7 +11,7 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.teaching.simulator.SimDisk;
-import dev.minidynamo.store.storage.StoreOptions.Upkeep;
+import dev.minidynamo.store.storage.StoreOptions.Maintenance;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,7 @@ import java.util.List;
 /** P9, P11: what a store does about records it cannot read, and about a disk without space. */
 class StoreDamageTest {
 
-    private final StoreRig rig = new StoreRig(1).open();
+    private final StoreFixture rig = new StoreFixture(1).open();
 
     private static int leafOf(String key) {
         return KeyIndex.leafOf(key(key).token());
@@ -175,7 +175,7 @@ class StoreDamageTest {
         rig.options =
                 rig.options
                         .withLog(rig.options.log().withSegments(2048, 512))
-                        .withUpkeep(new Upkeep(16 << 10, Long.MAX_VALUE, 8192, 5));
+                        .withUpkeep(new Maintenance(16 << 10, Long.MAX_VALUE, 8192, 5));
         rig.open();
         double most = 0;
         for (long round = 0; round < 100; round++) {
@@ -205,10 +205,10 @@ class StoreDamageTest {
         List<Reply> olderDelete = new ArrayList<>();
         rig.store().apply(key("k"), tombstone(10), delete::add);
         rig.store().apply(key("k"), live(11, "x".repeat(3000)), put::add);
-        rig.loop.runUntil(() -> !put.isEmpty(), StoreRig.MINUTE);
+        rig.loop.runUntil(() -> !put.isEmpty(), StoreFixture.MINUTE);
         assertThat(put.getFirst()).matches(r -> r.isRefusal(Reason.DISK_FULL));
         rig.store().apply(key("k"), tombstone(5), olderDelete::add);
-        rig.loop.runUntil(() -> !delete.isEmpty() && !olderDelete.isEmpty(), StoreRig.MINUTE);
+        rig.loop.runUntil(() -> !delete.isEmpty() && !olderDelete.isEmpty(), StoreFixture.MINUTE);
         assertThat(rig.store().version(key("k"))).isEqualTo(version(10));
         rig.disk.setCapacityBytes(Long.MAX_VALUE);
         rig.loop.runFor(5000);

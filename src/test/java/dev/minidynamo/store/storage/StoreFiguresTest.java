@@ -7,8 +7,8 @@ import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.store.storage.StoreOptions.Upkeep;
-import dev.minidynamo.store.storage.wal.LogMark;
+import dev.minidynamo.store.storage.StoreOptions.Maintenance;
+import dev.minidynamo.store.storage.wal.LogPosition;
 import dev.minidynamo.store.storage.wal.LogOptions;
 import dev.minidynamo.store.storage.wal.SyncMode;
 
@@ -39,10 +39,10 @@ class StoreFiguresTest {
     }
 
     private static StoreOptions options(SyncMode sync) {
-        StoreOptions defaults = StoreOptions.defaults("figures", RealRig.NODE);
+        StoreOptions defaults = StoreOptions.defaults("figures", RealStoreFixture.NODE);
         LogOptions log = defaults.log().withSync(sync);
         return defaults.withLog(log)
-                .withUpkeep(new Upkeep(1L << 40, Long.MAX_VALUE, 1L << 40, 5000));
+                .withUpkeep(new Maintenance(1L << 40, Long.MAX_VALUE, 1L << 40, 5000));
     }
 
     @Test
@@ -53,9 +53,9 @@ class StoreFiguresTest {
         KeyIndex index = new KeyIndex();
         long start = System.nanoTime();
         for (int i = 0; i < keys; i++) {
-            KeyCell cell = RealRig.cell(i, NOW + i);
+            KeyCell cell = RealStoreFixture.cell(i, NOW + i);
             CellRecord record = CellRecord.of(cell.key(), cell.cell());
-            long position = LogMark.position(1 + i / 200_000, i % 200_000 * 149L);
+            long position = LogPosition.position(1 + i / 200_000, i % 200_000 * 149L);
             index.put(record, position, 149);
         }
         double nanos = (double) (System.nanoTime() - start) / keys;
@@ -75,7 +75,7 @@ class StoreFiguresTest {
         long found = 0;
         long start = System.nanoTime();
         for (int i = 0; i < count; i++) {
-            Key key = RealRig.key((int) (i * 2654435761L % keys));
+            Key key = RealStoreFixture.key((int) (i * 2654435761L % keys));
             found += index.find(key) != null ? 1 : 0;
         }
         assertThat(found).isEqualTo(count);
@@ -94,8 +94,8 @@ class StoreFiguresTest {
             "recovery of 1 million keys with and without a snapshot, and bytes of log per record")
     void recoveryOfAMillionKeys() throws IOException {
         StoreOptions options = options(new SyncMode.Os());
-        try (RealRig rig = rig(options)) {
-            rig.write(MILLION, 2000, i -> RealRig.cell(i, NOW + ((long) i << 16)));
+        try (RealStoreFixture rig = rig(options)) {
+            rig.write(MILLION, 2000, i -> RealStoreFixture.cell(i, NOW + ((long) i << 16)));
             long bytes = rig.ask(WalStore::status).log().bytes();
             report(
                     "log: %.2f bytes a record of 24-byte key and 100-byte value",
@@ -105,7 +105,7 @@ class StoreFiguresTest {
         for (int round = 0; round < 3; round++) {
             recover(options, "from the log");
         }
-        try (RealRig rig = rig(options)) {
+        try (RealStoreFixture rig = rig(options)) {
             String sentence = rig.await(rig.store::snapshot);
             report(
                     "%s It took %d ms.",
@@ -119,7 +119,7 @@ class StoreFiguresTest {
     }
 
     private double recover(StoreOptions options, String how) throws IOException {
-        try (RealRig rig = rig(options)) {
+        try (RealStoreFixture rig = rig(options)) {
             StoreStatus status = rig.ask(WalStore::status);
             assertThat(status.keys()).isEqualTo(MILLION);
             double rate = MILLION * 1000.0 / status.start().millis();
@@ -143,12 +143,12 @@ class StoreFiguresTest {
         return nanos;
     }
 
-    private RealRig rig(StoreOptions options) throws IOException {
+    private RealStoreFixture rig(StoreOptions options) throws IOException {
         return rig(options, "data");
     }
 
-    private RealRig rig(StoreOptions options, String name) throws IOException {
-        return new RealRig(
+    private RealStoreFixture rig(StoreOptions options, String name) throws IOException {
+        return new RealStoreFixture(
                 directory.resolve(name),
                 options,
                 sentence -> {
@@ -162,11 +162,11 @@ class StoreFiguresTest {
         for (long grow : new long[] {0, 4 << 20}) {
             StoreOptions always = options(SyncMode.ALWAYS);
             StoreOptions options = always.withLog(always.log().withSegments(32 << 20, grow));
-            try (RealRig rig = rig(options, "grow" + grow)) {
+            try (RealStoreFixture rig = rig(options, "grow" + grow)) {
                 int count = 200_000;
-                rig.write(count, 64, i -> RealRig.cell(i % 100_000, NOW + i));
+                rig.write(count, 64, i -> RealStoreFixture.cell(i % 100_000, NOW + i));
                 long syncs = rig.ask(WalStore::status).log().syncs();
-                long nanos = rig.write(count, 64, i -> RealRig.cell(i % 100_000, NOW + count + i));
+                long nanos = rig.write(count, 64, i -> RealStoreFixture.cell(i % 100_000, NOW + count + i));
                 StoreStatus status = rig.ask(WalStore::status);
                 report(
                         "64 waiting, grown by %d: %.0f appends/s, %.3f syncs a record, sync p50"
@@ -184,13 +184,13 @@ class StoreFiguresTest {
     @Test
     @DisplayName("reads, and a page of a prefix scan, with 1 million keys")
     void readsAndScansOfAMillionKeys() throws IOException {
-        try (RealRig rig = rig(options(new SyncMode.Os()))) {
-            rig.write(MILLION, 2000, i -> RealRig.cell(i, NOW + ((long) i << 16)));
+        try (RealStoreFixture rig = rig(options(new SyncMode.Os()))) {
+            rig.write(MILLION, 2000, i -> RealStoreFixture.cell(i, NOW + ((long) i << 16)));
             for (int round = 0; round < 3; round++) {
                 long begin = System.nanoTime();
                 rig.await((Consumer<Reply.Page> done) ->
                         rig.store.scan(
-                                new Request.Scan(new byte[] {'u'}, RealRig.key(500_000), 100),
+                                new Request.Scan(new byte[] {'u'}, RealStoreFixture.key(500_000), 100),
                                 done));
                 report(
                         "scan of 1 million keys in steps: %.1f ms",
@@ -204,7 +204,7 @@ class StoreFiguresTest {
         int count = 200_000;
         long start = System.nanoTime();
         for (int i = 0; i < count; i++) {
-            Key key = RealRig.key((int) (i * 2654435761L % MILLION));
+            Key key = RealStoreFixture.key((int) (i * 2654435761L % MILLION));
             assertThat(store.read(key) instanceof Reply.Found).isTrue();
         }
         return (double) (System.nanoTime() - start) / count;

@@ -1,8 +1,8 @@
 package dev.minidynamo.store.storage;
 
-import static dev.minidynamo.store.storage.StoreRig.key;
-import static dev.minidynamo.store.storage.StoreRig.live;
-import static dev.minidynamo.store.storage.StoreRig.tombstone;
+import static dev.minidynamo.store.storage.StoreFixture.key;
+import static dev.minidynamo.store.storage.StoreFixture.live;
+import static dev.minidynamo.store.storage.StoreFixture.tombstone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,7 +10,7 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.teaching.simulator.SimRandom;
-import dev.minidynamo.store.storage.StoreOptions.Upkeep;
+import dev.minidynamo.store.storage.StoreOptions.Maintenance;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -46,18 +46,18 @@ class StoreFuzzTest {
             acknowledged.merge(key, counter, Math::max);
         }
 
-        void assertHonest(StoreRig rig, String what) {
+        void assertHonest(StoreFixture rig, String what) {
             for (int i = 0; i < KEYS; i++) {
                 assertHonest(rig, "k" + i, what);
             }
         }
 
-        private void assertHonest(StoreRig rig, String key, String what) {
+        private void assertHonest(StoreFixture rig, String key, String what) {
             Reply result = rig.store().read(key(key));
             long least = acknowledged.getOrDefault(key, -1L);
             long most = attempted.getOrDefault(key, -1L);
             if (result instanceof Reply.Found(Cell found)) {
-                long counter = found.version().timestamp() - StoreRig.version(0).timestamp();
+                long counter = found.version().timestamp() - StoreFixture.version(0).timestamp();
                 assertThat(counter).as("%s: %s", what, key).isBetween(least, most);
                 assertThat(counter).as("%s: reaped %s", what, key).isNotEqualTo(gone.get(key));
                 assertThat(found).as("%s: %s", what, key).isEqualTo(cell(counter));
@@ -73,19 +73,19 @@ class StoreFuzzTest {
         return counter % 3 == 2 ? tombstone(counter) : live(counter, "value " + counter);
     }
 
-    private static StoreRig rig(long seed) {
-        StoreRig rig = new StoreRig(seed);
+    private static StoreFixture rig(long seed) {
+        StoreFixture rig = new StoreFixture(seed);
         rig.options =
                 rig.options
                         .withLog(rig.options.log().withSegments(1024, 256).withReserve(0))
-                        .withUpkeep(new Upkeep(1 << 30, Long.MAX_VALUE, 1 << 30, 1000));
+                        .withUpkeep(new Maintenance(1 << 30, Long.MAX_VALUE, 1 << 30, 1000));
         return rig;
     }
 
     /**
      * Writes, deletes, reaps, snapshots, compacts and persists the clock, until the end or death.
      */
-    private static long workload(StoreRig rig, Model model, int rounds) {
+    private static long workload(StoreFixture rig, Model model, int rounds) {
         rig.open();
         SimRandom random = new SimRandom(5);
         for (long round = 0; round < rounds && !rig.life.ended(); round++) {
@@ -98,7 +98,7 @@ class StoreFuzzTest {
         return rig.disk.operations();
     }
 
-    private static void writeSome(StoreRig rig, Model model, SimRandom random, long round) {
+    private static void writeSome(StoreFixture rig, Model model, SimRandom random, long round) {
         List<Reply> results = new ArrayList<>();
         for (long i = 0; i < 5 && rig.store != null && !rig.life.ended(); i++) {
             String key = "k" + random.nextInt(KEYS);
@@ -113,10 +113,10 @@ class StoreFuzzTest {
                                 results.add(result);
                             });
         }
-        rig.loop.runUntil(() -> results.size() == 5 || rig.life.ended(), StoreRig.MINUTE);
+        rig.loop.runUntil(() -> results.size() == 5 || rig.life.ended(), StoreFixture.MINUTE);
     }
 
-    private static void act(StoreRig rig, Model model, int action) {
+    private static void act(StoreFixture rig, Model model, int action) {
         switch (action) {
             case 2 -> rig.snapshot();
             case 4 -> reap(rig, model);
@@ -126,11 +126,11 @@ class StoreFuzzTest {
         }
     }
 
-    private static void reap(StoreRig rig, Model model) {
+    private static void reap(StoreFixture rig, Model model) {
         for (int i = 0; i < KEYS; i++) {
-            StoredMeta meta = rig.store().meta(key("k" + i));
+            IndexEntry meta = rig.store().meta(key("k" + i));
             if (meta != null && meta.tombstone()) {
-                long counter = meta.version().timestamp() - StoreRig.version(0).timestamp();
+                long counter = meta.version().timestamp() - StoreFixture.version(0).timestamp();
                 model.reaped.put("k" + i, counter);
                 if (rig.giveUp("k" + i, meta.version())) {
                     model.gone.put("k" + i, counter);
@@ -145,7 +145,7 @@ class StoreFuzzTest {
     void aCrashAtAnyDiskOperationIsSurvived() {
         long operations = workload(rig(0), new Model(), 30);
         for (long crash = 0; crash < operations; crash++) {
-            StoreRig rig = rig(crash);
+            StoreFixture rig = rig(crash);
             Model model = new Model();
             rig.disk.crashAtOperation(crash);
             workload(rig, model, 30);
@@ -171,7 +171,7 @@ class StoreFuzzTest {
     @DisplayName(
             "P11: no flipped bit of any file of a node is silently wrong or keeps it from starting")
     void noFlippedBitIsSilentlyWrong() {
-        StoreRig original = rig(3);
+        StoreFixture original = rig(3);
         Model model = new Model();
         workload(original, model, 7);
         original.killProcess();
@@ -180,7 +180,7 @@ class StoreFuzzTest {
             for (long bit = path.hashCode() & 1; bit < bits; bit += bits > 4000 ? 3 : 1) {
                 SimDisk disk = SimDisk.copyOf(original.disk, new SimRandom(bit));
                 disk.file(path).flipBit(bit);
-                StoreRig rig = new StoreRig(disk, bit);
+                StoreFixture rig = new StoreFixture(disk, bit);
                 rig.options = original.options;
                 rig.open();
                 assertThat(rig.refused).as("bit %d of %s", bit, path).isNull();
@@ -194,7 +194,7 @@ class StoreFuzzTest {
     @Test
     @DisplayName("P11: any file of a node may be missing or empty")
     void anyFileMayBeMissingOrEmpty() {
-        StoreRig original = rig(4);
+        StoreFixture original = rig(4);
         Model model = new Model();
         workload(original, model, 7);
         original.store().persistClock(1, 1, () -> {});
@@ -206,7 +206,7 @@ class StoreFuzzTest {
             SimDisk missing = SimDisk.copyOf(original.disk, new SimRandom(1));
             missing.remove(path);
             for (SimDisk disk : List.of(empty, missing)) {
-                StoreRig rig = new StoreRig(disk, 1);
+                StoreFixture rig = new StoreFixture(disk, 1);
                 rig.options = original.options;
                 rig.open();
                 assertThat(rig.refused).as(path).isNull();
@@ -220,7 +220,7 @@ class StoreFuzzTest {
             "P7, P11: in a long life with many deaths nothing acknowledged is lost or comes back")
     void aLongLifeWithManyDeaths() {
         for (long seed = 0; seed < 12; seed++) {
-            StoreRig rig = rig(seed);
+            StoreFixture rig = rig(seed);
             SimRandom random = new SimRandom(seed);
             Model model = new Model();
             rig.open();

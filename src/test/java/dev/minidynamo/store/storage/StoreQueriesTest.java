@@ -1,9 +1,9 @@
 package dev.minidynamo.store.storage;
 
-import static dev.minidynamo.store.storage.StoreRig.key;
-import static dev.minidynamo.store.storage.StoreRig.live;
-import static dev.minidynamo.store.storage.StoreRig.tombstone;
-import static dev.minidynamo.store.storage.StoreRig.version;
+import static dev.minidynamo.store.storage.StoreFixture.key;
+import static dev.minidynamo.store.storage.StoreFixture.live;
+import static dev.minidynamo.store.storage.StoreFixture.tombstone;
+import static dev.minidynamo.store.storage.StoreFixture.version;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,12 +27,12 @@ class StoreQueriesTest {
 
     private static final byte[] K = {'k'};
 
-    private final StoreRig rig = new StoreRig(1).open();
+    private final StoreFixture rig = new StoreFixture(1).open();
 
     private Reply.Page scan(Key after, int limit) {
         List<Reply.Page> pages = new ArrayList<>();
         rig.store().scan(new Request.Scan(K, after, limit), pages::add);
-        rig.loop.runUntil(() -> !pages.isEmpty(), StoreRig.MINUTE);
+        rig.loop.runUntil(() -> !pages.isEmpty(), StoreFixture.MINUTE);
         return pages.getFirst();
     }
 
@@ -89,7 +89,7 @@ class StoreQueriesTest {
         rig.apply("k3", tombstone(5000));
         rig.giveUp("k3", version(5000));
         for (int leaf = 0; leaf < KeyIndex.LEAVES; leaf++) {
-            long sum = rig.store().leaf(leaf).stream().mapToLong(EntryRef::hash).sum();
+            long sum = rig.store().leaf(leaf).stream().mapToLong(EntryDigest::hash).sum();
             assertThat(sums.getOrDefault(leaf, 0L)).isEqualTo(sum);
         }
     }
@@ -97,7 +97,7 @@ class StoreQueriesTest {
     @Test
     @DisplayName("an expired value counts as dead from its expiry, with the same hash")
     void anExpiredValueKeepsItsHashAndCountsAsDead() {
-        long expiry = StoreRig.START_MILLIS + 5000;
+        long expiry = StoreFixture.START_MILLIS + 5000;
         Cell cell = new Cell.Live(version(1), new byte[1], Cell.DEFAULT_CONTENT_TYPE, expiry);
         rig.apply("a", cell);
         long before = rig.store().leaf(leafOf("a")).getFirst().hash();
@@ -108,7 +108,7 @@ class StoreQueriesTest {
             page = rig.store().tombstones(expiry + 1, leaf, 10);
         }
         assertThat(page.entries().getFirst())
-                .isEqualTo(new StoredMeta(key("a"), version(1), 1, expiry, false, false));
+                .isEqualTo(new IndexEntry(key("a"), version(1), 1, expiry, false, false));
         assertThat(rig.store().leaf(leafOf("a")).getFirst().hash()).isEqualTo(before);
         assertThat(before).isEqualTo(CellRecord.of(key("a"), cell).hash());
     }
@@ -120,11 +120,11 @@ class StoreQueriesTest {
     @Test
     void anExpiredValueIsNoLongerCountedAsAlive() {
         rig.fill(3, 1);
-        long inAMinute = StoreRig.START_MILLIS + rig.loop.nowMillis() + StoreRig.MINUTE;
+        long inAMinute = StoreFixture.START_MILLIS + rig.loop.nowMillis() + StoreFixture.MINUTE;
         rig.apply(
                 "k1", new Cell.Live(version(9), new byte[1], Cell.DEFAULT_CONTENT_TYPE, inAMinute));
         assertThat(rig.store().liveKeys()).isEqualTo(3);
-        rig.loop.runFor(2 * StoreRig.MINUTE);
+        rig.loop.runFor(2 * StoreFixture.MINUTE);
         assertThat(rig.store().liveKeys()).isEqualTo(2);
         rig.apply("k1", live(10, "x"));
         assertThat(rig.store().liveKeys()).isEqualTo(3);

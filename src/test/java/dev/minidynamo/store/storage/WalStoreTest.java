@@ -1,9 +1,9 @@
 package dev.minidynamo.store.storage;
 
-import static dev.minidynamo.store.storage.StoreRig.key;
-import static dev.minidynamo.store.storage.StoreRig.live;
-import static dev.minidynamo.store.storage.StoreRig.tombstone;
-import static dev.minidynamo.store.storage.StoreRig.version;
+import static dev.minidynamo.store.storage.StoreFixture.key;
+import static dev.minidynamo.store.storage.StoreFixture.live;
+import static dev.minidynamo.store.storage.StoreFixture.tombstone;
+import static dev.minidynamo.store.storage.StoreFixture.version;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,7 +25,7 @@ import java.util.List;
 /** Which cells a store keeps, through power losses, snapshots and compaction. */
 class WalStoreTest {
 
-    private final StoreRig rig = new StoreRig(1).open();
+    private final StoreFixture rig = new StoreFixture(1).open();
 
     @Test
     @DisplayName("P1: an applied cell is there after a power loss, with all its parts")
@@ -70,7 +70,7 @@ class WalStoreTest {
         rig.store().apply(key("a"), live(6, "six"), results::add);
         assertThat(results).isEmpty();
         assertThat(rig.read("a")).isEqualTo("missing");
-        rig.loop.runUntil(() -> results.size() == 4, StoreRig.MINUTE);
+        rig.loop.runUntil(() -> results.size() == 4, StoreFixture.MINUTE);
         assertThat(results)
                 .containsExactly(
                         new Reply.Written(),
@@ -200,7 +200,7 @@ class WalStoreTest {
     @DisplayName("P1: with interval(T) too, compaction deletes nothing before its copy is synced")
     void compactionSyncsItsCopiesWhateverTheSyncMode() {
         for (long seed = 1; seed <= 20; seed++) {
-            StoreRig own = new StoreRig(seed);
+            StoreFixture own = new StoreFixture(seed);
             own.options =
                     own.options.withLog(own.options.log().withSync(new SyncMode.Interval(1000)));
             own.open();
@@ -218,7 +218,7 @@ class WalStoreTest {
     /** What is refused leaves what it came after on its way, however many are refused at once. */
     @Test
     void anOlderCellDoesNotPassOneThatWaitsAfterNewerOnesWereRefused() {
-        StoreRig rig = new StoreRig(6);
+        StoreFixture rig = new StoreFixture(6);
         rig.options = rig.options.withLog(rig.options.log().withMaxQueueBytes(200));
         WalStore store = rig.open().store();
         rig.disk.setSyncMillis(1_000);

@@ -2,7 +2,7 @@ package dev.minidynamo.store.storage;
 
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
-import dev.minidynamo.store.storage.StoreOptions.Upkeep;
+import dev.minidynamo.store.storage.StoreOptions.Maintenance;
 import dev.minidynamo.store.storage.wal.LogOptions;
 
 import java.io.BufferedOutputStream;
@@ -29,26 +29,26 @@ final class WriterProcess {
 
     /** Small segments, and a snapshot and a compaction every moment. */
     static StoreOptions options() {
-        return StoreOptions.defaults("killed", RealRig.NODE)
+        return StoreOptions.defaults("killed", RealStoreFixture.NODE)
                 .withLog(
                         LogOptions.defaults("kv", 1)
                                 .withSegments(256 << 10, 64 << 10)
                                 .withReserve(256 << 10))
-                .withUpkeep(new Upkeep(400 << 10, Long.MAX_VALUE, 300 << 10, 20));
+                .withUpkeep(new Maintenance(400 << 10, Long.MAX_VALUE, 300 << 10, 20));
     }
 
     /** The cell of a write. */
     static KeyCell cell(int number) {
-        KeyCell cell = RealRig.cell(number, START + number);
-        return new KeyCell(RealRig.key(number % KEYS), cell.cell());
+        KeyCell cell = RealStoreFixture.cell(number, START + number);
+        return new KeyCell(RealStoreFixture.key(number % KEYS), cell.cell());
     }
 
     public static void main(String[] args) throws IOException {
         PrintStream out =
                 new PrintStream(
                         new BufferedOutputStream(System.out), true, StandardCharsets.US_ASCII);
-        RealRig rig =
-                new RealRig(
+        RealStoreFixture rig =
+                new RealStoreFixture(
                         Path.of(args[0]),
                         options(),
                         sentence -> {

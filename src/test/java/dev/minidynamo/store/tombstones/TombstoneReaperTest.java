@@ -17,7 +17,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import dev.minidynamo.store.antientropy.ReplicaNet;
+import dev.minidynamo.store.antientropy.ReplicaClusterFixture;
 import dev.minidynamo.store.antientropy.ReplicaNode;
 import dev.minidynamo.store.merkle.AntiEntropyOptions;
 
@@ -28,13 +28,13 @@ class TombstoneReaperTest {
     private static final Key KEY = Key.utf8("key");
     private static final long PASSES = 200_000;
 
-    private final ReplicaNet net = new ReplicaNet(1, 5, 3, 2);
+    private final ReplicaClusterFixture net = new ReplicaClusterFixture(1, 5, 3, 2);
     private Cell tombstone;
 
     @BeforeEach
     void start() {
         net.startFresh();
-        tombstone = net.tombstone(11 * ReplicaNet.DAY);
+        tombstone = net.tombstone(11 * ReplicaClusterFixture.DAY);
     }
 
     private void putOnOwners(Cell cell) {
@@ -71,17 +71,17 @@ class TombstoneReaperTest {
 
     @Test
     void anExpiredValueLeavesWhenItHasBeenDeadForTheGrace() {
-        long expired = net.now() - 11 * ReplicaNet.DAY;
+        long expired = net.now() - 11 * ReplicaClusterFixture.DAY;
         putOnOwners(
                 new Cell.Live(
-                        net.version(12 * ReplicaNet.DAY), new byte[9], "text/plain", expired));
+                        net.version(12 * ReplicaClusterFixture.DAY), new byte[9], "text/plain", expired));
         net.loop.runFor(PASSES);
         assertThat(isGone()).isTrue();
     }
 
     @Test
     void aYoungTombstoneStaysAndSaysUntilWhen() {
-        putOnOwners(net.tombstone(9 * ReplicaNet.DAY));
+        putOnOwners(net.tombstone(9 * ReplicaClusterFixture.DAY));
         net.loop.runFor(PASSES);
         assertThat(owner(0).size()).isEqualTo(1);
         assertThat(because()).startsWith("too young until 2026-");
@@ -102,7 +102,7 @@ class TombstoneReaperTest {
 
     @Test
     void nothingIsReapedWhileAnOlderHintMayStillBeDelivered() {
-        nonOwner().olderHints.put(KEY, net.version(12 * ReplicaNet.DAY));
+        nonOwner().olderHints.put(KEY, net.version(12 * ReplicaClusterFixture.DAY));
         putOnOwners(tombstone);
         net.loop.runFor(PASSES);
         assertThat(owner(0).size()).isEqualTo(1);
@@ -117,7 +117,7 @@ class TombstoneReaperTest {
         net.nodes.values().forEach(node -> node.antiEntropy.setEnabled(false));
         owner(0).put("key", tombstone);
         owner(1).put("key", tombstone);
-        owner(2).put("key", net.live(12 * ReplicaNet.DAY, 5));
+        owner(2).put("key", net.live(12 * ReplicaClusterFixture.DAY, 5));
         net.loop.runFor(PASSES);
         assertThat(owner(0).size()).isEqualTo(1);
         assertThat(because()).contains("node " + owner(2).id + " has not confirmed");
@@ -129,7 +129,7 @@ class TombstoneReaperTest {
     @Test
     void aNonOwnerWithAnOlderCopyHoldsItBackUntilTheCopyHasLeft() {
         putOnOwners(tombstone);
-        nonOwner().put("key", net.live(12 * ReplicaNet.DAY, 5));
+        nonOwner().put("key", net.live(12 * ReplicaClusterFixture.DAY, 5));
         net.loop.runFor(PASSES);
         assertThat(isGone()).isTrue();
     }
@@ -152,7 +152,7 @@ class TombstoneReaperTest {
     void thousandsOfTombstonesLeaveInOnePass() {
         for (int i = 0; i < 2_000; i++) {
             String key = "key-" + i;
-            Cell cell = net.tombstone(11 * ReplicaNet.DAY);
+            Cell cell = net.tombstone(11 * ReplicaClusterFixture.DAY);
             net.ring
                     .preferenceList(Key.utf8(key))
                     .primaries()

@@ -66,12 +66,12 @@ class CellMergeTest {
     void versionsAloneDecideAsTheWholeCellsDo() {
         for (Cell a : CELLS) {
             for (Cell b : CELLS) {
-                int order = Winner.compare(a.version(), b.version());
+                int order = LastWriteWinsRule.compare(a.version(), b.version());
                 if (order != 0) {
-                    assertThat(Winner.of(a, b)).isEqualTo(order > 0 ? a : b);
+                    assertThat(LastWriteWinsRule.of(a, b)).isEqualTo(order > 0 ? a : b);
                 }
-                if (!a.equals(b) && Winner.of(a, b).equals(a)) {
-                    assertThat(Winner.mayReplace(a.version().timestamp(), b.version().timestamp()))
+                if (!a.equals(b) && LastWriteWinsRule.of(a, b).equals(a)) {
+                    assertThat(LastWriteWinsRule.mayReplace(a.version().timestamp(), b.version().timestamp()))
                             .isTrue();
                 }
             }

@@ -1,7 +1,7 @@
 package dev.minidynamo.system.chaos;
 
 import dev.minidynamo.system.support.RealCluster;
-import dev.minidynamo.teaching.simulator.OneCopy;
+import dev.minidynamo.teaching.simulator.LinearizabilityChecker;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *   <li>I2: every value read was written to that key, and every tombstone was asked for: it is that
  *       of an acknowledged delete of the key, or there is a delete of it by the same coordinator of
  *       whose version no client was told.
- *   <li>I6: {@link OneCopy}.
+ *   <li>I6: {@link LinearizabilityChecker}.
  *   <li>I8: the same version of a key always has the same value.
  *   <li>I9: what a rejected write wrote is never read.
  *   <li>I1, I3: in the end every node reads the same, and nothing below what was acknowledged.
@@ -32,7 +32,7 @@ public final class ChaosHistory {
 
     private final Map<String, Register> registers = new TreeMap<>();
     private final List<String> violations = new ArrayList<>();
-    private final OneCopy oneCopy = new OneCopy();
+    private final LinearizabilityChecker oneCopy = new LinearizabilityChecker();
     private long moment;
     private int nextValue;
     private int acknowledged;
@@ -85,7 +85,7 @@ public final class ChaosHistory {
     }
 
     /** A put, a delete, or a read. */
-    static class Request implements OneCopy.Timed {
+    static class Request implements LinearizabilityChecker.Timed {
 
         final String key;
         final boolean strict;

@@ -19,7 +19,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
-import dev.minidynamo.system.support.Clients;
+import dev.minidynamo.system.support.ParallelClients;
 import dev.minidynamo.system.support.KeysWrittenOnce;
 import dev.minidynamo.system.support.RealCluster;
 
@@ -99,7 +99,7 @@ class ClusterIT {
         KeysWrittenOnce keys = new KeysWrittenOnce(cluster);
         Set<String> failedThroughSurvivors = new ConcurrentSkipListSet<>();
         AtomicInteger next = new AtomicInteger();
-        Clients.inParallel(
+        ParallelClients.inParallel(
                 CONNECTIONS,
                 () -> {
                     for (int i = next.getAndIncrement(); i < KEYS; i = next.getAndIncrement()) {

@@ -46,7 +46,7 @@ class ContractIT {
     private static final List<String> METHODS = List.of("put", "get", "head", "delete");
 
     private static RealCluster cluster;
-    private static Description description;
+    private static OpenApiDocument description;
 
     private final Random random = new Random(SEED);
     private String lastVersion = "\"1-n1-2\"";
@@ -59,7 +59,7 @@ class ContractIT {
                 Files.newBufferedReader(Path.of("src/main/resources/api/openapi.yaml"))) {
             Map<String, Object> root =
                     new Yaml(new SafeConstructor(new LoaderOptions())).load(text);
-            description = new Description(root);
+            description = new OpenApiDocument(root);
         }
     }
 

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
-import dev.minidynamo.system.support.Clients;
+import dev.minidynamo.system.support.ParallelClients;
 import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.RealCluster;
 
@@ -41,7 +41,7 @@ class HeapIT {
         try (RealCluster cluster = RealCluster.of(1).jvmFlags("-Xmx64m").start()) {
             Queue<Integer> acknowledged = new ConcurrentLinkedQueue<>();
             AtomicInteger next = new AtomicInteger();
-            Clients.inParallel(
+            ParallelClients.inParallel(
                     CLIENTS,
                     () -> {
                         int i = next.getAndIncrement();
@@ -128,7 +128,7 @@ class HeapIT {
 
     private static void assertHolds(RealCluster cluster, Queue<Integer> acknowledged)
             throws InterruptedException {
-        Clients.inParallel(
+        ParallelClients.inParallel(
                 CLIENTS,
                 () -> {
                     for (Integer i = acknowledged.poll(); i != null; i = acknowledged.poll()) {
@@ -146,7 +146,7 @@ class HeapIT {
         Queue<Integer> acknowledged = new ConcurrentLinkedQueue<>();
         AtomicInteger next = new AtomicInteger();
         String large = "v".repeat(7 << 20);
-        Clients.inParallel(
+        ParallelClients.inParallel(
                 CLIENTS,
                 () -> {
                     int unanswered = 0;

@@ -2,10 +2,10 @@ package dev.minidynamo.system.dashboard;
 
 import static dev.minidynamo.system.support.Chromium.seen;
 import static dev.minidynamo.system.support.Chromium.violations;
-import static dev.minidynamo.system.dashboard.DashboardCluster.chromium;
-import static dev.minidynamo.system.dashboard.DashboardCluster.cluster;
-import static dev.minidynamo.system.dashboard.DashboardCluster.live;
-import static dev.minidynamo.system.dashboard.DashboardCluster.state;
+import static dev.minidynamo.system.dashboard.DashboardFixture.chromium;
+import static dev.minidynamo.system.dashboard.DashboardFixture.cluster;
+import static dev.minidynamo.system.dashboard.DashboardFixture.live;
+import static dev.minidynamo.system.dashboard.DashboardFixture.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -200,6 +200,6 @@ abstract class DashboardAccess {
         assertThat(metrics).contains("\napplication_ready_time_seconds ");
         assertThat(Pattern.compile("dev\\.minidynamo[\\w.]*").matcher(metrics).results())
                 .extracting(MatchResult::group)
-                .allMatch("dev.minidynamo.dashboard.cluster.ClusterWatch"::equals);
+                .allMatch("dev.minidynamo.dashboard.cluster.ClusterPoller"::equals);
     }
 }

@@ -21,7 +21,7 @@ import dev.minidynamo.system.support.RealProcess;
 
 /** The dashboard below a path: that of a proxy, or one of its own. */
 @Tag("thorough")
-class DashboardBelowAPathIT extends DashboardCluster {
+class DashboardBelowAPathIT extends DashboardFixture {
 
     private static PathProxy proxy;
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.TestClassOrder;
 
 /** The dashboard in a real browser. Its groups of tests share one cluster of real nodes. */
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
-class DashboardIT extends DashboardCluster {
+class DashboardIT extends DashboardFixture {
 
     /** Runs first, because it begins with an empty cluster. */
     @Nested
@@ -21,5 +21,5 @@ class DashboardIT extends DashboardCluster {
     class Access extends DashboardAccess {}
 
     @Nested
-    class Newcomers extends FirstSteps {}
+    class Newcomers extends DashboardFirstSteps {}
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** The ring grows and shrinks under the eyes of somebody who has the page open. */
 @Tag("thorough")
-class DashboardRingIT extends DashboardCluster {
+class DashboardRingIT extends DashboardFixture {
 
     private static final int KEYS = 100;
 

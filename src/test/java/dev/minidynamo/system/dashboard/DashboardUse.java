@@ -1,10 +1,10 @@
 package dev.minidynamo.system.dashboard;
 
 import static dev.minidynamo.system.support.Chromium.seen;
-import static dev.minidynamo.system.dashboard.DashboardCluster.cluster;
-import static dev.minidynamo.system.dashboard.DashboardCluster.live;
-import static dev.minidynamo.system.dashboard.DashboardCluster.post;
-import static dev.minidynamo.system.dashboard.DashboardCluster.state;
+import static dev.minidynamo.system.dashboard.DashboardFixture.cluster;
+import static dev.minidynamo.system.dashboard.DashboardFixture.live;
+import static dev.minidynamo.system.dashboard.DashboardFixture.post;
+import static dev.minidynamo.system.dashboard.DashboardFixture.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -22,10 +22,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import dev.minidynamo.system.support.Replays;
+import dev.minidynamo.system.support.ReplayReader;
 
 /** "What happened?": the replay of real nodes, after a node was killed during a write. */
-class ReplayIT extends DashboardCluster {
+class ReplayIT extends DashboardFixture {
 
     private static final Pattern KILLED = Pattern.compile("n2 is killed\\.");
     private static final Pattern KEPT =
@@ -48,7 +48,7 @@ class ReplayIT extends DashboardCluster {
     }
 
     private static List<String> steps(String query) {
-        return Replays.steps(cluster, query);
+        return ReplayReader.steps(cluster, query);
     }
 
     @Test
@@ -204,9 +204,9 @@ class ReplayIT extends DashboardCluster {
     void thirtyViewersCanEachSaveAndContinueTheirReplay() {
         String url = cluster.dashboardUrl();
         List<String> numbers =
-                Stream.generate(() -> Replays.make(cluster, "?key=class")).limit(30).toList();
+                Stream.generate(() -> ReplayReader.make(cluster, "?key=class")).limit(30).toList();
         for (String number : numbers) {
-            assertThat(Replays.make(cluster, "?again=" + number)).isNotEqualTo(number);
+            assertThat(ReplayReader.make(cluster, "?again=" + number)).isNotEqualTo(number);
             assertThat(cluster.send("GET", url + "/simulate/replay?replay=" + number, null).body())
                     .contains("mini-dynamo-replay-1");
         }

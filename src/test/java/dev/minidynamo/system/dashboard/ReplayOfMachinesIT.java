@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.RealCluster;
 import dev.minidynamo.system.support.RealProcess;
-import dev.minidynamo.system.support.Replays;
+import dev.minidynamo.system.support.ReplayReader;
 
 /**
  * Replays of five nodes as they run on several machines: their clocks differ, and the dashboard has
@@ -105,7 +105,7 @@ class ReplayOfMachinesIT {
     }
 
     private String replay(String key) {
-        return String.join("\n", Replays.steps(cluster, "?key=" + key + "&from=" + began));
+        return String.join("\n", ReplayReader.steps(cluster, "?key=" + key + "&from=" + began));
     }
 
     @Test

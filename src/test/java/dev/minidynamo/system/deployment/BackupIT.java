@@ -15,9 +15,9 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import dev.minidynamo.system.support.Clients;
+import dev.minidynamo.system.support.ParallelClients;
 import dev.minidynamo.system.support.KeysWrittenOnce;
-import dev.minidynamo.system.support.Manual;
+import dev.minidynamo.system.support.ManualCommands;
 import dev.minidynamo.system.support.RealCluster;
 
 /** A cluster is copied while clients write, and set back to the copies, as the manual says. */
@@ -41,7 +41,7 @@ class BackupIT {
                     CompletableFuture.runAsync(() -> write(meanwhile, () -> copied));
             cluster.await("clients write", () -> meanwhile.acknowledged() > 0);
             for (String node : cluster.ids()) {
-                Manual.type(cluster.folder(), Manual.block("sh backup").replace("n1", node));
+                ManualCommands.type(cluster.folder(), ManualCommands.block("sh backup").replace("n1", node));
             }
             copied = true;
             load.join();
@@ -61,7 +61,7 @@ class BackupIT {
 
     private void write(KeysWrittenOnce keys, BooleanSupplier over) {
         try {
-            Clients.inParallel(
+            ParallelClients.inParallel(
                     CLIENTS,
                     () -> {
                         while (!over.getAsBoolean()) {

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import dev.minidynamo.system.support.RealFolder;
 import dev.minidynamo.system.support.RealProcess;
-import dev.minidynamo.system.support.Requests;
+import dev.minidynamo.system.support.TestRequests;
 
 /** The buttons of the dashboard work while nobody reads what the program prints. */
 @Tag("thorough")
@@ -37,7 +37,7 @@ class FrozenTerminalIT {
                                 "--data-dir=" + folder.path())
                         .redirectErrorStream(true)
                         .start();
-        try (Requests requests = new Requests(null)) {
+        try (TestRequests requests = new TestRequests(null)) {
             readUntilItIsUp(program.inputReader());
             Path output = Path.of("/proc", String.valueOf(program.pid()), "fd/1");
             assumeTrue(Files.exists(output), "only Linux lets another process fill the pipe");

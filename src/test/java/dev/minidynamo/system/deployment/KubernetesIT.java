@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import dev.minidynamo.system.support.RealFolder;
 import dev.minidynamo.system.support.RealProcess;
-import dev.minidynamo.system.support.Requests;
+import dev.minidynamo.system.support.TestRequests;
 
 /**
  * The life of a cluster on Kubernetes, whose part this test plays. Processes get what {@code
@@ -41,16 +41,16 @@ class KubernetesIT {
     /** The address of each pod. On Linux, a machine has all addresses that begin with 127. */
     private final List<String> hosts = new ArrayList<>(Collections.nCopies(6, "127.0.0.1"));
 
-    private final List<Pod> nodes = new ArrayList<>();
-    private final Pod dashboard =
-            new Pod("dashboard", KubernetesFiles.pod("Deployment"), this::here, folder.path());
-    private final Requests requests = new Requests("the secret");
-    private final Requests probes = new Requests(null);
+    private final List<SimulatedPod> nodes = new ArrayList<>();
+    private final SimulatedPod dashboard =
+            new SimulatedPod("dashboard", KubernetesFiles.pod("Deployment"), this::here, folder.path());
+    private final TestRequests requests = new TestRequests("the secret");
+    private final TestRequests probes = new TestRequests(null);
 
     @AfterEach
     void end() throws Exception {
         dashboard.stop();
-        for (Pod node : nodes) {
+        for (SimulatedPod node : nodes) {
             node.stop();
         }
         requests.close();
@@ -78,14 +78,14 @@ class KubernetesIT {
         until("the dashboard shows them", () -> state().contains("5 of 5 nodes up"));
 
         assertThat(execute("nodes", "remove", "dynamo-4", "dynamo-3")).isZero();
-        for (Pod left : nodes.subList(3, 5)) {
+        for (SimulatedPod left : nodes.subList(3, 5)) {
             assertThat(left.exitStatus()).isZero();
             left.start(); // as Kubernetes does with whatever ends
         }
         scale(3);
         until("three nodes have everything", () -> isSettled(3));
 
-        Pod restarted = nodes.get(2);
+        SimulatedPod restarted = nodes.get(2);
         assertThat(restarted.stop()).isTrue();
         hosts.set(2, "127.0.0.2");
         folder.write("hosts", hosts());
@@ -109,7 +109,7 @@ class KubernetesIT {
             int pod = i;
             String data = folder.path() + "/data/dynamo-" + i;
             nodes.add(
-                    new Pod(
+                    new SimulatedPod(
                             "dynamo-" + i,
                             KubernetesFiles.pod("StatefulSet"),
                             text ->
@@ -119,7 +119,7 @@ class KubernetesIT {
                             folder.path()));
         }
         folder.write("hosts", hosts());
-        nodes.subList(before, nodes.size()).forEach(Pod::start);
+        nodes.subList(before, nodes.size()).forEach(SimulatedPod::start);
         for (int i = before; i < replicas; i++) {
             awaitReady(i);
         }

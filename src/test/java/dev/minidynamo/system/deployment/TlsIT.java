@@ -29,7 +29,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import dev.minidynamo.system.support.ClusterPlan;
-import dev.minidynamo.system.support.Manual;
+import dev.minidynamo.system.support.ManualCommands;
 import dev.minidynamo.system.support.RealFolder;
 import dev.minidynamo.system.support.RealProcess;
 
@@ -52,10 +52,10 @@ class TlsIT {
     static void start() throws Exception {
         folder = RealFolder.create();
         Path tls = folder.path().resolve("tls");
-        shell(Manual.block("sh tls"));
+        shell(ManualCommands.block("sh tls"));
         folder.write(
                 "application.yaml",
-                Manual.block("yaml tls").replace("file:tls", "file:" + tls.toAbsolutePath()));
+                ManualCommands.block("yaml tls").replace("file:tls", "file:" + tls.toAbsolutePath()));
         ports = RealFolder.freePorts(4);
         folder.write(
                 "nodes.json",
@@ -158,7 +158,7 @@ class TlsIT {
     void theCommandsOfAClientRun() throws Exception {
         assertThat(put("n1", "hello")).isEqualTo(204);
         shell(
-                Manual.block("sh tls-client")
+                ManualCommands.block("sh tls-client")
                         .replace("curl ", "curl -sS --fail ")
                         .replace("localhost:9001", "localhost:" + ports.getFirst())
                         .replace("target/mini-dynamo.jar", RealProcess.jar().toString()));
@@ -210,7 +210,7 @@ class TlsIT {
     }
 
     private static void shell(String script) throws Exception {
-        Manual.type(folder.path(), "export TLS_PASSWORD=" + PASSWORD + "\n" + script);
+        ManualCommands.type(folder.path(), "export TLS_PASSWORD=" + PASSWORD + "\n" + script);
     }
 
     /** A client that trusts the authority, with a certificate or without. */

@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
-import dev.minidynamo.system.support.Clients;
+import dev.minidynamo.system.support.ParallelClients;
 import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.KeysWrittenOnce;
 import dev.minidynamo.system.support.RealCluster;
@@ -226,7 +226,7 @@ class UpgradeIT {
     /** Writes until the end; only a node that is being replaced may fail to take a write. */
     private void write(KeysWrittenOnce keys, AtomicInteger next, Set<String> failed) {
         try {
-            Clients.inParallel(
+            ParallelClients.inParallel(
                     CLIENTS,
                     () -> {
                         while (!over) {

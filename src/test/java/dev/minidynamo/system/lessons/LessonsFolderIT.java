@@ -12,8 +12,8 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.SimpleFileServer;
 
 import dev.minidynamo.ExternalProgram;
-import dev.minidynamo.teaching.lessons.Lessons;
-import dev.minidynamo.teaching.TimeMachine;
+import dev.minidynamo.teaching.lessons.LessonCatalog;
+import dev.minidynamo.teaching.RecordingFactory;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -85,7 +85,7 @@ class LessonsFolderIT {
 
     private static List<String> lives() {
         List<String> lives = new ArrayList<>();
-        Lessons.ALL.forEach(lesson -> lives.add("lesson=" + lesson.name()));
+        LessonCatalog.ALL.forEach(lesson -> lives.add("lesson=" + lesson.name()));
         lives.add("lesson=clock&without=FIRST_ROUND");
         lives.add("lesson=own&do=0ms:put:n1:lunch:soup,1.5ms:kill:n3,9ms:join,5000ms:start:n3");
         for (int seed = 0; seed < SEEDS; seed++) {
@@ -191,7 +191,7 @@ class LessonsFolderIT {
         List<String> hashes = new ArrayList<>();
         for (String life : LIVES.subList(0, most)) {
             var query = UriComponentsBuilder.fromUriString("?" + life).build().getQueryParams();
-            byte[] json = JsonMapper.shared().writeValueAsBytes(TimeMachine.recording(query));
+            byte[] json = JsonMapper.shared().writeValueAsBytes(RecordingFactory.recording(query));
             hashes.add(life + " " + HexFormat.of().formatHex(digest.digest(json)));
         }
         return hashes;
@@ -201,7 +201,7 @@ class LessonsFolderIT {
     void thePageWorksWithoutAServerAndAsksNobodyElse() {
         try (Chromium chromium = new Chromium()) {
             Page page = chromium.open(url);
-            seen(page.locator(".lessons li")).hasCount(Lessons.ALL.size());
+            seen(page.locator(".lessons li")).hasCount(LessonCatalog.ALL.size());
             page.getByText("N, R and W").click();
             seen(page.locator("#count")).containsText("1 of ");
             assertThat(violations(page)).isEmpty();

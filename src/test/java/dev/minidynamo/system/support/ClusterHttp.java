@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 /** What tests ask of the nodes and the dashboard of a {@link RealCluster}, by their URLs. */
 final class ClusterHttp {
 
-    private final Requests requests;
+    private final TestRequests requests;
 
-    ClusterHttp(Requests requests) {
+    ClusterHttp(TestRequests requests) {
         this.requests = requests;
     }
 

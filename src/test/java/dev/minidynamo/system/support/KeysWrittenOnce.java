@@ -41,7 +41,7 @@ public final class KeysWrittenOnce {
         Set<String> wrong = new ConcurrentSkipListSet<>();
         Integer[] keys = acknowledged.toArray(Integer[]::new);
         AtomicInteger next = new AtomicInteger();
-        Clients.inParallel(
+        ParallelClients.inParallel(
                 CONNECTIONS,
                 () -> {
                     for (int k = next.getAndIncrement();

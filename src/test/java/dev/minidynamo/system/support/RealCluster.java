@@ -42,14 +42,14 @@ public final class RealCluster implements AutoCloseable {
     private final Map<String, Integer> ports = new ConcurrentSkipListMap<>();
     private final Map<String, RealProcess> processes = new ConcurrentSkipListMap<>();
     private final ClusterLauncher launcher;
-    private final Requests requests;
+    private final TestRequests requests;
     private final ClusterHttp http;
     private final int dashboardPort;
     private @Nullable RealProcess agent;
 
     private RealCluster(ClusterPlan plan) {
         this.plan = plan;
-        this.requests = new Requests(plan.environment.get("DYNAMO_SECRET"));
+        this.requests = new TestRequests(plan.environment.get("DYNAMO_SECRET"));
         this.http = new ClusterHttp(requests);
         this.folder = RealFolder.create();
         this.launcher = new ClusterLauncher(plan, folder.path());

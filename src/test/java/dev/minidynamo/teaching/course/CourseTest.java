@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.teaching.replay.Replay;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.lessons.Lesson;
-import dev.minidynamo.teaching.lessons.Lessons;
+import dev.minidynamo.teaching.lessons.LessonCatalog;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -198,7 +198,7 @@ class CourseTest {
                 .allSatisfy(promise -> assertThat(guide).contains("*" + promise.title + "*"));
         assertThat(found("\\?lesson=([\\w-]+)", guide))
                 .hasSizeGreaterThanOrEqualTo(CourseStep.values().length)
-                .isSubsetOf(Lessons.ALL.stream().map(Lesson::name).toList());
+                .isSubsetOf(LessonCatalog.ALL.stream().map(Lesson::name).toList());
     }
 
     private static Stream<String> found(String pattern, String text) {

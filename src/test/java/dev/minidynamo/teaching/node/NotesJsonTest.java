@@ -13,7 +13,7 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.teaching.replay.capture.Note;
 import dev.minidynamo.teaching.replay.capture.NotePage;
-import dev.minidynamo.teaching.recording.Answer;
+import dev.minidynamo.teaching.recording.ClientResult;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,7 +43,7 @@ class NotesJsonTest {
                         List.of("cart:"));
         return List.of(
                 new Note.Asked(1, KEY, Note.Wish.WRITE, "x"),
-                new Note.Told(1, KEY, Answer.SILENCE),
+                new Note.Told(1, KEY, ClientResult.SILENCE),
                 new Note.Sent(2, KEY, N2, new Request.Write(KEY, LIVE, Request.Cause.HINT, N2)),
                 new Note.Received(2, KEY, N2, new Request.Read(KEY, VERSION, true)),
                 new Note.Heard(2, KEY, new Reply.Failed(Reply.Failure.TIMEOUT, "late")),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 
 import dev.minidynamo.teaching.recording.Recording;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.Test;
@@ -42,7 +42,7 @@ class AudienceTest {
     @ParameterizedTest
     @CsvSource({"3, NEVER, 60", "3, ALWAYS, 10", "4, ALWAYS, 30", "5, NEVER, 30"})
     void withTrafficAKillAndARestartTakeAtMostFifteenSteps(
-            int count, Shape.Comparison comparison, int seconds) {
+            int count, ClusterSpec.Comparison comparison, int seconds) {
         nodes = new NotedCluster(count, 0, comparison);
         nodes.put(1, "lunch", "soup");
         traffic(seconds);

@@ -1,9 +1,9 @@
 package dev.minidynamo.teaching.replay;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.ReadOutcome;
-import dev.minidynamo.store.coordinator.Value;
+import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.model.Cell;
@@ -15,13 +15,13 @@ import dev.minidynamo.store.ports.NodePorts;
 
 
 import dev.minidynamo.teaching.replay.capture.Note;
-import dev.minidynamo.teaching.replay.capture.Notebook;
-import dev.minidynamo.teaching.replay.capture.NotingNode;
-import dev.minidynamo.teaching.replay.merge.Archive;
-import dev.minidynamo.teaching.replay.merge.Past;
+import dev.minidynamo.teaching.replay.capture.NoteBuffer;
+import dev.minidynamo.teaching.replay.capture.NoteTakingAssembly;
+import dev.minidynamo.teaching.replay.merge.NoteArchive;
+import dev.minidynamo.teaching.replay.merge.CollectedNotes;
 import dev.minidynamo.teaching.recording.Recording;
-import dev.minidynamo.teaching.simulator.Scenario;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimClock;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNetwork;
@@ -45,22 +45,22 @@ final class NotedCluster {
     private static final long SHOWN_MICROS = 180_000_000;
 
     final SimCluster cluster;
-    Archive archive = new Archive();
-    private final Map<NodeId, Notebook> notebooks = new HashMap<>();
+    NoteArchive archive = new NoteArchive();
+    private final Map<NodeId, NoteBuffer> notebooks = new HashMap<>();
     private final Map<NodeId, Map<NodeId, Note.Fault>> faults = new HashMap<>();
     private Runnable afterEachTask = () -> {};
     private long processes;
     private @Nullable Siblings seen;
 
-    NotedCluster(int nodes, int spares, Shape.Comparison comparison) {
-        Shape shape =
-                new Shape(
+    NotedCluster(int nodes, int spares, ClusterSpec.Comparison comparison) {
+        ClusterSpec shape =
+                new ClusterSpec(
                         nodes,
                         spares,
                         3,
                         2,
                         2,
-                        Shape.Traffic.SLOPPY,
+                        ClusterSpec.Traffic.SLOPPY,
                         1,
                         1_000,
                         new SimNetwork.Rates(0, 0, 0, 100, 300),
@@ -68,20 +68,20 @@ final class NotedCluster {
                         SyncMode.ALWAYS,
                         8,
                         false);
-        cluster = new SimCluster(new Scenario(7, shape, List.of()), this::assembly);
+        cluster = new SimCluster(new SimulationPlan(7, shape, List.of()), this::assembly);
         cluster.nodes.subList(0, nodes - spares).forEach(SimNode::boot);
         run(1_000);
         cluster.after(READ_MILLIS, this::readEverySecond);
     }
 
     static NotedCluster of(int nodes) {
-        return new NotedCluster(nodes, 0, Shape.Comparison.NEVER);
+        return new NotedCluster(nodes, 0, ClusterSpec.Comparison.NEVER);
     }
 
     private NodeAssembly assembly(NodeOptions options, NodePorts ports) {
-        Notebook notebook = new Notebook(ports.clock(), ++processes);
+        NoteBuffer notebook = new NoteBuffer(ports.clock(), ++processes);
         notebooks.put(options.self(), notebook);
-        return new NotingNode(
+        return new NoteTakingAssembly(
                 options, ports, notebook, () -> List.copyOf(faults(options.self()).values()));
     }
 
@@ -104,16 +104,16 @@ final class NotedCluster {
     void read() {
         for (SimNode node : cluster.nodes) {
             if (node.node() != null && !node.life().paused()) {
-                Archive.Mark mark = archive.mark(node.id);
+                NoteArchive.Mark mark = archive.mark(node.id);
                 var page = notebooks.get(node.id).page(mark.process(), mark.sequence());
                 long now = nowMicros();
-                archive.add(node.id, page, new Past.Reading(now - 300, page.nowMicros(), now));
+                archive.add(node.id, page, new CollectedNotes.Reading(now - 300, page.nowMicros(), now));
             }
         }
     }
 
-    void tell(int node, Past.State state) {
-        archive.add(new Past.Event(nowMicros(), Shape.id(node - 1), state));
+    void tell(int node, CollectedNotes.State state) {
+        archive.add(new CollectedNotes.Event(nowMicros(), ClusterSpec.id(node - 1), state));
     }
 
     Replay replay(@Nullable String key) {
@@ -123,9 +123,9 @@ final class NotedCluster {
     Replay replay(@Nullable String key, long requestMicros) {
         read();
         long now = nowMicros();
-        return Replays.of(
+        return ReplayBuilder.of(
                 archive.past(),
-                new Replays.Choice(
+                new ReplayBuilder.Choice(
                         key == null ? null : Key.utf8(key), now - SHOWN_MICROS, now, requestMicros),
                 Membership.of(cluster.shape.config()));
     }
@@ -164,11 +164,11 @@ final class NotedCluster {
 
     void kill(int node) {
         read();
-        killFromOutside(node, Past.State.KILLED, 0);
+        killFromOutside(node, CollectedNotes.State.KILLED, 0);
     }
 
     /** Kills a node without reading its notes; the agent notices it later. */
-    void killFromOutside(int node, Past.State state, long noticedAfter) {
+    void killFromOutside(int node, CollectedNotes.State state, long noticedAfter) {
         node(node).endFor(SimNode.End.KILL, 600_000);
         faults(node(node).id).clear();
         applyFaults();
@@ -177,26 +177,26 @@ final class NotedCluster {
     }
 
     void beginStart(int node) {
-        tell(node, Past.State.STARTING);
+        tell(node, CollectedNotes.State.STARTING);
         node(node).boot();
     }
 
     void start(int node) {
         beginStart(node);
         run(300);
-        tell(node, Past.State.UP);
+        tell(node, CollectedNotes.State.UP);
     }
 
     void pause(int node) {
         read();
         node(node).pause(600_000);
-        tell(node, Past.State.PAUSED);
+        tell(node, CollectedNotes.State.PAUSED);
     }
 
     void resume(int node) {
         node(node).resume();
         run(150);
-        tell(node, Past.State.UP);
+        tell(node, CollectedNotes.State.UP);
     }
 
     /** Cuts the links between the first nodes and the others. */
@@ -234,8 +234,8 @@ final class NotedCluster {
         faults.forEach((node, all) ->
                 all.values()
                         .forEach(fault -> {
-                            int a = Shape.index(node);
-                            int b = Shape.index(fault.peer());
+                            int a = ClusterSpec.index(node);
+                            int b = ClusterSpec.index(fault.peer());
                             links.cut(a, b, fault.cut() ? 1 : 0);
                             links.cut(b, a, fault.cut() ? 1 : 0);
                             links.slow(a, b, fault.delayMillis());
@@ -249,17 +249,17 @@ final class NotedCluster {
         return put(
                 node,
                 key,
-                new Value(value.getBytes(StandardCharsets.UTF_8), Cell.DEFAULT_CONTENT_TYPE, 0));
+                new ClientValue(value.getBytes(StandardCharsets.UTF_8), Cell.DEFAULT_CONTENT_TYPE, 0));
     }
 
-    NotedCluster put(int node, String key, Value what) {
-        OperationOptions how = new OperationOptions(2, Mode.SLOPPY, 2_000, seen);
+    NotedCluster put(int node, String key, ClientValue what) {
+        OperationOptions how = new OperationOptions(2, QuorumMode.SLOPPY, 2_000, seen);
         node(node).node().coordinator().put(Key.utf8(key), what, how, _ -> {});
         return run(400);
     }
 
     NotedCluster get(int node, String key) {
-        OperationOptions how = new OperationOptions(2, Mode.SLOPPY, 2_000);
+        OperationOptions how = new OperationOptions(2, QuorumMode.SLOPPY, 2_000);
         node(node).node().coordinator().get(Key.utf8(key), how, this::heard);
         return run(400);
     }

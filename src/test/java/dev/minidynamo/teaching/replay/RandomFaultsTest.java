@@ -3,18 +3,18 @@ package dev.minidynamo.teaching.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.minidynamo.store.coordinator.Mode;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.ReadOutcome;
-import dev.minidynamo.store.coordinator.Value;
+import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.teaching.replay.ClusterTruth.ClientRequest;
 
-import dev.minidynamo.teaching.recording.NodeState;
+import dev.minidynamo.teaching.recording.RecordedNodeState;
 import dev.minidynamo.teaching.recording.Recording;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.parallel.Execution;
@@ -59,7 +59,7 @@ class RandomFaultsTest {
         count = 3 + seed % 3;
         nodes =
                 new NotedCluster(
-                        count, 0, seed % 2 == 0 ? Shape.Comparison.NEVER : Shape.Comparison.ALWAYS);
+                        count, 0, seed % 2 == 0 ? ClusterSpec.Comparison.NEVER : ClusterSpec.Comparison.ALWAYS);
         truth = new ClusterTruth(nodes, KEYS);
         nodes.run(1_000);
         for (int act = 1; act <= ACTS; act++) {
@@ -135,7 +135,7 @@ class RandomFaultsTest {
         truth.requests.add(request);
         var options =
                 new OperationOptions(
-                        2, Mode.SLOPPY, 2_000, key.startsWith("cart/") ? context : null);
+                        2, QuorumMode.SLOPPY, 2_000, key.startsWith("cart/") ? context : null);
         Consumer<WriteOutcome> written =
                 outcome ->
                         request.result =
@@ -147,7 +147,7 @@ class RandomFaultsTest {
             case "delete" -> coordinator.delete(Key.utf8(key), options, written);
             default -> {
                 request.value = "v" + truth.requests.size();
-                Value value = new Value(request.value.getBytes(StandardCharsets.UTF_8), "", 0);
+                ClientValue value = new ClientValue(request.value.getBytes(StandardCharsets.UTF_8), "", 0);
                 coordinator.put(Key.utf8(key), value, options, written);
             }
         }
@@ -224,7 +224,7 @@ class RandomFaultsTest {
     private void checkPicture(Recording recording, Recording.Event event, long micros, String all) {
         List<String> names = recording.nodes();
         for (int node = 0; node < names.size(); node++) {
-            NodeState state = recording.states().get(event.states().get(node));
+            RecordedNodeState state = recording.states().get(event.states().get(node));
             shown(recording, state, names.get(node))
                     .forEach((fact, shown) -> {
                         long lag =
@@ -245,7 +245,7 @@ class RandomFaultsTest {
     }
 
     /** Returns what the picture of a node shows, as facts of {@link ClusterTruth}. */
-    private static Map<String, String> shown(Recording recording, NodeState state, String node) {
+    private static Map<String, String> shown(Recording recording, RecordedNodeState state, String node) {
         Map<String, String> facts = new LinkedHashMap<>();
         List<String> names = recording.nodes();
         facts.put(node + " process", state.condition().replace("starting", "up"));
@@ -263,7 +263,7 @@ class RandomFaultsTest {
                     node + " copy " + name, copy < 0 ? "" : recording.versions().get(copy).value());
             names.forEach(target -> facts.put(node + " hint " + name + " " + target, ""));
         }
-        for (NodeState.Hint hint : state.hints()) {
+        for (RecordedNodeState.Hint hint : state.hints()) {
             facts.put(
                     node
                             + " hint "

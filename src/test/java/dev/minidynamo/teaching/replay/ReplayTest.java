@@ -9,11 +9,11 @@ import dev.minidynamo.store.model.NodeId;
 
 import dev.minidynamo.teaching.replay.capture.Note;
 import dev.minidynamo.teaching.replay.capture.NotePage;
-import dev.minidynamo.teaching.replay.merge.Past;
-import dev.minidynamo.teaching.recording.NodeState;
-import dev.minidynamo.teaching.recording.NodeState.Belief;
+import dev.minidynamo.teaching.replay.merge.CollectedNotes;
+import dev.minidynamo.teaching.recording.RecordedNodeState;
+import dev.minidynamo.teaching.recording.RecordedNodeState.PeerView;
 import dev.minidynamo.teaching.recording.Recording;
-import dev.minidynamo.teaching.simulator.Shape;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -80,7 +80,7 @@ class ReplayTest {
     void aProcessThatIsKilledFromOutsideLosesItsNotesAndItsAgentNoticesItLate() {
         NotedCluster nodes = NotedCluster.of(3);
         nodes.run(900).put(2, "lunch", "soup");
-        nodes.killFromOutside(2, Past.State.CRASHED, 200);
+        nodes.killFromOutside(2, CollectedNotes.State.CRASHED, 200);
         nodes.run(100).put(1, "lunch", "pizza").run(3_000);
         nodes.start(2);
         nodes.run(4_000);
@@ -139,9 +139,9 @@ class ReplayTest {
                         "n1 has not stored lunch = fish, so n2 keeps it as a hint for n1.",
                         "All links work again.",
                         "n2 delivers its hint to n1, which now has lunch = fish.");
-        NodeState cutOff = state(recording, recording.steps().get(2).from(), 1);
+        RecordedNodeState cutOff = state(recording, recording.steps().get(2).from(), 1);
         assertThat(cutOff.cutOff()).containsExactly(1, 2);
-        assertThat(cutOff.beliefs()).extracting(Belief::word).containsExactly("", "down", "down");
+        assertThat(cutOff.beliefs()).extracting(PeerView::word).containsExactly("", "down", "down");
     }
 
     @Test
@@ -180,7 +180,7 @@ class ReplayTest {
     }
 
     /** Returns the state of a node, which is numbered from 1, after an event. */
-    static NodeState state(Recording recording, int event, int node) {
+    static RecordedNodeState state(Recording recording, int event, int node) {
         return recording.states().get(recording.events().get(event).states().get(node - 1));
     }
 
@@ -231,13 +231,13 @@ class ReplayTest {
     void aNodeThatDiedAtAnUnknownTimeIsAlreadyDownAtTheBeginning() {
         NodeId n1 = new NodeId("n1");
         Note asked = new Note.Asked(1, Key.utf8("lunch"), Note.Wish.WRITE, "pizza");
-        Past.Notes notes =
-                new Past.Notes(n1, 1, List.of(new NotePage.Entry(1, 2_000_000, asked)), List.of());
-        Past.Event seen = new Past.Event(1_900_000, new NodeId("n2"), Past.State.KILLED);
+        CollectedNotes.Notes notes =
+                new CollectedNotes.Notes(n1, 1, List.of(new NotePage.Entry(1, 2_000_000, asked)), List.of());
+        CollectedNotes.Event seen = new CollectedNotes.Event(1_900_000, new NodeId("n2"), CollectedNotes.State.KILLED);
         Replay replay =
-                Replays.of(
-                        new Past(List.of(notes), List.of(seen)),
-                        new Replays.Choice(null, 0, 3_000_000, 0),
+                ReplayBuilder.of(
+                        new CollectedNotes(List.of(notes), List.of(seen)),
+                        new ReplayBuilder.Choice(null, 0, 3_000_000, 0),
                         Membership.of(NotedCluster.of(3).cluster.shape.config()));
         assertThat(replay.recording().steps())
                 .extracting(NotedCluster::text)
@@ -317,7 +317,7 @@ class ReplayTest {
 
     @Test
     void aNodeThatJoinsAndOneThatLeaves() {
-        NotedCluster nodes = new NotedCluster(5, 1, Shape.Comparison.ALWAYS);
+        NotedCluster nodes = new NotedCluster(5, 1, ClusterSpec.Comparison.ALWAYS);
         nodes.put(1, "lunch", "soup").run(1_000);
         nodes.cluster.operator.wishOther(nodes.node(5));
         nodes.run(6_000).get(5, "lunch");

@@ -2,9 +2,9 @@ package dev.minidynamo.teaching.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.Value;
-import dev.minidynamo.teaching.replay.merge.Archive;
-import dev.minidynamo.teaching.replay.merge.Past;
+import dev.minidynamo.store.coordinator.ClientValue;
+import dev.minidynamo.teaching.replay.merge.NoteArchive;
+import dev.minidynamo.teaching.replay.merge.CollectedNotes;
 import dev.minidynamo.teaching.recording.Recording;
 
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ class ReplayValuesTest {
     void aValueThatLooksLikeATombstoneOrLikeTwoValuesIsQuoted() {
         NotedCluster nodes = NotedCluster.of(3).put(1, "lunch", "deleted").put(1, "lunch", "1 + 1");
         byte[] latin = "Käse".getBytes(StandardCharsets.ISO_8859_1);
-        nodes.put(1, "lunch", new Value(latin, "text/plain; charset=iso-8859-1", 0));
+        nodes.put(1, "lunch", new ClientValue(latin, "text/plain; charset=iso-8859-1", 0));
         assertThat(nodes.replay(null).recording().versions())
                 .noneMatch(Recording.Version::deleted)
                 .extracting(Recording.Version::value)
@@ -33,7 +33,7 @@ class ReplayValuesTest {
     @Test
     void theAnswerForACartHasNoValueThatHasExpired() {
         NotedCluster nodes = NotedCluster.of(3).put(1, "cart/ann", "tea");
-        nodes.put(2, "cart/ann", new Value("milk".getBytes(StandardCharsets.UTF_8), "", 1_000));
+        nodes.put(2, "cart/ann", new ClientValue("milk".getBytes(StandardCharsets.UTF_8), "", 1_000));
         assertThat(nodes.run(2_000).get(3, "cart/ann").steps(null))
                 .last()
                 .asString()
@@ -53,8 +53,8 @@ class ReplayValuesTest {
     void theCopyOfAnOwnerThatHasNotedNothingAboutAnOldKeyIsUnknown() {
         NotedCluster nodes = NotedCluster.of(3).put(1, "lunch", "soup");
         IntStream.rangeClosed(1, 3).forEach(nodes::kill);
-        nodes.archive = new Archive(); // the dashboard is restarted too
-        nodes.tell(2, Past.State.KILLED);
+        nodes.archive = new NoteArchive(); // the dashboard is restarted too
+        nodes.tell(2, CollectedNotes.State.KILLED);
         nodes.start(1);
         nodes.start(3);
         Recording recording = nodes.run(4_000).put(1, "lunch", "pizza").replay(null).recording();

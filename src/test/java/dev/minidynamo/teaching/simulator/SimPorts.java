@@ -11,7 +11,7 @@ public final class SimPorts {
 
     private SimPorts() {}
 
-    private static SimWorker worker(SimLoop loop, SimLife life, SimDisk disk) {
+    private static SimWorker worker(SimLoop loop, SimProcess life, SimDisk disk) {
         return new SimWorker(loop, life, disk, () -> 20_000);
     }
 
@@ -32,7 +32,7 @@ public final class SimPorts {
 
     public static NodePorts of(
             SimLoop loop,
-            SimLife life,
+            SimProcess life,
             SimDisk disk,
             Clock clock,
             RandomGenerator random,

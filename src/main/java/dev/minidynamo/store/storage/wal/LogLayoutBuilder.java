@@ -20,7 +20,7 @@ public final class LogLayoutBuilder {
     public LogLayoutBuilder(SegmentedLog log) {
         this.log = log;
         long offset = 0;
-        for (Manifest.Segment segment : log.manifest.segments()) {
+        for (SegmentManifest.Segment segment : log.manifest.segments()) {
             starts.put(segment.id(), offset);
             long size = segment.sealed() ? segment.bytes() : log.end().offset();
             offset += Math.max(0, size - SegmentHeader.BYTES);
@@ -35,7 +35,7 @@ public final class LogLayoutBuilder {
                 new ArrayList<>(Collections.nCopies((int) ((offset + slice - 1) / slice), 0L));
     }
 
-    /** Adds a live record at its {@link LogMark#position}. */
+    /** Adds a live record at its {@link LogPosition#position}. */
     public void addRecord(long position, int frameBytes) {
         long from = offsetOf(position);
         spread(from, Math.min(bytes, from + frameBytes), frameBytes);
@@ -61,17 +61,17 @@ public final class LogLayoutBuilder {
 
     /** Returns 0 for a position in a segment that compaction has deleted. */
     private long offsetOf(long position) {
-        Long start = starts.get(LogMark.segmentOf(position));
-        long inSegment = Math.max(0, LogMark.offsetOf(position) - SegmentHeader.BYTES);
+        Long start = starts.get(LogPosition.segmentOf(position));
+        long inSegment = Math.max(0, LogPosition.offsetOf(position) - SegmentHeader.BYTES);
         return start == null ? 0 : Math.min(bytes, start + inSegment);
     }
 
     /**
      * Returns the layout.
      *
-     * @param snapshot the point up to which a snapshot covers the log, or {@link LogMark#START}
+     * @param snapshot the point up to which a snapshot covers the log, or {@link LogPosition#START}
      */
-    public LogLayout build(LogMark snapshot, long liveRecords) {
+    public LogLayout build(LogPosition snapshot, long liveRecords) {
         long end = log.end().sequence();
         long records = end - log.manifest.segments().getFirst().baseSequence();
         return new LogLayout(
@@ -80,7 +80,7 @@ public final class LogLayoutBuilder {
                 liveRecords,
                 offsetOf(log.durable().position()),
                 end - log.durable().sequence(),
-                snapshot.equals(LogMark.START) ? null : offsetOf(snapshot.position()),
+                snapshot.equals(LogPosition.START) ? null : offsetOf(snapshot.position()),
                 Math.max(0, Math.min(records, end - snapshot.sequence())),
                 sliceBytes,
                 List.copyOf(liveBytes));

@@ -3,9 +3,9 @@ package dev.minidynamo.store.storage.wal;
 import dev.minidynamo.store.ports.DiskFile;
 import dev.minidynamo.store.ports.DiskFullException;
 import dev.minidynamo.store.ports.NodePorts;
-import dev.minidynamo.store.storage.wal.Manifest.Segment;
-import dev.minidynamo.store.storage.wal.Recovery.Damage;
-import dev.minidynamo.store.storage.wal.Recovery.Torn;
+import dev.minidynamo.store.storage.wal.SegmentManifest.Segment;
+import dev.minidynamo.store.storage.wal.RecoveryResult.Damage;
+import dev.minidynamo.store.storage.wal.RecoveryResult.Torn;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,33 +23,33 @@ final class LogRecovery {
     private final NodePorts ports;
     private final SpaceReserve space;
     private final LogOptions options;
-    private final OpenRequest request;
-    private final OpenRequest.Replay replay;
+    private final LogOpenRequest request;
+    private final LogOpenRequest.Replay replay;
     private final SegmentFiles files;
-    private final Quarantine quarantine;
+    private final DamageQuarantine quarantine;
     private final Map<Long, SegmentReader> readers = new TreeMap<>();
     private final List<Torn> torn = new ArrayList<>();
     private final List<Damage> damage = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
-    private final Manifest manifest;
+    private final SegmentManifest manifest;
     private long records;
     private long bytes;
-    private LogMark end = LogMark.START;
-    private LogMark from;
+    private LogPosition end = LogPosition.START;
+    private LogPosition from;
 
     record Ready(
-            Manifest manifest,
+            SegmentManifest manifest,
             Map<Long, SegmentReader> readers,
             DiskFile active,
-            LogMark end,
+            LogPosition end,
             long allocated,
-            Recovery recovery) {}
+            RecoveryResult recovery) {}
 
     LogRecovery(
             SegmentedLog.Ports log,
             LogOptions options,
-            OpenRequest request,
-            OpenRequest.Replay replay)
+            LogOpenRequest request,
+            LogOpenRequest.Replay replay)
             throws IOException {
         this.ports = log.node();
         this.space = log.space();
@@ -58,7 +58,7 @@ final class LogRecovery {
         this.replay = replay;
         this.from = request.from();
         this.files = new SegmentFiles(this.ports.disk(), options.directory());
-        this.quarantine = new Quarantine(this.ports.disk());
+        this.quarantine = new DamageQuarantine(this.ports.disk());
         this.manifest = new ManifestFinder(this.ports, options, damage, notes).find();
     }
 
@@ -71,15 +71,15 @@ final class LogRecovery {
         if (from.segment() > last.id()) {
             String why = "the log ends before the point from which it should be replayed";
             damage.add(new Damage(last.id(), 0, 0, 0, 0, why, ""));
-            from = LogMark.START;
+            from = LogPosition.START;
         }
         int total = manifest.segments().size();
         for (int i = 0; i < total; i++) {
             Segment segment = manifest.segments().get(i);
-            LogMark sealedEnd =
+            LogPosition sealedEnd =
                     segment.equals(last)
                             ? null
-                            : new LogMark(
+                            : new LogPosition(
                                     segment.id(),
                                     segment.bytes(),
                                     manifest.segments().get(i + 1).baseSequence());
@@ -103,7 +103,7 @@ final class LogRecovery {
      * @param sealedEnd where the segment ends, according to the manifest; null for the last
      *     segment, whose end is not known yet
      */
-    private void scan(Segment segment, @Nullable LogMark sealedEnd) throws IOException {
+    private void scan(Segment segment, @Nullable LogPosition sealedEnd) throws IOException {
         if (!ports.disk().exists(files.path(segment.id())) && !replaceLost(segment, sealedEnd)) {
             return;
         }
@@ -123,7 +123,7 @@ final class LogRecovery {
     }
 
     private void replay(
-            DiskFile file, SegmentHeader header, LogMark begin, @Nullable LogMark sealedEnd)
+            DiskFile file, SegmentHeader header, LogPosition begin, @Nullable LogPosition sealedEnd)
             throws IOException {
         SegmentScanner.Result result =
                 new SegmentScanner(header, file, replay, manifest.gaps())
@@ -158,11 +158,11 @@ final class LogRecovery {
      * Reports a segment whose file is missing. If it is the last segment of the log, creates an
      * empty one in its place and returns true.
      */
-    private boolean replaceLost(Segment segment, @Nullable LogMark sealedEnd) throws IOException {
+    private boolean replaceLost(Segment segment, @Nullable LogPosition sealedEnd) throws IOException {
         boolean known =
                 manifest.gaps().stream()
                         .anyMatch(g -> g.segment() == segment.id() && g.fromOffset() == 0);
-        LogMark until = sealedEnd == null ? manifest.header(segment).start() : sealedEnd;
+        LogPosition until = sealedEnd == null ? manifest.header(segment).start() : sealedEnd;
         if (!known) {
             long base = segment.baseSequence();
             String why = "the file is missing";
@@ -208,10 +208,10 @@ final class LogRecovery {
         SegmentReader last = readers.get(manifest.last().id());
         DiskFile active = Objects.requireNonNull(last, "the last segment is open").file();
         long allocated = cutTail(active);
-        LogMark durable = request.durable();
+        LogPosition durable = request.durable();
         long known = durable.segment() == end.segment() ? durable.offset() : 0;
         syncAgain(active, Math.max(SegmentHeader.BYTES, known));
-        Recovery recovery = new Recovery(records, bytes, torn, damage, notes);
+        RecoveryResult recovery = new RecoveryResult(records, bytes, torn, damage, notes);
         return new Ready(manifest, readers, active, end, allocated, recovery);
     }
 
@@ -244,8 +244,8 @@ final class LogRecovery {
             try {
                 file.read(at, copy);
             } catch (IOException unreadable) {
-                if (step > FilePart.PAGE) {
-                    writeAgain(file, at, at + copy.capacity(), FilePart.PAGE);
+                if (step > FileChunk.PAGE) {
+                    writeAgain(file, at, at + copy.capacity(), FileChunk.PAGE);
                 }
                 continue;
             }
@@ -258,7 +258,7 @@ final class LogRecovery {
      * which records can be written without extending the file.
      */
     private long cutTail(DiskFile file) throws IOException {
-        long dirtyEnd = FilePart.usedEnd(file, end.offset());
+        long dirtyEnd = FileChunk.usedEnd(file, end.offset());
         if (dirtyEnd <= end.offset()) {
             return Math.max(file.size(), end.offset());
         }

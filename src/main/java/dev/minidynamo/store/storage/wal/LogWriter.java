@@ -30,9 +30,9 @@ final class LogWriter {
     private final NodePorts ports;
     private final LogOptions options;
     private final SegmentFiles files;
-    private final CheckedFile manifestFile;
+    private final ChecksummedFile manifestFile;
     private final SpaceReserve reserve;
-    private Manifest manifest;
+    private SegmentManifest manifest;
     private DiskFile active;
     private RecordFrame frame;
     private long offset;
@@ -45,7 +45,7 @@ final class LogWriter {
      */
     private boolean hasRest;
 
-    private final Unsynced unsynced = new Unsynced();
+    private final UnsyncedTail unsynced = new UnsyncedTail();
 
     /**
      * The result of a batch.
@@ -57,7 +57,7 @@ final class LogWriter {
     record Outcome(
             @Nullable String full,
             List<Runnable> written,
-            LogMark end,
+            LogPosition end,
             long syncNanos,
             @Nullable SegmentReader begun) {}
 
@@ -75,8 +75,8 @@ final class LogWriter {
         this.sequence = ready.end().sequence();
     }
 
-    private LogMark end() {
-        return new LogMark(manifest.last().id(), offset, sequence);
+    private LogPosition end() {
+        return new LogPosition(manifest.last().id(), offset, sequence);
     }
 
     /**
@@ -139,7 +139,7 @@ final class LogWriter {
         ByteBuffer out = ByteBuffer.allocate(batch.stream().mapToInt(Waiting::upperBytes).sum());
         for (Waiting record : batch) {
             long at = offset + out.position();
-            long position = LogMark.position(manifest.last().id(), at);
+            long position = LogPosition.position(manifest.last().id(), at);
             long number = sequence + written.size();
             int bytes = frame.encode(out, at, number, watermark, record.payload());
             written.add(() -> record.durable().at(position, bytes));
@@ -192,7 +192,7 @@ final class LogWriter {
             SegmentFiles.fillWithZeros(active, active.size(), offset);
         }
         cutTail();
-        Manifest rotated = manifest.rotated(end());
+        SegmentManifest rotated = manifest.rotated(end());
         SegmentHeader header = rotated.header(rotated.last());
         DiskFile file = files.create(header);
         try {
@@ -214,8 +214,8 @@ final class LogWriter {
      * nothing if the disk is too full to write the manifest, or to sync the records that compaction
      * has copied.
      */
-    Manifest dropBefore(long segment) throws IOException {
-        Manifest before = manifest;
+    SegmentManifest dropBefore(long segment) throws IOException {
+        SegmentManifest before = manifest;
         long first = Math.min(segment, before.last().id());
         if (first == before.firstId()) {
             return before;
@@ -226,7 +226,7 @@ final class LogWriter {
             return before;
         }
         if (replaceManifest(before.without(first))) {
-            for (Manifest.Segment each : before.segments()) {
+            for (SegmentManifest.Segment each : before.segments()) {
                 if (each.id() < first) {
                     ports.disk().delete(files.path(each.id()));
                 }
@@ -240,12 +240,12 @@ final class LogWriter {
      * Adds damage to the manifest, so that it is not reported again. If the disk is too full for
      * this, the next start reports the damage again.
      */
-    void acknowledge(List<Recovery.Damage> damage) throws IOException {
-        List<Manifest.Gap> gaps =
+    void acknowledge(List<RecoveryResult.Damage> damage) throws IOException {
+        List<SegmentManifest.Gap> gaps =
                 damage.stream()
                         .filter(d -> d.segment() >= manifest.firstId())
                         .map(d ->
-                                new Manifest.Gap(
+                                new SegmentManifest.Gap(
                                         d.segment(), d.fromOffset(), d.toOffset(), d.toSequence()))
                         .toList();
         replaceManifest(manifest.withGaps(gaps));
@@ -255,7 +255,7 @@ final class LogWriter {
      * Writes the manifest. If the disk is full, deletes the {@link SpaceReserve} and tries again;
      * returns false if there is no reserve to delete.
      */
-    private boolean replaceManifest(Manifest next) throws IOException {
+    private boolean replaceManifest(SegmentManifest next) throws IOException {
         try {
             manifestFile.write(options.version(), next.encode());
         } catch (DiskFullException full) {

@@ -3,8 +3,8 @@ package dev.minidynamo.store.storage.wal;
 import dev.minidynamo.store.ports.DiskFile;
 import dev.minidynamo.store.ports.DiskFullException;
 import dev.minidynamo.store.ports.NodePorts;
-import dev.minidynamo.store.storage.wal.Manifest.Segment;
-import dev.minidynamo.store.storage.wal.Recovery.Damage;
+import dev.minidynamo.store.storage.wal.SegmentManifest.Segment;
+import dev.minidynamo.store.storage.wal.RecoveryResult.Damage;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +23,7 @@ final class ManifestFinder {
     private final List<Damage> damage;
     private final List<String> notes;
     private final SegmentFiles files;
-    private final CheckedFile file;
+    private final ChecksummedFile file;
 
     ManifestFinder(NodePorts ports, LogOptions options, List<Damage> damage, List<String> notes) {
         this.ports = ports;
@@ -34,22 +34,22 @@ final class ManifestFinder {
         this.file = file(ports, options);
     }
 
-    static CheckedFile file(NodePorts ports, LogOptions options) {
-        return new CheckedFile(ports.disk(), options.directory(), "manifest", Manifest.MAGIC);
+    static ChecksummedFile file(NodePorts ports, LogOptions options) {
+        return new ChecksummedFile(ports.disk(), options.directory(), "manifest", SegmentManifest.MAGIC);
     }
 
-    Manifest find() throws IOException {
-        CheckedFile.makeDirectory(ports.disk(), options.directory());
-        Manifest found = read();
+    SegmentManifest find() throws IOException {
+        ChecksummedFile.makeDirectory(ports.disk(), options.directory());
+        SegmentManifest found = read();
         if (found != null && !clearUnlisted(found)) {
             found = setAside("it does not name the latest segment");
         }
         return found == null ? rebuild(present()) : found;
     }
 
-    private @Nullable Manifest read() throws IOException {
+    private @Nullable SegmentManifest read() throws IOException {
         try {
-            CheckedFile.Contents contents = file.read();
+            ChecksummedFile.Contents contents = file.read();
             if (contents == null) {
                 return null;
             }
@@ -61,7 +61,7 @@ final class ManifestFinder {
                                 + "; this program knows version "
                                 + options.version());
             }
-            Manifest manifest = Manifest.decode(contents.body());
+            SegmentManifest manifest = SegmentManifest.decode(contents.body());
             if (manifest == null) {
                 return setAside("its lists do not fit");
             }
@@ -69,7 +69,7 @@ final class ManifestFinder {
                 upgrade(manifest);
             }
             return manifest;
-        } catch (CheckedFile.DamagedException damaged) {
+        } catch (ChecksummedFile.DamagedException damaged) {
             return setAside(damaged.getMessage());
         }
     }
@@ -78,7 +78,7 @@ final class ManifestFinder {
      * Writes the manifest with the current format version, so that older versions of this program
      * refuse to open the log. They could not read the records that will be added to it.
      */
-    private void upgrade(Manifest manifest) throws IOException {
+    private void upgrade(SegmentManifest manifest) throws IOException {
         try {
             write(manifest);
         } catch (DiskFullException full) {
@@ -86,7 +86,7 @@ final class ManifestFinder {
         }
     }
 
-    private @Nullable Manifest setAside(@Nullable String why) throws IOException {
+    private @Nullable SegmentManifest setAside(@Nullable String why) throws IOException {
         String copy = take(file.path(), "manifest-" + ports.clock().wallMillis());
         notes.add("The manifest was damaged (" + why + ") and is now " + copy + ".");
         return null;
@@ -95,7 +95,7 @@ final class ManifestFinder {
     /** Moves a file of the log into the quarantine; returns its new path. */
     private String take(String path, String name) throws IOException {
         String log = options.directory().replace('/', '-');
-        return new Quarantine(ports.disk()).take(path, log + "-" + name + ".damaged");
+        return new DamageQuarantine(ports.disk()).take(path, log + "-" + name + ".damaged");
     }
 
     private List<Long> present() throws IOException {
@@ -105,7 +105,7 @@ final class ManifestFinder {
                 .toList();
     }
 
-    private Manifest rebuild(List<Long> present) throws IOException {
+    private SegmentManifest rebuild(List<Long> present) throws IOException {
         boolean unused = present.isEmpty() || (present.equals(List.of(1L)) && !holdsRecords(1));
         if (notes.isEmpty() && unused) {
             return begin();
@@ -134,12 +134,12 @@ final class ManifestFinder {
             return write(fresh(present.isEmpty() ? 1 : last + 1));
         }
         Segment growing = whole.removeLast();
-        whole.add(new Segment(growing.id(), growing.baseSequence(), Manifest.GROWING));
-        return write(new Manifest(identity, whole, List.of()));
+        whole.add(new Segment(growing.id(), growing.baseSequence(), SegmentManifest.GROWING));
+        return write(new SegmentManifest(identity, whole, List.of()));
     }
 
     /** Creates a log. If the disk is full, deletes what was created. */
-    private Manifest begin() throws IOException {
+    private SegmentManifest begin() throws IOException {
         try {
             return write(fresh(1));
         } catch (DiskFullException full) {
@@ -148,17 +148,17 @@ final class ManifestFinder {
         }
     }
 
-    private Manifest fresh(long segment) throws IOException {
+    private SegmentManifest fresh(long segment) throws IOException {
         long identity =
                 ports.clock().wallMillis() * 0x9e3779b97f4a7c15L
                         ^ ports.clock().monotonicNanos()
                         ^ (long) options.directory().hashCode() << 32;
         files.create(new SegmentHeader(identity, segment, 0)).close();
-        Segment growing = new Segment(segment, 0, Manifest.GROWING);
-        return new Manifest(identity, List.of(growing), List.of());
+        Segment growing = new Segment(segment, 0, SegmentManifest.GROWING);
+        return new SegmentManifest(identity, List.of(growing), List.of());
     }
 
-    private Manifest write(Manifest manifest) throws IOException {
+    private SegmentManifest write(SegmentManifest manifest) throws IOException {
         file.write(options.version(), manifest.encode());
         return manifest;
     }
@@ -171,7 +171,7 @@ final class ManifestFinder {
      * @return false if one of these segments has later records of this log, so that the manifest is
      *     outdated. This can happen if the data directory was copied while the node was running.
      */
-    private boolean clearUnlisted(Manifest manifest) throws IOException {
+    private boolean clearUnlisted(SegmentManifest manifest) throws IOException {
         long last = manifest.last().id();
         for (long id : present()) {
             if (id >= manifest.firstId() && id <= last) {
@@ -192,7 +192,7 @@ final class ManifestFinder {
         return true;
     }
 
-    private boolean isOf(Manifest manifest, long id) throws IOException {
+    private boolean isOf(SegmentManifest manifest, long id) throws IOException {
         try (DiskFile file = files.open(id)) {
             SegmentHeader header = SegmentFiles.header(file);
             return header != null && header.identity() == manifest.identity();
@@ -201,7 +201,7 @@ final class ManifestFinder {
 
     private boolean holdsRecords(long id) throws IOException {
         try (DiskFile file = files.open(id)) {
-            long end = FilePart.usedEnd(file, SegmentHeader.BYTES);
+            long end = FileChunk.usedEnd(file, SegmentHeader.BYTES);
             return end > SegmentHeader.BYTES;
         }
     }

@@ -1,6 +1,6 @@
 package dev.minidynamo.store.storage.wal;
 
-import dev.minidynamo.store.model.Digits;
+import dev.minidynamo.store.model.NumberPadding;
 import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.DiskFile;
 
@@ -13,7 +13,7 @@ import java.nio.ByteBuffer;
 record SegmentFiles(Disk disk, String directory) {
 
     String path(long segment) {
-        return directory + "/" + Digits.decimal(segment, 10) + ".seg";
+        return directory + "/" + NumberPadding.decimal(segment, 10) + ".seg";
     }
 
     static long segmentOf(String name) {
@@ -29,7 +29,7 @@ record SegmentFiles(Disk disk, String directory) {
     }
 
     static @Nullable SegmentHeader header(DiskFile file) {
-        return SegmentHeader.decode(FilePart.read(file, 0, SegmentHeader.BYTES).bytes());
+        return SegmentHeader.decode(FileChunk.read(file, 0, SegmentHeader.BYTES).bytes());
     }
 
     /**

@@ -18,15 +18,15 @@ record SegmentHeader(long identity, long segment, long baseSequence) {
 
     private static final int MAGIC = 0x4d444c47; // MDLG
 
-    LogMark start() {
-        return new LogMark(segment, BYTES, baseSequence);
+    LogPosition start() {
+        return new LogPosition(segment, BYTES, baseSequence);
     }
 
     byte[] encode() {
         ByteBuffer out = ByteBuffer.allocate(BYTES);
         out.putInt(MAGIC).putShort((short) FORMAT).putShort((short) BYTES);
         out.putLong(identity).putLong(segment).putLong(baseSequence);
-        out.putInt(CheckedFile.checksum(out.array(), BYTES - 4));
+        out.putInt(ChecksummedFile.checksum(out.array(), BYTES - 4));
         return out.array();
     }
 
@@ -36,7 +36,7 @@ record SegmentHeader(long identity, long segment, long baseSequence) {
                         && in.getInt() == MAGIC
                         && in.getShort() == FORMAT
                         && in.getShort() == BYTES
-                        && in.getInt(BYTES - 4) == CheckedFile.checksum(bytes, BYTES - 4)
+                        && in.getInt(BYTES - 4) == ChecksummedFile.checksum(bytes, BYTES - 4)
                 ? new SegmentHeader(in.getLong(), in.getLong(), in.getLong())
                 : null;
     }

@@ -12,7 +12,7 @@ record SegmentReader(SegmentHeader header, DiskFile file) {
 
     /** Returns the payload at {@code position}, or null if it cannot be read or is damaged. */
     @Nullable ByteBuffer read(long position, int frameBytes) {
-        long offset = LogMark.offsetOf(position);
+        long offset = LogPosition.offsetOf(position);
         ByteBuffer in = ByteBuffer.allocate(frameBytes);
         try {
             file.read(offset, in);

@@ -2,7 +2,7 @@ package dev.minidynamo.store.storage.wal;
 
 import dev.minidynamo.store.ports.DiskFile;
 import dev.minidynamo.store.storage.wal.RecordFrame.Head;
-import dev.minidynamo.store.storage.wal.Recovery.Damage;
+import dev.minidynamo.store.storage.wal.RecoveryResult.Damage;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,30 +18,30 @@ import java.util.List;
  * completely before the next one was begun, so a bad record in it is damage. In the last segment, a
  * bad record is damage only if it is known to have been synced. This is known from the watermark of
  * a later record ({@link RecordFrame}), or from the durable point that the node keeps on disk
- * ({@link OpenRequest}). Otherwise a crash interrupted the write, and the log ends there.
+ * ({@link LogOpenRequest}). Otherwise a crash interrupted the write, and the log ends there.
  */
 final class SegmentScanner {
 
     private final long segment;
     private final DiskFile file;
     private final long fileEnd;
-    private final OpenRequest.Replay replay;
-    private final List<Manifest.Gap> knownGaps;
+    private final LogOpenRequest.Replay replay;
+    private final List<SegmentManifest.Gap> knownGaps;
     private final RecordFrame frames;
     private final List<Damage> damage = new ArrayList<>();
     private long records;
     private long at;
     private long next;
-    private FilePart part = new FilePart(0, new byte[0], true);
+    private FileChunk part = new FileChunk(0, new byte[0], true);
     private boolean whole = true;
 
-    record Result(LogMark end, long records, List<Damage> damage, boolean whole) {}
+    record Result(LogPosition end, long records, List<Damage> damage, boolean whole) {}
 
     SegmentScanner(
             SegmentHeader header,
             DiskFile file,
-            OpenRequest.Replay replay,
-            List<Manifest.Gap> knownGaps)
+            LogOpenRequest.Replay replay,
+            List<SegmentManifest.Gap> knownGaps)
             throws IOException {
         this.segment = header.segment();
         this.frames = new RecordFrame(header);
@@ -56,13 +56,13 @@ final class SegmentScanner {
      * @param sealedEnd the point at which a sealed segment ends; null for the last segment, which
      *     is not sealed
      */
-    Result scan(LogMark from, LogMark durable, @Nullable LogMark sealedEnd) {
+    Result scan(LogPosition from, LogPosition durable, @Nullable LogPosition sealedEnd) {
         at = from.offset();
         next = from.sequence();
         do {
             readRecords();
         } while (skipKnownGap() || stepOver(durable, sealedEnd));
-        return new Result(new LogMark(segment, at, next), records, damage, whole);
+        return new Result(new LogPosition(segment, at, next), records, damage, whole);
     }
 
     /**
@@ -70,8 +70,8 @@ final class SegmentScanner {
      */
     private ByteBuffer bytes(long offset, int length) {
         if (offset < part.start() || Math.min(offset + length, fileEnd) > part.end()) {
-            long to = Math.min(offset + Math.max(length, FilePart.STEP), fileEnd);
-            part = FilePart.read(file, offset, to);
+            long to = Math.min(offset + Math.max(length, FileChunk.STEP), fileEnd);
+            part = FileChunk.read(file, offset, to);
             whole &= part.whole();
         }
         return part.at(offset, length);
@@ -81,7 +81,7 @@ final class SegmentScanner {
         for (Head head = parse(at); head != null && head.sequence() == next; head = parse(at)) {
             ByteBuffer payload = bytes(at, head.frameBytes());
             payload.position(payload.position() + head.bytes());
-            replay.record(LogMark.position(segment, at), head.frameBytes(), payload);
+            replay.record(LogPosition.position(segment, at), head.frameBytes(), payload);
             at += head.frameBytes();
             next++;
             records++;
@@ -105,7 +105,7 @@ final class SegmentScanner {
     }
 
     private boolean skipKnownGap() {
-        for (Manifest.Gap gap : knownGaps) {
+        for (SegmentManifest.Gap gap : knownGaps) {
             boolean here = gap.segment() == segment && gap.fromOffset() == at;
             if (here && (gap.toOffset() > at || gap.nextSequence() > next)) {
                 at = gap.toOffset();
@@ -117,11 +117,11 @@ final class SegmentScanner {
     }
 
     /** Skips damaged bytes; returns false if no record follows them. */
-    private boolean stepOver(LogMark durable, @Nullable LogMark sealedEnd) {
+    private boolean stepOver(LogPosition durable, @Nullable LogPosition sealedEnd) {
         if (sealedEnd != null && at >= sealedEnd.offset() && next >= sealedEnd.sequence()) {
             return false;
         }
-        LogMark found = findLater(sealedEnd != null);
+        LogPosition found = findLater(sealedEnd != null);
         if (found == null) {
             boolean missing = durable.segment() == segment && durable.sequence() > next;
             found = sealedEnd == null && missing ? durable : sealedEnd;
@@ -145,8 +145,8 @@ final class SegmentScanner {
      * @param durableAnyway whether all records are known to have been synced, because the segment
      *     is sealed
      */
-    private @Nullable LogMark findLater(boolean durableAnyway) {
-        LogMark first = null;
+    private @Nullable LogPosition findLater(boolean durableAnyway) {
+        LogPosition first = null;
         for (long offset = at + 1; offset < fileEnd; offset++) {
             Head head = peek(offset);
             if (head == null
@@ -156,7 +156,7 @@ final class SegmentScanner {
                 continue;
             }
             if (first == null) {
-                first = new LogMark(segment, offset, head.sequence());
+                first = new LogPosition(segment, offset, head.sequence());
             }
             if (durableAnyway || head.watermark() > next) {
                 return first;

@@ -5,7 +5,7 @@ import dev.minidynamo.store.ports.Invariants;
 import dev.minidynamo.store.ports.LatencyWindow;
 import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.ports.Scheduler;
-import dev.minidynamo.store.ports.Worker;
+import dev.minidynamo.store.ports.DiskWorker;
 import dev.minidynamo.store.storage.wal.BatchQueue.Waiting;
 
 import org.jspecify.annotations.Nullable;
@@ -34,10 +34,10 @@ public final class SegmentedLog {
     private static final long SYNC_AGAIN_MILLIS = 1_000;
 
     private final NodePorts ports;
-    private final Worker worker;
+    private final DiskWorker worker;
     private final LogOptions options;
     private final LogWriter writer;
-    private final Recovery recovery;
+    private final RecoveryResult recovery;
     private final Map<Long, SegmentReader> readers;
     private final SpaceReserve space;
     private final BatchQueue queue;
@@ -45,9 +45,9 @@ public final class SegmentedLog {
     private final List<Runnable> afterRotation = new ArrayList<>();
     private final List<Runnable> afterSync = new ArrayList<>();
     private Scheduler.@Nullable Timer syncTimer;
-    Manifest manifest;
-    private LogMark end;
-    private LogMark durable;
+    SegmentManifest manifest;
+    private LogPosition end;
+    private LogPosition durable;
     private long appended;
     private long batches;
     private boolean busy;
@@ -60,12 +60,12 @@ public final class SegmentedLog {
      *
      * @param worker the only worker that writes the log
      */
-    public record Ports(NodePorts node, Worker worker, SpaceReserve space) {}
+    public record Ports(NodePorts node, DiskWorker worker, SpaceReserve space) {}
 
     /** Called on the event loop once a record is as durable as {@link SyncMode} says. */
     public interface Durable {
 
-        /** Receives the record's {@link LogMark#position} and its length on disk. */
+        /** Receives the record's {@link LogPosition#position} and its length on disk. */
         void at(long position, int frameBytes);
     }
 
@@ -81,7 +81,7 @@ public final class SegmentedLog {
      * Records can be appended after {@link #start}.
      */
     public SegmentedLog(
-            Ports ports, LogOptions options, OpenRequest request, OpenRequest.Replay replay)
+            Ports ports, LogOptions options, LogOpenRequest request, LogOpenRequest.Replay replay)
             throws IOException {
         LogRecovery.Ready ready = new LogRecovery(ports, options, request, replay).recover();
         this.ports = ports.node;
@@ -104,7 +104,7 @@ public final class SegmentedLog {
         }
     }
 
-    public Recovery recovery() {
+    public RecoveryResult recovery() {
         return recovery;
     }
 
@@ -136,13 +136,13 @@ public final class SegmentedLog {
 
     /** Returns a function that reads the record later, on any thread. */
     public Supplier<@Nullable ByteBuffer> reading(long position, int frameBytes) {
-        SegmentReader reader = readers.get(LogMark.segmentOf(position));
+        SegmentReader reader = readers.get(LogPosition.segmentOf(position));
         return () -> reader == null ? null : reader.read(position, frameBytes);
     }
 
     /** Whether the log still has the segment of this position. */
     public boolean holds(long position) {
-        return readers.containsKey(LogMark.segmentOf(position));
+        return readers.containsKey(LogPosition.segmentOf(position));
     }
 
     /** Returns the duration of the current write so far; 0 if there is none. */
@@ -150,11 +150,11 @@ public final class SegmentedLog {
         return busy ? ports.clock().monotonicNanos() - busySinceNanos : 0;
     }
 
-    public LogMark end() {
+    public LogPosition end() {
         return end;
     }
 
-    public LogMark durable() {
+    public LogPosition durable() {
         return durable;
     }
 
@@ -218,7 +218,7 @@ public final class SegmentedLog {
     }
 
     /**
-     * Handles a failed sync. If the disk is full, no record is lost ({@link Unsynced}): deletes the
+     * Handles a failed sync. If the disk is full, no record is lost ({@link UnsyncedTail}): deletes the
      * {@link SpaceReserve} to make room, and runs {@code full}.
      */
     private void syncFailed(IOException failure, Runnable full) {
@@ -248,7 +248,7 @@ public final class SegmentedLog {
 
     private void syncNow() {
         if (!isSynced() && !failed && closed == null) {
-            LogMark upTo = end;
+            LogPosition upTo = end;
             worker.submit(
                     writer::sync,
                     nanos -> synced(upTo, nanos),
@@ -256,7 +256,7 @@ public final class SegmentedLog {
         }
     }
 
-    private void synced(LogMark upTo, long nanos) {
+    private void synced(LogPosition upTo, long nanos) {
         syncs.record(nanos);
         if (syncs.count() % 1024 == 0) {
             syncs.roll();

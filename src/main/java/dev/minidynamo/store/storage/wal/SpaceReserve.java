@@ -4,7 +4,7 @@ import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.DiskFile;
 import dev.minidynamo.store.ports.DiskFullException;
 import dev.minidynamo.store.ports.NodePorts;
-import dev.minidynamo.store.ports.Worker;
+import dev.minidynamo.store.ports.DiskWorker;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -78,7 +78,7 @@ public final class SpaceReserve {
      * @param worker the worker that tried the write
      * @return whether the reserve is deleted now, so that the write can be tried again
      */
-    boolean foundFull(boolean urgent, Worker worker) {
+    boolean foundFull(boolean urgent, DiskWorker worker) {
         spaceShort = true;
         probeLater();
         if (!urgent || released || options.reserveBytes() == 0) {
@@ -91,7 +91,7 @@ public final class SpaceReserve {
 
     /** Runs a job that writes. If the disk is full, deletes the reserve and runs the job again. */
     public <T> void writeUrgently(
-            Worker worker, Worker.Job<T> job, Consumer<T> written, Consumer<IOException> failed) {
+            DiskWorker worker, DiskWorker.Job<T> job, Consumer<T> written, Consumer<IOException> failed) {
         worker.submit(
                 job,
                 written,
@@ -178,9 +178,9 @@ public final class SpaceReserve {
             return false;
         }
         try (DiskFile file = disk.open(path)) {
-            long lastPage = Math.max(0, options.reserveBytes() - FilePart.PAGE);
+            long lastPage = Math.max(0, options.reserveBytes() - FileChunk.PAGE);
             return file.size() >= options.reserveBytes()
-                    && FilePart.usedEnd(file, lastPage) > lastPage;
+                    && FileChunk.usedEnd(file, lastPage) > lastPage;
         }
     }
 

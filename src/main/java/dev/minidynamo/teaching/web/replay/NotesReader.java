@@ -1,16 +1,16 @@
 package dev.minidynamo.teaching.web.replay;
 
-import dev.minidynamo.client.NodeHttp;
-import dev.minidynamo.client.NodeHttp.Answer;
+import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.client.NodeClient.Response;
 import dev.minidynamo.teaching.node.NotesJson;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.dashboard.process.AgentEvent;
-import dev.minidynamo.dashboard.process.Fleet;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.dashboard.process.NodeProcessView;
-import dev.minidynamo.dashboard.process.NodeState;
+import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.teaching.replay.capture.NotePage;
-import dev.minidynamo.teaching.replay.merge.Archive;
-import dev.minidynamo.teaching.replay.merge.Past;
+import dev.minidynamo.teaching.replay.merge.NoteArchive;
+import dev.minidynamo.teaching.replay.merge.CollectedNotes;
 
 import jakarta.annotation.PreDestroy;
 
@@ -47,10 +47,10 @@ public final class NotesReader {
     /** The time after which a node that takes no notes is asked again. */
     private static final long ASK_AGAIN_MILLIS = 30_000;
 
-    private final Fleet fleet;
-    private final NodeHttp http;
+    private final ProcessSupervisor fleet;
+    private final NodeClient http;
     private final TaskScheduler timer;
-    private final Archive archive = new Archive();
+    private final NoteArchive archive = new NoteArchive();
     private final Map<NodeId, Object> locks = new ConcurrentHashMap<>();
     private final Map<NodeId, Long> withoutNotes = new ConcurrentHashMap<>();
     private final ExecutorService threads =
@@ -60,7 +60,7 @@ public final class NotesReader {
     /**
      * @param timer used instead of {@code @Scheduled}, which would name this class in a metric
      */
-    NotesReader(Fleet fleet, NodeHttp http, TaskScheduler timer) {
+    NotesReader(ProcessSupervisor fleet, NodeClient http, TaskScheduler timer) {
         this.fleet = fleet;
         this.http = http;
         this.timer = timer;
@@ -75,17 +75,17 @@ public final class NotesReader {
     }
 
     private void add(AgentEvent event) {
-        Past.State state =
+        CollectedNotes.State state =
                 switch (event.state()) {
-                    case STARTING -> Past.State.STARTING;
-                    case UP -> Past.State.UP;
-                    case PAUSED -> Past.State.PAUSED;
-                    case KILLED -> Past.State.KILLED;
-                    case CRASHED -> Past.State.CRASHED;
-                    case STOPPED -> Past.State.STOPPED;
-                    case UNKNOWN -> Past.State.SILENT;
+                    case STARTING -> CollectedNotes.State.STARTING;
+                    case UP -> CollectedNotes.State.UP;
+                    case PAUSED -> CollectedNotes.State.PAUSED;
+                    case KILLED -> CollectedNotes.State.KILLED;
+                    case CRASHED -> CollectedNotes.State.CRASHED;
+                    case STOPPED -> CollectedNotes.State.STOPPED;
+                    case UNKNOWN -> CollectedNotes.State.SILENT;
                 };
-        archive.add(new Past.Event(event.atMillis() * 1_000, event.node(), state));
+        archive.add(new CollectedNotes.Event(event.atMillis() * 1_000, event.node(), state));
     }
 
     /** Whether a node takes notes, as far as is known. */
@@ -115,26 +115,26 @@ public final class NotesReader {
     }
 
     /** Returns everything that is known. */
-    Past past() {
+    CollectedNotes past() {
         return archive.past();
     }
 
     private void read(NodeProcessView node) {
         long now = System.currentTimeMillis();
-        boolean paused = node.state() == NodeState.PAUSED;
+        boolean paused = node.state() == ProcessState.PAUSED;
         if (paused || now - withoutNotes.getOrDefault(node.id(), 0L) < ASK_AGAIN_MILLIS) {
             return;
         }
         synchronized (locks.computeIfAbsent(node.id(), _ -> new Object())) {
-            Archive.Mark mark = archive.mark(node.id());
+            NoteArchive.Mark mark = archive.mark(node.id());
             String path = "/notes?process=" + mark.process() + "&after=" + mark.sequence();
             long asked = nowMicros();
             try {
-                Answer answer = http.send("GET", node.address(), path, null, TIMEOUT);
+                Response answer = http.send("GET", node.address(), path, null, TIMEOUT);
                 long answered = nowMicros();
                 if (answer.ok()) {
                     NotePage page = NotesJson.read(answer.bytes());
-                    Past.Reading reading = new Past.Reading(asked, page.nowMicros(), answered);
+                    CollectedNotes.Reading reading = new CollectedNotes.Reading(asked, page.nowMicros(), answered);
                     archive.add(node.id(), page, reading);
                     withoutNotes.remove(node.id());
                 } else if (answer.status() == HttpStatus.NOT_FOUND.value()) {

@@ -1,11 +1,11 @@
 package dev.minidynamo.teaching.web.replay;
 
-import dev.minidynamo.dashboard.cluster.ClusterWatch;
-import dev.minidynamo.dashboard.console.TypedKey;
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.dashboard.console.KeyText;
 import dev.minidynamo.teaching.web.replay.ReplayCache.Origin;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.replay.Replay;
-import dev.minidynamo.teaching.replay.Replays;
+import dev.minidynamo.teaching.replay.ReplayBuilder;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.InputStreamResource;
@@ -28,10 +28,10 @@ final class ReplayController {
     private static final long LONGEST_MILLIS = 180_000;
 
     private final NotesReader notes;
-    private final ClusterWatch watch;
+    private final ClusterPoller watch;
     private final ReplayCache cache = new ReplayCache();
 
-    ReplayController(NotesReader notes, ClusterWatch watch) {
+    ReplayController(NotesReader notes, ClusterPoller watch) {
         this.notes = notes;
         this.watch = watch;
     }
@@ -50,7 +50,7 @@ final class ReplayController {
             @RequestParam(defaultValue = "0") long from,
             @RequestParam(required = false) @Nullable Long to,
             @RequestParam(defaultValue = "0") long at) {
-        Key key = key(TypedKey.of(asked));
+        Key key = key(KeyText.of(asked));
         Replay replay = make(key, from, to == null ? Long.MAX_VALUE : to, at);
         int step = at == 0 ? replay.latestFaultStep() : replay.requestAt(at);
         return show(replay, new Origin(key, from, at, replay.lastStepMillis()), step);
@@ -72,11 +72,11 @@ final class ReplayController {
         long first = Math.max(fromMillis, now - LONGEST_MILLIS);
         long last = Math.min(toMillis, now);
         long request = Math.clamp(atMillis, 0, now) * 1_000 + 999;
-        Replays.Choice choice = new Replays.Choice(key, first * 1_000, last * 1_000, request);
+        ReplayBuilder.Choice choice = new ReplayBuilder.Choice(key, first * 1_000, last * 1_000, request);
         notes.readAll();
         synchronized (
                 this) { // one at a time, because each needs a processor and a copy of all notes
-            return Replays.of(notes.past(), choice, watch.ring().members());
+            return ReplayBuilder.of(notes.past(), choice, watch.ring().members());
         }
     }
 
@@ -87,7 +87,7 @@ final class ReplayController {
         return view;
     }
 
-    private static @Nullable Key key(TypedKey typed) {
+    private static @Nullable Key key(KeyText typed) {
         try {
             return typed.text().isEmpty() ? null : typed.key();
         } catch (IllegalArgumentException e) {

@@ -3,27 +3,27 @@
  * Each class states its rules exactly.
  *
  * <ul>
- *   <li>I1, acknowledged writes are not lost: {@link Ledger}, {@link FinalCheck}, {@code Deletes}.
- *   <li>I2, only what was written is read: {@link History}, {@code Deletes}.
- *   <li>I3, the owners converge: {@link FinalCheck}, {@link Ledger}.
- *   <li>I4, hints are delivered or reported as lost: {@link Ledger}, {@link FinalCheck}.
- *   <li>I5, deleted values stay deleted: {@code StoreHistory}, {@link History}.
- *   <li>I6, strict requests see one copy: {@link StrictHistory}.
+ *   <li>I1, acknowledged writes are not lost: {@link LostWriteChecker}, {@link ConvergenceChecker}, {@code Deletes}.
+ *   <li>I2, only what was written is read: {@link ClientHistoryChecker}, {@code Deletes}.
+ *   <li>I3, the owners converge: {@link ConvergenceChecker}, {@link LostWriteChecker}.
+ *   <li>I4, hints are delivered or reported as lost: {@link LostWriteChecker}, {@link ConvergenceChecker}.
+ *   <li>I5, deleted values stay deleted: {@code StoreHistory}, {@link ClientHistoryChecker}.
+ *   <li>I6, strict requests see one copy: {@link StrictHistoryChecker}.
  *   <li>I7, the version in a store never decreases: {@code StoreHistory}.
  *   <li>I8, one version has one content: {@code Versions}.
- *   <li>I9, rejected writes never appear: {@link History}, {@code Deletes}.
- *   <li>I10, only owners hold a key in the end: {@link FinalCheck}.
- *   <li>I11, requests end in time and queues stay within their limits: {@link History}, {@link
- *       Upkeep}.
+ *   <li>I9, rejected writes never appear: {@link ClientHistoryChecker}, {@code Deletes}.
+ *   <li>I10, only owners hold a key in the end: {@link ConvergenceChecker}.
+ *   <li>I11, requests end in time and queues stay within their limits: {@link ClientHistoryChecker}, {@link
+ *       ResourceBoundsChecker}.
  *   <li>I12, what is shown or acknowledged is durable: {@code Durability}.
- *   <li>P3, healthy nodes serve requests: {@link Simulation}, {@link History}.
- *   <li>P7, tombstones are removed, but not too early: {@code StoreHistory}, {@link FinalCheck}.
- *   <li>P8, versions rise and are not from the future: {@code Stamps}, {@link History}.
- *   <li>P9, a full disk stops no node: {@link Watch}.
+ *   <li>P3, healthy nodes serve requests: {@link Simulation}, {@link ClientHistoryChecker}.
+ *   <li>P7, tombstones are removed, but not too early: {@code StoreHistory}, {@link ConvergenceChecker}.
+ *   <li>P8, versions rise and are not from the future: {@code Stamps}, {@link ClientHistoryChecker}.
+ *   <li>P9, a full disk stops no node: {@link InvariantMonitor}.
  * </ul>
  *
  * <p>Keys that keep siblings have no order of all writes. For them, S1 to S5 ({@link
- * SiblingHistory}, {@link SiblingBounds}) replace all rules except I3 and I11.
+ * SiblingHistoryChecker}, {@link SiblingBoundsChecker}) replace all rules except I3 and I11.
  *
  * <p>With {@code sync=interval(T)}, a power loss takes a node back to what it must have synced
  * ({@code Unsynced}). I1, I4, I7 and I12 then excuse only what the node lost before it had to be
@@ -32,12 +32,12 @@
  */
 package dev.minidynamo.simulator.sim.checks;
 
-import dev.minidynamo.simulation.invariants.FinalCheck;
-import dev.minidynamo.simulation.invariants.History;
-import dev.minidynamo.simulation.invariants.Ledger;
-import dev.minidynamo.simulation.invariants.SiblingBounds;
-import dev.minidynamo.simulation.invariants.SiblingHistory;
-import dev.minidynamo.simulation.invariants.StrictHistory;
-import dev.minidynamo.simulation.invariants.Upkeep;
-import dev.minidynamo.simulation.invariants.Watch;
+import dev.minidynamo.simulation.invariants.ConvergenceChecker;
+import dev.minidynamo.simulation.invariants.ClientHistoryChecker;
+import dev.minidynamo.simulation.invariants.LostWriteChecker;
+import dev.minidynamo.simulation.invariants.SiblingBoundsChecker;
+import dev.minidynamo.simulation.invariants.SiblingHistoryChecker;
+import dev.minidynamo.simulation.invariants.StrictHistoryChecker;
+import dev.minidynamo.simulation.invariants.ResourceBoundsChecker;
+import dev.minidynamo.simulation.invariants.InvariantMonitor;
 import dev.minidynamo.simulation.support.Simulation;

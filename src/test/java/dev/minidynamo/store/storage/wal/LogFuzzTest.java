@@ -1,6 +1,6 @@
 package dev.minidynamo.store.storage.wal;
 
-import static dev.minidynamo.store.storage.wal.LogRig.texts;
+import static dev.minidynamo.store.storage.wal.LogFixture.texts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,8 +30,8 @@ class LogFuzzTest {
     private final List<String> written = texts("a record of some length ", 60);
 
     /** Three segments of records, closed by SIGKILL. */
-    private LogRig threeSegments() {
-        LogRig rig = new LogRig(1);
+    private LogFixture threeSegments() {
+        LogFixture rig = new LogFixture(1);
         rig.options = rig.options.withSegments(1024, 256).withReserve(0);
         rig.open();
         for (int i = 0; i < written.size(); i += 4) {
@@ -42,18 +42,18 @@ class LogFuzzTest {
         return rig;
     }
 
-    private static LogRig reopened(LogRig original, SimDisk disk) {
-        LogRig rig = new LogRig(disk);
+    private static LogFixture reopened(LogFixture original, SimDisk disk) {
+        LogFixture rig = new LogFixture(disk);
         rig.options = original.options;
         return rig.open();
     }
 
-    private static SimDisk copy(LogRig rig) {
+    private static SimDisk copy(LogFixture rig) {
         return SimDisk.copyOf(rig.disk, new SimRandom(7));
     }
 
     /** Nothing invented, nothing out of order, and nothing lost without a word. */
-    private void assertHonest(LogRig rig, String what) {
+    private void assertHonest(LogFixture rig, String what) {
         assertThat(rig.refused).as("%s: refusal", what).isNull();
         int at = 0;
         for (String text : rig.replayed) {
@@ -75,13 +75,13 @@ class LogFuzzTest {
     @Test
     @DisplayName("P11: cut at every byte, the last segment opens with a prefix")
     void cutAtEveryByteTheLastSegmentOpensWithAPrefix() {
-        LogRig original = threeSegments();
+        LogFixture original = threeSegments();
         String last = "kv/0000000003.seg";
         byte[] bytes = original.disk.file(last).bytes();
         for (int length = 0; length <= bytes.length; length++) {
             SimDisk disk = copy(original);
             disk.put(last, Arrays.copyOf(bytes, length));
-            LogRig rig = reopened(original, disk);
+            LogFixture rig = reopened(original, disk);
             assertThat(rig.refused).isNull();
             assertThat(rig.replayed).isEqualTo(written.subList(0, rig.replayed.size()));
             assertThat(rig.recovery().damage().isEmpty()).isEqualTo(length >= SegmentHeader.BYTES);
@@ -91,13 +91,13 @@ class LogFuzzTest {
     @Test
     @DisplayName("P11: cut at every byte, a sealed segment is reported as damaged")
     void cutAtEveryByteASealedSegmentIsReported() {
-        LogRig original = threeSegments();
+        LogFixture original = threeSegments();
         String sealed = "kv/0000000002.seg";
         byte[] bytes = original.disk.file(sealed).bytes();
         for (int length = 0; length < bytes.length; length++) {
             SimDisk disk = copy(original);
             disk.put(sealed, Arrays.copyOf(bytes, length));
-            LogRig rig = reopened(original, disk);
+            LogFixture rig = reopened(original, disk);
             assertHonest(rig, "cut at " + length);
             assertThat(rig.replayed).endsWith(written.getLast());
             assertThat(rig.recovery().damage()).isNotEmpty();
@@ -107,7 +107,7 @@ class LogFuzzTest {
     @Test
     @DisplayName("P11: no flipped bit of any file is silently wrong or keeps the log from opening")
     void noFlippedBitIsSilentlyWrong() {
-        LogRig original = threeSegments();
+        LogFixture original = threeSegments();
         for (String path : original.disk.paths()) {
             long bits = original.disk.file(path).bytes().length * 8L;
             for (long bit = 0; bit < bits; bit++) {
@@ -121,7 +121,7 @@ class LogFuzzTest {
     @Test
     @DisplayName("P11: duplicated, swapped and zeroed blocks are noticed")
     void duplicatedSwappedAndZeroedBlocksAreNoticed() {
-        LogRig original = threeSegments();
+        LogFixture original = threeSegments();
         for (String path : original.disk.paths()) {
             byte[] bytes = original.disk.file(path).bytes();
             for (int from = 0; from + BLOCK <= bytes.length; from += BLOCK) {
@@ -146,14 +146,14 @@ class LogFuzzTest {
     @Test
     @DisplayName("P11: any file may be missing or empty")
     void anyFileMayBeMissingOrEmpty() {
-        LogRig original = threeSegments();
+        LogFixture original = threeSegments();
         for (String path : original.disk.paths()) {
             SimDisk empty = copy(original);
             empty.put(path, new byte[0]);
             assertHonest(reopened(original, empty), path + " empty");
             SimDisk missing = copy(original);
             missing.remove(path);
-            LogRig rig = reopened(original, missing);
+            LogFixture rig = reopened(original, missing);
             assertHonest(rig, path + " missing");
             assertThat(rig.recovery().damage()).isNotEmpty();
         }
@@ -162,14 +162,14 @@ class LogFuzzTest {
     @Test
     @DisplayName("P1, P11: with a manifest that is older than the segments no record is lost")
     void aManifestThatIsOutOfDateLosesNothing() {
-        LogRig original = threeSegments();
+        LogFixture original = threeSegments();
         byte[] manifest = original.disk.file("kv/manifest").bytes();
         original.open();
         original.appendAll(texts("a record of some length, written later ", 60));
         original.killProcess();
         SimDisk disk = copy(original);
         disk.put("kv/manifest", manifest);
-        LogRig rig = reopened(original, disk);
+        LogFixture rig = reopened(original, disk);
         assertThat(rig.replayed)
                 .startsWith(written.toArray(String[]::new))
                 .endsWith("a record of some length, written later 59")
@@ -180,13 +180,13 @@ class LogFuzzTest {
     @Test
     @DisplayName("P11: a segment of another log is set aside, one that was dropped is deleted")
     void aSegmentThatIsNotNamedIsLookedAtBeforeItIsDeleted() {
-        LogRig original = threeSegments();
+        LogFixture original = threeSegments();
         byte[] dropped = original.disk.file("kv/0000000001.seg").bytes();
         original.open();
         original.log().dropBefore(2, gone -> {});
         original.loop.runFor(100);
         original.killProcess();
-        LogRig other = new LogRig(2);
+        LogFixture other = new LogFixture(2);
         other.loop.runFor(5_000);
         other.open().appendAll(List.of("of another log"));
         byte[] foreign = other.disk.file("kv/0000000001.seg").bytes();
@@ -194,7 +194,7 @@ class LogFuzzTest {
             SimDisk disk = copy(original);
             disk.put("kv/0000000001.seg", dropped);
             disk.put(path, foreign);
-            LogRig rig = reopened(original, disk);
+            LogFixture rig = reopened(original, disk);
             assertThat(rig.replayed).endsWith(written.getLast()).doesNotContain("of another log");
             assertThat(rig.recovery().damage()).isEmpty();
             assertThat(disk.paths()).filteredOn(p -> p.startsWith("quarantine/")).hasSize(1);
@@ -205,24 +205,24 @@ class LogFuzzTest {
     @Test
     @DisplayName("P11: damage at the very end is told from a torn tail by what is known as durable")
     void damageAtTheEndIsToldFromATornTail() {
-        LogRig original = threeSegments();
-        LogRig first = reopened(original, copy(original));
-        LogMark durable = first.log().durable();
+        LogFixture original = threeSegments();
+        LogFixture first = reopened(original, copy(original));
+        LogPosition durable = first.log().durable();
         SimDisk disk = copy(original);
         disk.file("kv/0000000003.seg").flipBit((durable.offset() - 3) * 8);
-        LogRig rig = new LogRig(disk);
+        LogFixture rig = new LogFixture(disk);
         rig.options = original.options;
-        rig.open(LogMark.START, durable);
+        rig.open(LogPosition.START, durable);
         assertThat(rig.recovery().damage()).hasSize(1);
         assertThat(rig.recovery().torn()).isEmpty();
     }
 
     @Test
     void acknowledgedDamageIsNotReportedAgain() throws IOException {
-        LogRig original = threeSegments();
+        LogFixture original = threeSegments();
         SimDisk disk = copy(original);
         disk.file("kv/0000000002.seg").flipBit(500 * 8);
-        LogRig rig = reopened(original, disk);
+        LogFixture rig = reopened(original, disk);
         assertThat(rig.recovery().damage()).hasSize(1);
         assertThat(disk.paths()).anyMatch(path -> path.endsWith(".damaged"));
         List<String> replayed = List.copyOf(rig.replayed);
@@ -235,32 +235,32 @@ class LogFuzzTest {
 
     @Test
     void aGapOfNoBytesIsPassedOnce() throws IOException {
-        LogRig original = threeSegments();
-        LogMark end = reopened(original, copy(original)).log().durable();
-        LogMark durable = new LogMark(end.segment(), end.offset(), end.sequence() + 2);
-        LogRig rig = new LogRig(copy(original));
+        LogFixture original = threeSegments();
+        LogPosition end = reopened(original, copy(original)).log().durable();
+        LogPosition durable = new LogPosition(end.segment(), end.offset(), end.sequence() + 2);
+        LogFixture rig = new LogFixture(copy(original));
         rig.options = original.options;
-        rig.open(LogMark.START, durable);
+        rig.open(LogPosition.START, durable);
         assertThat(rig.recovery().damage()).hasSize(1);
         rig.log().acknowledgeDamage();
         rig.losePower();
 
-        rig.open(LogMark.START, durable);
+        rig.open(LogPosition.START, durable);
         assertThat(rig.recovery().damage()).isEmpty();
         rig.appendAll(List.of("after the gap"));
         rig.losePower();
 
-        rig.open(LogMark.START, durable);
+        rig.open(LogPosition.START, durable);
         assertThat(rig.replayed).hasSize(written.size() + 1).endsWith("after the gap");
     }
 
     @Test
     @DisplayName("P1, P11: a crash at any disk operation loses nothing that was acknowledged")
     void aCrashAtAnyDiskOperationLosesNothingAcknowledged() {
-        long operations = workload(new LogRig(0), new ArrayList<>());
+        long operations = workload(new LogFixture(0), new ArrayList<>());
         for (long seed = 0; seed < 8; seed++) {
             for (long crash = 0; crash < operations; crash++) {
-                LogRig rig = new LogRig(seed * 1000 + crash);
+                LogFixture rig = new LogFixture(seed * 1000 + crash);
                 rig.disk.crashAtOperation(crash);
                 List<String> acknowledged = new ArrayList<>();
                 workload(rig, acknowledged);
@@ -277,7 +277,7 @@ class LogFuzzTest {
         }
     }
 
-    private void assertPrefix(LogRig rig, List<String> acknowledged, String what) {
+    private void assertPrefix(LogFixture rig, List<String> acknowledged, String what) {
         assertThat(rig.refused).as(what).isNull();
         assertThat(rig.recovery().damage()).as(what).isEmpty();
         int last = rig.replayed.isEmpty() ? -1 : written.indexOf(rig.replayed.getLast());
@@ -287,7 +287,7 @@ class LogFuzzTest {
     }
 
     /** Appends, rotates and drops; returns the operations it took. */
-    private long workload(LogRig rig, List<String> acknowledged) {
+    private long workload(LogFixture rig, List<String> acknowledged) {
         rig.options = rig.options.withSegments(1024, 256).withReserve(0);
         rig.open();
         for (int i = 0; i < written.size() && !rig.life.ended(); i += 3) {

@@ -1,7 +1,7 @@
 package dev.minidynamo.store.storage.wal;
 
-import static dev.minidynamo.store.storage.wal.LogRig.text;
-import static dev.minidynamo.store.storage.wal.LogRig.texts;
+import static dev.minidynamo.store.storage.wal.LogFixture.text;
+import static dev.minidynamo.store.storage.wal.LogFixture.texts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,7 +27,7 @@ class SegmentedLogTest {
     @Test
     @DisplayName("P1: what was acknowledged is there again after a power loss")
     void whatWasAcknowledgedSurvivesAPowerLoss() {
-        LogRig rig = new LogRig(1).open();
+        LogFixture rig = new LogFixture(1).open();
         List<String> written = texts("a", 200);
         assertThat(rig.appendAll(written)).isEqualTo(written);
         rig.losePower();
@@ -37,7 +37,7 @@ class SegmentedLogTest {
 
     @Test
     void aRecordIsReadAtThePlaceThatWasTold() {
-        LogRig rig = new LogRig(2).open();
+        LogFixture rig = new LogFixture(2).open();
         rig.appendAll(texts("record", 3));
         ByteBuffer payload =
                 Objects.requireNonNull(rig.log().read(rig.positions.get(1), rig.frames.get(1)));
@@ -47,7 +47,7 @@ class SegmentedLogTest {
 
     @Test
     void whatWaitsTogetherIsOneWriteAndOneSync() {
-        LogRig rig = new LogRig(3).open();
+        LogFixture rig = new LogFixture(3).open();
         rig.appendAll(texts("a", 64));
         assertThat(rig.log().status().syncs()).isEqualTo(1);
         assertThat(rig.log().status().appended()).isEqualTo(64);
@@ -55,7 +55,7 @@ class SegmentedLogTest {
 
     @Test
     void whatComesDuringAWriteIsTheNextBatch() {
-        LogRig rig = new LogRig(3).open();
+        LogFixture rig = new LogFixture(3).open();
         List<String> outcomes = new ArrayList<>();
         rig.append("first", outcomes);
         rig.loop.runFor(0);
@@ -67,7 +67,7 @@ class SegmentedLogTest {
 
     @Test
     void aSingleWriterIsNeverHeldUp() {
-        LogRig rig = new LogRig(3).open();
+        LogFixture rig = new LogFixture(3).open();
         for (String text : texts("a", 20)) {
             List<String> outcomes = new ArrayList<>();
             rig.append(text, outcomes);
@@ -79,7 +79,7 @@ class SegmentedLogTest {
 
     @Test
     void aFullSegmentIsFollowedByTheNextAndAllAreReplayed() {
-        LogRig rig = new LogRig(4);
+        LogFixture rig = new LogFixture(4);
         rig.options = rig.options.withSegments(1024, 256);
         rig.open();
         List<String> written = texts("a record of some length ", 300);
@@ -92,7 +92,7 @@ class SegmentedLogTest {
 
     @Test
     void droppedSegmentsAreGoneForGood() {
-        LogRig rig = new LogRig(5);
+        LogFixture rig = new LogFixture(5);
         rig.options = rig.options.withSegments(1024, 0);
         rig.open();
         rig.appendAll(texts("a record of some length ", 100));
@@ -111,7 +111,7 @@ class SegmentedLogTest {
     @Test
     @DisplayName("P10: a failed sync is fatal once, and nothing is acknowledged after it")
     void aFailedSyncIsFatalOnceAndNothingIsAcknowledgedAfterIt() {
-        LogRig rig = new LogRig(6).open();
+        LogFixture rig = new LogFixture(6).open();
         rig.appendAll(texts("a", 5));
         rig.disk.setFaults((operation, path, ordinal) ->
                 operation == Operation.SYNC ? new IOException("EIO") : null);
@@ -127,7 +127,7 @@ class SegmentedLogTest {
     @EnumSource
     @DisplayName("P9: a full disk refuses, keeps what it has, and takes records again later")
     void aFullDiskRefusesAndRecovers(SimDisk.Full when) {
-        LogRig rig = new LogRig(7);
+        LogFixture rig = new LogFixture(7);
         rig.disk.setFull(when);
         rig.options = rig.options.withSegments(16 << 10, 1024).withReserve(4096);
         rig.open();
@@ -150,7 +150,7 @@ class SegmentedLogTest {
 
     @Test
     void aRefusedBatchIsCutOffOnlyOnceAfterTheDiskHasSpace() {
-        LogRig rig = new LogRig(7).open();
+        LogFixture rig = new LogFixture(7).open();
         rig.appendAll(texts("a", 3));
         int[] resized = {0};
         boolean[] full = {true};
@@ -176,7 +176,7 @@ class SegmentedLogTest {
     @ValueSource(longs = {1, 2, 3, 4})
     @DisplayName("P1, P9: a sync that finds the disk full loses nothing that was acknowledged")
     void aSyncThatFindsTheDiskFullLosesNothing(long seed) {
-        LogRig rig = new LogRig(seed);
+        LogFixture rig = new LogFixture(seed);
         rig.options = rig.options.withSync(new SyncMode.Interval(200)).withReserve(16 << 10);
         rig.open();
         rig.loop.runFor(300);
@@ -196,7 +196,7 @@ class SegmentedLogTest {
     @Test
     @DisplayName("P9: a log opens on a disk that has no space to write in place")
     void aLogOpensWithoutSpaceToWriteInPlace() {
-        LogRig rig = new LogRig(1);
+        LogFixture rig = new LogFixture(1);
         rig.options = rig.options.withReserve(0);
         rig.open();
         rig.appendAll(texts("a", 10));
@@ -209,7 +209,7 @@ class SegmentedLogTest {
 
     @Test
     void anIntervalLogAcknowledgesBeforeTheSyncAndSyncsInTime() {
-        LogRig rig = new LogRig(8);
+        LogFixture rig = new LogFixture(8);
         rig.options = rig.options.withSync(new SyncMode.Interval(200));
         rig.open();
         rig.appendAll(texts("a", 10));
@@ -222,7 +222,7 @@ class SegmentedLogTest {
 
     @Test
     void aCleanCloseSyncsEverything() {
-        LogRig rig = new LogRig(9);
+        LogFixture rig = new LogFixture(9);
         rig.options = rig.options.withSync(new SyncMode.Os());
         rig.open();
         List<String> done = new ArrayList<>();
@@ -237,7 +237,7 @@ class SegmentedLogTest {
     @Test
     @DisplayName("P11: a torn tail is cut although the disk is too full to set it aside")
     void aTornTailIsCutOnAFullDiskToo() {
-        LogRig rig = new LogRig(1).open();
+        LogFixture rig = new LogFixture(1).open();
         rig.appendAll(List.of("one", "two"));
         int end = (int) rig.log().end().offset();
         rig.killProcess();
@@ -253,10 +253,10 @@ class SegmentedLogTest {
 
     @Test
     void aCopyWhoseLastSegmentEndsTooSoonIsReportedOnce() {
-        LogRig rig = new LogRig(1).open();
+        LogFixture rig = new LogFixture(1).open();
         rig.appendAll(List.of("one", "two"));
         rig.killProcess();
-        rig.open(new LogMark(1, 100_000, 2), LogMark.START); // as its snapshot says
+        rig.open(new LogPosition(1, 100_000, 2), LogPosition.START); // as its snapshot says
         rig.log().rotate(() -> {});
         rig.appendAll(List.of("three"));
         rig.killProcess();

@@ -1,0 +1,33 @@
+package dev.minidynamo.store.coordinator;
+
+import dev.minidynamo.teaching.exercises.RuleExercise;
+import dev.minidynamo.teaching.exercises.VisitorRule;
+
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Counts the copies of a write, like the class {@code Places} in {@code src/main}. This version is
+ * for browsers, where visitors of the lessons can replace the rule with their own. The visitor's
+ * rule counts only copies that are stored. The store's own rule always counts the copies that are
+ * still possible.
+ */
+final class WriteQuorumRule {
+
+    private WriteQuorumRule() {}
+
+    static int filled(List<RoundParticipant> participants, Predicate<RoundParticipant> hasCopy) {
+        boolean forecast = participants.stream().anyMatch(one -> one.isOpen() && hasCopy.test(one));
+        if (VisitorRule.replaces(RuleExercise.COPIES) && !forecast) {
+            return VisitorRule.copies(
+                    participants.stream().map(one -> facts(one, hasCopy.test(one))).toList());
+        }
+        return (int) participants.stream().filter(hasCopy).map(one -> one.owner).distinct().count();
+    }
+
+    private static VisitorRule.Copy facts(RoundParticipant one, boolean stored) {
+        String standsInFor = one.isOwner() ? null : one.owner.value();
+        boolean up = one.answer != ReplicaAnswer.Kind.DOWN;
+        return new VisitorRule.Copy(one.node.value(), stored, up, standsInFor);
+    }
+}

@@ -1,0 +1,39 @@
+package dev.minidynamo.store.tombstones;
+
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.teaching.exercises.RuleExercise;
+import dev.minidynamo.teaching.exercises.VisitorRule;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Decides whether a tombstone may be forgotten, like the class {@code Forgetting} in {@code
+ * src/main}. This version is for browsers, where visitors of the lessons can replace the rule with
+ * their own.
+ */
+final class TombstonePurgeRule {
+
+    enum TombstoneReply {
+        AGREES,
+        OBJECTS,
+        SILENT
+    }
+
+    private TombstonePurgeRule() {}
+
+    static boolean isSafe(Map<NodeId, TombstoneReply> answers) {
+        if (VisitorRule.replaces(RuleExercise.FORGET)) {
+            List<VisitorRule.Opinion> facts = new ArrayList<>();
+            answers.forEach((node, answer) -> facts.add(facts(node, answer)));
+            return VisitorRule.mayForget(facts);
+        }
+        return answers.values().stream().allMatch(answer -> answer == TombstoneReply.AGREES);
+    }
+
+    private static VisitorRule.Opinion facts(NodeId node, TombstoneReply answer) {
+        return new VisitorRule.Opinion(
+                node.value(), answer != TombstoneReply.SILENT, answer == TombstoneReply.AGREES);
+    }
+}

@@ -1,0 +1,277 @@
+package dev.minidynamo.cli.commands;
+
+import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.server.config.DurationParser;
+import dev.minidynamo.server.config.CommandException;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/** The servers that a command asks: each request goes to the first one that can be reached. */
+final class FailoverClient {
+
+    /** The URL path and query of a request for a key, up to the percent-encoded key. */
+    static final String KEYS = "/kv?key=";
+
+    /** The response header that lists what each replica did. */
+    static final String REPLICAS = "Dynamo-Replicas";
+
+    /**
+     * The header with a context: the versions that a client has read and that its write replaces.
+     */
+    static final String CONTEXT = "Dynamo-Context";
+
+    static final int SEVERAL = 300;
+
+    static final int NOT_FOUND = 404;
+
+    private static final int CONFLICT = 409;
+    private static final int UNAVAILABLE = 503;
+
+    /** The statuses of requests that would fail again if they were repeated. */
+    private static final Set<Integer> WRONG = Set.of(400, 413, 414);
+
+    private static final int LONGEST_SHOWN = 400;
+    private static final int TRIES = 30;
+    private static final long PAUSE_MILLIS = 1_000;
+
+    private final NodeClient http;
+    private final List<String> urls = new ArrayList<>();
+    private final Duration timeout;
+
+    FailoverClient(List<String> urls, Duration timeout, @Nullable String token) {
+        urls.forEach(this::askToo);
+        this.timeout = timeout;
+        this.http = NodeClient.ofCommand(token);
+        if (timeout.isZero()) {
+            throw CommandException.value("timeout", "0", DurationParser.ACCEPTED);
+        }
+    }
+
+    /** Adds a server. It receives requests only if the servers before it cannot be reached. */
+    void askToo(String url) {
+        urls.add(url(url).toString());
+    }
+
+    /** Returns the URL of {@code host:port} with the scheme of {@code url}. */
+    static String beside(String url, String address) {
+        return url.substring(0, url.indexOf("://") + 3) + address;
+    }
+
+    /**
+     * A request.
+     *
+     * @param body the body of a PUT or POST, or null
+     * @param context the context that a read returned, or null; the write replaces the values that
+     *     were read
+     */
+    record Call(
+            String method, String path, NodeClient.@Nullable Body body, @Nullable String context) {
+
+        static Call of(String method, String path) {
+            return new Call(method, path, null, null);
+        }
+
+        /** Creates a write; without a content type, the node uses its default. */
+        static Call put(
+                String path, byte[] value, @Nullable String type, @Nullable String context) {
+            String contentType = Objects.requireNonNullElse(type, "");
+            return new Call("PUT", path, new NodeClient.Body(contentType, value), context);
+        }
+
+        /**
+         * Returns a copy of this write with the context of a read, so that the write replaces the
+         * values that were read. The context is null if the read returned none, for example because
+         * the key does not keep siblings.
+         */
+        Call replacing(@Nullable String read) {
+            return new Call(method, path, body, read);
+        }
+
+        boolean forDashboard() {
+            return path.startsWith("/control/");
+        }
+    }
+
+    /** The answer of one of the servers. */
+    record ServerResponse(String url, NodeClient.Response http) {
+
+        int status() {
+            return http.status();
+        }
+
+        boolean ok() {
+            return http.ok();
+        }
+
+        byte[] bytes() {
+            return http.bytes();
+        }
+
+        /** Returns the body as JSON; a body that is not JSON becomes a string. */
+        JsonNode json() {
+            JsonNode json = http.as(JsonNode.class);
+            return json == null ? StringNode.valueOf(http.text()) : json;
+        }
+
+        /** Parses the body as JSON of this type; returns null if it is something else. */
+        <T> @Nullable T as(Class<T> kind) {
+            return http.as(kind);
+        }
+
+        @Nullable String header(String name) {
+            return http.header(name);
+        }
+
+        /**
+         * Converts an error answer into an exception with its reason and the command's exit status.
+         */
+        CommandException refusal() {
+            JsonNode problem = json();
+            String title = problem.path("title").asString(scalar(problem));
+            String detail = problem.path("detail").asString("");
+            String words = detail.isEmpty() ? title : detail;
+            return new CommandException(
+                    WRONG.contains(status()) ? CommandException.USAGE : ClientCommand.FAILED,
+                    status() == CONFLICT
+                            ? words.replaceFirst("[^.]$", "$0.")
+                            : url + " answered " + status() + ": " + words);
+        }
+
+        /** Whether the answer about a key comes from a node, and not from some other web server. */
+        boolean isOfNode() {
+            if (header(REPLICAS) != null) {
+                return true;
+            }
+            JsonNode told = json();
+            boolean settled = ok() || status() == NOT_FOUND;
+            return told.has("replicas") || (!settled && told.has("detail"));
+        }
+    }
+
+    List<String> urls() {
+        return urls;
+    }
+
+    ServerResponse get(String path) {
+        return send(Call.of("GET", path));
+    }
+
+    /** Sends the request to the servers in turn, until one gives a valid answer. */
+    ServerResponse send(Call call) {
+        List<String> reasons = new ArrayList<>();
+        for (String url : urls) {
+            try {
+                ServerResponse answer = sendTo(url, call);
+                if (!call.path().startsWith(KEYS) || answer.isOfNode()) {
+                    return answer;
+                }
+                reasons.add(
+                        url
+                                + " (status "
+                                + answer.status()
+                                + ", but this is not a Mini Dynamo node)");
+            } catch (IOException e) {
+                String message = e.getMessage();
+                reasons.add(url + " (" + (message == null ? "no connection" : message) + ")");
+            }
+        }
+        String who = call.forDashboard() ? "the dashboard did not answer" : "no node answered";
+        throw new CommandException(
+                ClientCommand.UNREACHABLE, who + ": " + String.join(", ", reasons) + ".");
+    }
+
+    /**
+     * Sends a request like {@link #send}. While the answer has the status 503 (unavailable),
+     * repeats the request every second, for about half a minute. Fails if the last answer is an
+     * error other than 404.
+     */
+    ServerResponse sendPatiently(Call call) throws InterruptedException {
+        ServerResponse answer = send(call);
+        Call next = call;
+        for (int i = 1; i < TRIES && answer.status() == UNAVAILABLE; i++) {
+            Thread.sleep(PAUSE_MILLIS);
+            // Some replicas may have stored a write that failed. With this context, all later
+            // attempts replace that write instead of adding a second value.
+            String context = answer.header(CONTEXT);
+            next = context == null ? next : next.replacing(context);
+            answer = send(next);
+        }
+        if (!answer.ok() && answer.status() != SEVERAL && answer.status() != NOT_FOUND) {
+            throw answer.refusal();
+        }
+        return answer;
+    }
+
+    ServerResponse sendTo(String url, Call call) throws IOException {
+        String context = Objects.requireNonNullElse(call.context(), "");
+        try {
+            return new ServerResponse(
+                    url, http.send(call.method(), url, call.path(), call.body(), context, timeout));
+        } catch (IllegalArgumentException header) {
+            throw new CommandException(
+                    "the given value is not valid in the header "
+                            + header.getMessage()
+                            + "; use printable ASCII.");
+        }
+    }
+
+    /**
+     * Parses the address of a server. A port alone, such as 9001, stands for a server on this
+     * machine. Removes a slash at the end.
+     */
+    static URI url(String given) {
+        String text = given.matches(":?\\d+") ? "localhost:" + given.replace(":", "") : given;
+        text = text.contains("://") ? text : "http://" + text;
+        try {
+            URI uri = new URI(text.endsWith("/") ? text.substring(0, text.length() - 1) : text);
+            if (isBase(uri)) {
+                return uri;
+            }
+        } catch (URISyntaxException e) {
+            // The exception below reports the invalid address.
+        }
+        throw CommandException.value("url", given, "an address such as http://localhost:9001");
+    }
+
+    private static boolean isBase(URI uri) {
+        return uri.getScheme().matches("https?")
+                && uri.getHost() != null
+                && isWhole(uri.getHost())
+                && uri.getPort() <= 65_535
+                && uri.getRawUserInfo() == null
+                && uri.getRawQuery() == null
+                && uri.getRawFragment() == null;
+    }
+
+    /**
+     * Whether the host is a name or a complete IP address. The system would read the incomplete
+     * address 10.1 as 10.0.0.1.
+     */
+    private static boolean isWhole(String host) {
+        return !host.matches("(.*\\.)?(\\d+|0[xX]\\p{XDigit}*)\\.?")
+                || host.matches("\\d{1,3}(\\.\\d{1,3}){3}");
+    }
+
+    /**
+     * Formats a JSON value for display: a string without its quotes, any other value as JSON.
+     * Shortens long texts.
+     */
+    static String scalar(JsonNode value) {
+        String text = value.isString() ? value.stringValue() : value.toString();
+        return text.length() <= LONGEST_SHOWN
+                ? text
+                : text.substring(0, LONGEST_SHOWN) + "… (" + text.length() + " characters)";
+    }
+}

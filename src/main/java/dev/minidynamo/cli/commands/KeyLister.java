@@ -1,0 +1,40 @@
+package dev.minidynamo.cli.commands;
+
+import dev.minidynamo.client.KeyPage;
+import dev.minidynamo.dashboard.console.KeyText;
+import dev.minidynamo.server.config.CommandException;
+
+/** Lists the keys of a cluster that begin with a prefix. */
+final class KeyLister {
+
+    private static final String PAGE = "/kv?limit=1000&prefix=";
+
+    private KeyLister() {}
+
+    /** Receives each key, percent-encoded. */
+    interface KeyConsumer {
+        void take(String key) throws InterruptedException;
+    }
+
+    /** Passes each key that begins with {@code prefix} to {@code taker}, in key order. */
+    static void forEach(FailoverClient nodes, String prefix, KeyConsumer taker) throws InterruptedException {
+        String cursor = "";
+        while (cursor != null) {
+            KeyPage page = page(nodes, PAGE + KeyText.encode(prefix) + "&cursor=" + cursor);
+            for (KeyPage.Entry entry : page.keys()) {
+                taker.take(entry.keyEncoded());
+            }
+            cursor = page.cursor();
+        }
+    }
+
+    private static KeyPage page(FailoverClient nodes, String path) throws InterruptedException {
+        FailoverClient.ServerResponse answer = nodes.sendPatiently(FailoverClient.Call.of("GET", path));
+        KeyPage page = answer.as(KeyPage.class);
+        if (page == null || page.keys() == null) {
+            throw new CommandException(
+                    ClientCommand.UNREACHABLE, answer.url() + " is not a Mini Dynamo node.");
+        }
+        return page;
+    }
+}

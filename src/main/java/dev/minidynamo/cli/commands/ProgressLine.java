@@ -1,0 +1,61 @@
+package dev.minidynamo.cli.commands;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.Console;
+import java.io.PrintStream;
+
+/**
+ * A progress line on the terminal. Prints nothing if there is no terminal, so that files and pipes
+ * receive only the results.
+ */
+final class ProgressLine {
+
+    private static final String CLEAR = "\r\u001b[K";
+    private static final int WIDTH = 20;
+
+    private final PrintStream out;
+    private final boolean terminal;
+
+    ProgressLine(PrintStream out, boolean terminal) {
+        this.out = out;
+        this.terminal = terminal;
+    }
+
+    /** Returns a progress line on the standard error, so that the results can be piped. */
+    static ProgressLine onTerminal() {
+        return new ProgressLine(System.err, isTerminal(System.console()));
+    }
+
+    /**
+     * Whether there is a terminal. Without one, {@link System#console} returns null in some Java
+     * versions and a console for pipes in others.
+     */
+    private static boolean isTerminal(@Nullable Console console) {
+        return console != null && console.isTerminal();
+    }
+
+    /** Replaces the line with a progress bar and a text; {@code done} is from 0 to 1. */
+    void bar(double done, String text) {
+        int full = (int) (Math.clamp(done, 0, 1) * WIDTH);
+        text("[" + "#".repeat(full) + ".".repeat(WIDTH - full) + "] " + text);
+    }
+
+    /** Replaces the line with the number of finished keys, after every thousandth key. */
+    void keys(long done) {
+        if (done % 1000 == 0) {
+            text(done + " keys");
+        }
+    }
+
+    void text(String text) {
+        if (terminal) {
+            out.print(CLEAR + text);
+            out.flush();
+        }
+    }
+
+    void clear() {
+        text("");
+    }
+}

@@ -1,0 +1,129 @@
+package dev.minidynamo.cli.launch;
+
+import com.sun.management.OperatingSystemMXBean;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.unit.DataSize;
+
+import java.io.File;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/**
+ * Builds the command that runs this program as a child process.
+ *
+ * <p>The command uses the Java installation of this process, not the {@code java} on the {@code
+ * PATH}. That one could be too old. {@code Launcher} would then start the node as another process,
+ * and this process would control only the launcher.
+ */
+final class NodeCommandLine {
+
+    private static final int MANY_PROCESSORS = 8;
+
+    /**
+     * The limit of the part of the heap for new objects. Java would let it grow to a third of the
+     * heap, and a busy node would use all of it.
+     */
+    private static final DataSize MAX_YOUNG_HEAP = DataSize.ofMegabytes(48);
+
+    /**
+     * Twenty times Java's usual thresholds for its optimising compiler. It then leaves out the code
+     * that runs only during the start, which would take a third of the processor time.
+     */
+    private static final List<String> LATE_OPTIMISATION =
+            List.of(
+                    "-XX:Tier4InvocationThreshold=100000",
+                    "-XX:Tier4MinInvocationThreshold=12000",
+                    "-XX:Tier4CompileThreshold=300000",
+                    "-XX:Tier4BackEdgeThreshold=800000");
+
+    /** Options that a child inherits; the container image and spring-boot:run set them. */
+    private static final Pattern INHERITED = Pattern.compile("-XX:(AOTCache|TieredStopAtLevel)=");
+
+    private static final List<String> OPTIONS =
+            ManagementFactory.getRuntimeMXBean().getInputArguments();
+    private static final InheritedProperties PROPERTIES = new InheritedProperties(OPTIONS);
+
+    private NodeCommandLine() {}
+
+    static List<String> ofThisProgram(@Nullable String givenHeap, List<String> arguments) {
+        String heap = givenHeap == null ? heapOn(machineBytes()) : givenHeap;
+        List<String> command = new ArrayList<>();
+        command.add(java());
+        command.addAll(PROPERTIES.arguments());
+        command.addAll(jvmFlags(heap, Runtime.getRuntime().availableProcessors()));
+        OPTIONS.stream()
+                .filter(option -> INHERITED.matcher(option).lookingAt())
+                .forEach(command::add);
+        command.addAll(program(ServerLoader.originalClassPath(), ServerLoader.classPath()));
+        command.addAll(arguments);
+        return command;
+    }
+
+    static String java() {
+        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    }
+
+    /**
+     * Returns the default heap: a twelfth of the memory, but at least 256 MiB and at most 2 GiB.
+     * Three nodes then leave most of a laptop's memory free.
+     */
+    static String heapOn(long machineBytes) {
+        return Math.clamp((machineBytes / 12) >> 20, 256, 2048) + "m";
+    }
+
+    /** Returns the memory of the machine, or the memory limit of the container. */
+    private static long machineBytes() {
+        return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class)
+                .getTotalMemorySize();
+    }
+
+    /**
+     * Returns the options that run the program which is on the class path {@code original} now; it
+     * may have been replaced by a new version. If that cannot be unpacked, they run the program on
+     * the class path {@code own}.
+     */
+    static List<String> program(String original, String own) {
+        Path jar = ProgramFolders.unpackedJar(original);
+        if (jar == null) {
+            return own.endsWith(".jar") && !own.contains(File.pathSeparator)
+                    ? List.of("-jar", own)
+                    : List.of("-cp", own, ServerLoader.class.getName());
+        }
+        ProgramFolders.keep(jar);
+        List<String> options = new ArrayList<>(new StartCache(jar).options());
+        options.addAll(List.of("-jar", jar.toString()));
+        return options;
+    }
+
+    /** Returns the Java options of a node. */
+    static List<String> jvmFlags(String heap, int processors) {
+        long third = DataSize.parse(heap.toUpperCase(Locale.ROOT) + "B").toBytes() / 3;
+        List<String> flags =
+                new ArrayList<>(
+                        List.of(
+                                "-Xmx" + heap,
+                                "-Xms32m",
+                                "-XX:MaxNewSize=" + Math.min(third, MAX_YOUNG_HEAP.toBytes()),
+                                collector(processors),
+                                "-XX:+UseCompactObjectHeaders",
+                                "-XX:MetaspaceSize=64m", // avoids a full collection during the
+                                // start
+                                "-XX:+ExitOnOutOfMemoryError",
+                                "-XX:-UsePerfData",
+                                "-Dstdout.encoding=UTF-8", // the parent process reads UTF-8
+                                "-Dstderr.encoding=UTF-8",
+                                "--enable-native-access=ALL-UNNAMED"));
+        flags.addAll(LATE_OPTIMISATION);
+        return flags;
+    }
+
+    /** Returns the garbage collector. With few processors, the serial one is cheapest. */
+    static String collector(int processors) {
+        return processors < MANY_PROCESSORS ? "-XX:+UseSerialGC" : "-XX:+UseG1GC";
+    }
+}

@@ -1,0 +1,39 @@
+package dev.minidynamo.cli.launch;
+
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+import javax.management.JMException;
+import javax.management.ObjectName;
+
+/**
+ * Java's optimising compiler. In a dashboard or agent it would take a third of the processor time
+ * of the start, while the nodes need that time too. Users start these processes with {@code java
+ * -jar}, so no option can switch it off.
+ */
+final class OptimisingCompilerSwitch {
+
+    private OptimisingCompilerSwitch() {}
+
+    /** Leaves this process to the quick compiler, with a compiler directive (JEP 165). */
+    static void disable() {
+        try {
+            Path directive = Files.createTempFile("mini-dynamo-", ".json");
+            try {
+                Files.writeString(directive, "[{match: \"*.*\", c2: {Exclude: true}}]");
+                ManagementFactory.getPlatformMBeanServer()
+                        .invoke(
+                                new ObjectName("com.sun.management:type=DiagnosticCommand"),
+                                "compilerDirectivesAdd",
+                                new Object[] {new String[] {"\"" + directive + "\""}},
+                                new String[] {String[].class.getName()});
+            } finally {
+                Files.delete(directive);
+            }
+        } catch (IOException | JMException e) {
+            // The start only takes longer.
+        }
+    }
+}

@@ -1,0 +1,225 @@
+package dev.minidynamo.client;
+
+import org.jspecify.annotations.Nullable;
+
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpHeaders;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
+
+import javax.net.ssl.SSLContext;
+
+/**
+ * The HTTP client for nodes, dashboards and agents. Dashboards, agents and commands use it. A
+ * server is given as {@code host:port} or as a URL.
+ */
+public final class NodeClient {
+
+    private static final Duration CONNECT = Duration.ofSeconds(1);
+
+    /** The time that a command waits for a connection; its server may be far away. */
+    private static final Duration CONNECT_FAR = Duration.ofSeconds(3);
+
+    private static final Duration HEALTH = Duration.ofMillis(1500);
+
+    private final TimeLimitedHttpClient http;
+    private final String scheme;
+    private final @Nullable String secret;
+    private final @Nullable String apiToken;
+
+    public NodeClient(@Nullable String secret, @Nullable String apiToken, @Nullable SSLContext tls) {
+        this(secret, apiToken, tls, CONNECT);
+    }
+
+    private NodeClient(
+            @Nullable String secret,
+            @Nullable String apiToken,
+            @Nullable SSLContext tls,
+            Duration connect) {
+        this.http = new TimeLimitedHttpClient(connect, tls);
+        this.scheme = tls == null ? "http" : "https";
+        this.secret = secret;
+        this.apiToken = apiToken;
+    }
+
+    /** Returns the client of a command, which sends the same token with each request. */
+    public static NodeClient ofCommand(@Nullable String token) {
+        return new NodeClient(token, token, null, CONNECT_FAR);
+    }
+
+    /** Returns the URL of the server at {@code host:port}. */
+    public String url(String address) {
+        return address.contains("://") ? address : scheme + "://" + address;
+    }
+
+    public boolean hasApiToken() {
+        return apiToken != null;
+    }
+
+    public record Body(String contentType, byte[] bytes) {
+
+        public static Body of(String contentType, String text) {
+            return new Body(contentType, text.getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    public record Response(int status, byte[] bytes, HttpHeaders headers) {
+
+        /** Creates an answer without headers. */
+        public Response(int status, String text) {
+            this(
+                    status,
+                    text.getBytes(StandardCharsets.UTF_8),
+                    HttpHeaders.of(Map.of(), (_, _) -> true));
+        }
+
+        public boolean ok() {
+            return status >= 200 && status < 300;
+        }
+
+        public String text() {
+            return new String(bytes, StandardCharsets.UTF_8);
+        }
+
+        public @Nullable String header(String name) {
+            return headers.firstValue(name).orElse(null);
+        }
+
+        /** Parses the body as JSON; returns null if it is empty or does not fit {@code kind}. */
+        public <T> @Nullable T as(Class<T> kind) {
+            try {
+                return bytes.length == 0 ? null : JsonMapping.MAPPER.readValue(text(), kind);
+            } catch (JacksonException e) {
+                return null;
+            }
+        }
+
+        /** Returns the reason in an error answer, or an empty text if there is none. */
+        public String detail() {
+            JsonNode problem = as(JsonNode.class);
+            return problem == null ? "" : problem.path("detail").asString("");
+        }
+
+        public String refusal(String node) {
+            String why = detail();
+            return node
+                    + (why.isEmpty() ? " answered with status " + status + "." : " says: " + why);
+        }
+    }
+
+    public Response send(
+            String method, String address, String path, @Nullable Body body, Duration timeout)
+            throws IOException {
+        return send(method, address, path, body, "", timeout);
+    }
+
+    /**
+     * Sends a request with the {@code context} of an earlier read. A write replaces the values of
+     * that read. A blank context is omitted.
+     *
+     * @throws IllegalArgumentException if a value is not valid in a header; the message is the name
+     *     of the header
+     */
+    public Response send(
+            String method,
+            String address,
+            String path,
+            @Nullable Body body,
+            String context,
+            Duration timeout)
+            throws IOException {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url(address) + path));
+        if (body == null) {
+            request.method(method, BodyPublishers.noBody());
+        } else {
+            request.method(method, BodyPublishers.ofByteArray(body.bytes()));
+            header(request, "Content-Type", body.contentType());
+        }
+        header(request, "Dynamo-Context", context);
+        boolean values =
+                path.startsWith("/kv") || path.startsWith("/notes") || path.startsWith("/copies");
+        String token = values ? apiToken : secret;
+        header(request, "Authorization", token == null ? "" : "Bearer " + token);
+        if (path.startsWith("/control/")) { // dashboards accept commands only from their own pages
+            URI server = request.build().uri();
+            header(request, "Origin", server.getScheme() + "://" + server.getRawAuthority());
+        }
+        return send(request.build(), timeout);
+    }
+
+    /**
+     * Sends a request of another client for a key.
+     *
+     * @param ownToken whether the API token of this process replaces the client's credentials
+     */
+    public Response passOn(HttpRequest.Builder request, boolean ownToken, Duration timeout)
+            throws IOException {
+        if (!ownToken) {
+            return send(request.build(), timeout);
+        }
+        HttpRequest.Builder copy =
+                HttpRequest.newBuilder(
+                        request.build(), (name, _) -> !name.equalsIgnoreCase("Authorization"));
+        header(copy, "Authorization", apiToken == null ? "" : "Bearer " + apiToken);
+        return send(copy.build(), timeout);
+    }
+
+    private Response send(HttpRequest request, Duration timeout) throws IOException {
+        HttpResponse<byte[]> answer = http.send(request, BodyHandlers.ofByteArray(), timeout);
+        return new Response(answer.statusCode(), answer.body(), answer.headers());
+    }
+
+    private static void header(HttpRequest.Builder request, String name, String value) {
+        try {
+            if (!value.isBlank()) {
+                request.header(name, value);
+            }
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(name, e);
+        }
+    }
+
+    public <T> T ask(String address, String path, Class<T> kind, Duration timeout)
+            throws IOException {
+        Response answer;
+        try {
+            answer = send("GET", address, path, null, timeout);
+        } catch (IOException e) {
+            throw new IOException(address + " did not answer in time.", e);
+        }
+        T told = answer.ok() ? answer.as(kind) : null;
+        if (told == null) {
+            throw new IOException(answer.refusal(address));
+        }
+        return told;
+    }
+
+    /**
+     * Returns the {@code /debug/status} of a node, or null if the node does not send it in time.
+     */
+    public @Nullable NodeReport status(String address, Duration timeout) {
+        try {
+            return ask(address, "/debug/status", NodeReport.class, timeout);
+        } catch (IOException e) {
+            return null;
+        }
+    }
+
+    /** Whether the node at {@code host:port} answers; takes at most about two seconds. */
+    public boolean answers(String address) {
+        try {
+            return send("GET", address, "/health", null, HEALTH).ok();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+}

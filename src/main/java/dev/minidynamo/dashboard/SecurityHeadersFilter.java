@@ -1,0 +1,97 @@
+package dev.minidynamo.dashboard;
+
+import dev.minidynamo.dashboard.process.ControlAccessFilter;
+
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
+import org.springframework.web.filter.OncePerRequestFilter;
+import org.springframework.web.util.UrlPathHelper;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+
+/**
+ * Sets the security headers: browsers load nothing from other hosts and run only the dashboard's
+ * own scripts. Also refuses every change if the dashboard is read-only.
+ *
+ * <p>The referrer policy must allow forms to send their {@code Origin}, which {@code ControlGuard}
+ * checks.
+ */
+@Component
+@Order(0) // runs before ControlGuard, whose refusals need the headers too
+public final class SecurityHeadersFilter extends OncePerRequestFilter {
+
+    static final String POLICY =
+            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; font-src"
+                    + " 'self'; connect-src 'self'; form-action 'self'; base-uri 'none';"
+                    + " frame-ancestors 'none'; frame-src 'self'";
+
+    /**
+     * The page that runs a visitor's rule, and its policy. The page is shown in a frame that has no
+     * origin and can fetch nothing.
+     */
+    private static final String SANDBOX = "/js/simulate/sandbox.html";
+
+    private static final String SANDBOX_POLICY =
+            "sandbox allow-scripts; default-src 'none'; script-src 'unsafe-inline' 'unsafe-eval'"
+                    + " blob:; worker-src blob:; frame-ancestors 'self'";
+
+    private static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS");
+
+    final boolean readOnly;
+
+    SecurityHeadersFilter(@Value("${dynamo.read-only:false}") boolean readOnly) {
+        this.readOnly = readOnly;
+    }
+
+    @Override
+    protected void doFilterInternal(
+            HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws ServletException, IOException {
+        response.setHeader("Content-Security-Policy", policyFor(request));
+        response.setHeader("X-Content-Type-Options", "nosniff");
+        response.setHeader("X-Accel-Buffering", "no"); // or nginx would hold the event stream back
+        response.setHeader("Referrer-Policy", "same-origin");
+        response.setHeader("Cross-Origin-Opener-Policy", "same-origin");
+        response.setHeader("Cross-Origin-Resource-Policy", "same-origin");
+        if (readOnly && changes(request)) {
+            response.setStatus(HttpServletResponse.SC_FORBIDDEN);
+            response.setContentType("application/problem+json");
+            response.getOutputStream()
+                    .write(
+                            "{\"title\":\"Read-only\",\"status\":403,\"detail\":\"This dashboard was started with --read-only and cannot change anything.\"}"
+                                    .getBytes(StandardCharsets.UTF_8));
+            return;
+        }
+        chain.doFilter(request, response);
+        if (response.getStatus() == HttpServletResponse.SC_NOT_MODIFIED) {
+            response.flushBuffer(); // otherwise Jetty adds a wrong "Content-Length: 0"
+        }
+    }
+
+    private static String policyFor(HttpServletRequest request) {
+        if (ControlAccessFilter.isForKeys(request)) {
+            return "sandbox"; // a stored page must not act with the origin of the dashboard
+        }
+        String path = UrlPathHelper.defaultInstance.getPathWithinApplication(request);
+        return path.equals(SANDBOX) ? SANDBOX_POLICY : POLICY;
+    }
+
+    /**
+     * Whether a request changes something. Reads from the console do not, although they are sent as
+     * POST requests.
+     */
+    private static boolean changes(HttpServletRequest request) {
+        boolean read =
+                UrlPathHelper.defaultInstance.getPathWithinApplication(request).equals("/console")
+                        && "get".equals(request.getParameter("operation"));
+        return !SAFE.contains(request.getMethod()) && !read;
+    }
+}

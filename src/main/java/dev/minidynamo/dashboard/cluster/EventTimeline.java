@@ -1,0 +1,145 @@
+package dev.minidynamo.dashboard.cluster;
+
+import dev.minidynamo.store.NodeEvent;
+import dev.minidynamo.dashboard.process.AgentEvent;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
+
+import org.springframework.stereotype.Component;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+
+/**
+ * The events of the agent and of all nodes, in one chronological list.
+ *
+ * <p>Repeated events of a node, such as stored hints, are combined into one event whose count
+ * grows.
+ */
+@Component
+public final class EventTimeline {
+
+    public static final List<String> CATEGORIES =
+            List.of("process", "links", "membership", "hints", "repair", "storage", "other");
+
+    private static final int KEPT = 400;
+    private static final long FOLDED_WITHIN_MILLIS = 60_000;
+
+    /**
+     * One event. Its text is a phrase that follows the name of the node. If the event is repeated,
+     * it keeps its id, and {@code times} increases.
+     */
+    public record Event(
+            long id,
+            long atMillis,
+            String node,
+            String category,
+            String kind,
+            String text,
+            int times) {
+
+        /**
+         * Whether another event of the same node repeats this one: it has the same kind and
+         * happened within a minute, and the texts differ only in their numbers, such as "1 hint
+         * stored" and "12 hints stored".
+         */
+        private boolean isLike(long otherMillis, String otherKind, String otherText) {
+            return kind.equals(otherKind)
+                    && withoutNumbers(text).equals(withoutNumbers(otherText))
+                    && Math.abs(atMillis - otherMillis) < FOLDED_WITHIN_MILLIS;
+        }
+
+        private static String withoutNumbers(String text) {
+            return text.replaceAll("\\b[\\d.]+\\b|s\\b", "");
+        }
+    }
+
+    private final List<Event> events = new ArrayList<>();
+    private final Map<String, Long> lastSequence = new HashMap<>();
+    private final List<Consumer<Event>> listeners = new CopyOnWriteArrayList<>();
+
+    /**
+     * The id of the next event. It starts at the current time, so that ids are higher than those of
+     * an earlier process of the dashboard.
+     */
+    private long nextId = System.currentTimeMillis();
+
+    public EventTimeline(ProcessSupervisor fleet) {
+        fleet.onEvent(this::add);
+    }
+
+    /** Calls {@code listener} with each new or changed event. The listener must not block. */
+    public void onEvent(Consumer<Event> listener) {
+        listeners.add(listener);
+    }
+
+    public synchronized List<Event> newestFirst() {
+        return new ArrayList<>(events.reversed());
+    }
+
+    public void add(AgentEvent event) {
+        String kind = event.state().word();
+        add(event.atMillis(), event.node().value(), "process", kind, event.text());
+    }
+
+    public void add(String node, String category, String kind, String text) {
+        add(System.currentTimeMillis(), node, category, kind, text);
+    }
+
+    /** Adds the nodes' events since the last snapshot; must be called by one thread only. */
+    public void take(ClusterSnapshot snapshot) {
+        for (NodeSnapshot node : snapshot.nodes()) {
+            String run = node.id() + "@" + node.report().startedMillis();
+            for (NodeEvent event : node.report().events()) {
+                if (event.sequence() > lastSequence.getOrDefault(run, 0L)) {
+                    lastSequence.put(run, event.sequence());
+                    String kind = event.kind().toLowerCase(Locale.ROOT);
+                    String words = kind.replace("peer_down", "peer lost").replace('_', ' ');
+                    add(event.atMillis(), node.id(), category(kind), words, event.text());
+                }
+            }
+        }
+    }
+
+    private static String category(String kind) {
+        return switch (kind.replaceAll("_.*", "")) {
+            case "hint" -> "hints";
+            case "peer" -> "membership";
+            case "repaired", "restamped", "pulled", "synchronised" -> "repair";
+            case "snapshot", "compacted" -> "storage";
+            default -> "other";
+        };
+    }
+
+    private void add(long at, String node, String category, String kind, String text) {
+        Event told = list(at, node, category, kind, text);
+        // Called without the lock of this object. Otherwise, a deadlock is possible with a thread
+        // that holds the lock of a listener and calls newestFirst().
+        listeners.forEach(listener -> listener.accept(told));
+    }
+
+    private synchronized Event list(
+            long at, String node, String category, String kind, String text) {
+        Event last =
+                events.reversed().stream()
+                        .filter(event -> event.node().equals(node))
+                        .findFirst()
+                        .filter(event -> event.isLike(at, kind, text))
+                        .orElse(null);
+        events.remove(last);
+        long id = last == null ? nextId++ : last.id();
+        int times = last == null ? 1 : last.times() + 1;
+        Event event = new Event(id, at, node, category, kind, text, times);
+        events.add(event);
+        events.sort(Comparator.comparingLong(Event::atMillis));
+        if (events.size() > KEPT) {
+            events.removeFirst();
+        }
+        return event;
+    }
+}

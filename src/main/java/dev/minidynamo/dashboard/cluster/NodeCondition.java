@@ -1,0 +1,61 @@
+package dev.minidynamo.dashboard.cluster;
+
+import dev.minidynamo.client.NodeReport;
+
+import java.util.Collection;
+import java.util.Locale;
+import java.util.function.Predicate;
+
+/** The condition of a node, as users see it: a word, which the page shows with an icon. */
+public enum NodeCondition {
+    UP,
+    STARTING,
+    SUSPECT,
+    DOWN,
+    PAUSED,
+    CUT_OFF,
+    DISK_FULL,
+    UNKNOWN;
+
+    /**
+     * Returns the condition of a node that answers, from its own report and those of the other
+     * nodes. A node is cut off if more than half of all nodes believe that it is down. So no node
+     * is cut off if the network splits into two equal halves, which may both serve requests.
+     */
+    public static NodeCondition of(String id, NodeReport told, Collection<NodeReport> others) {
+        if (most(others, other -> other.misses(id))) {
+            return CUT_OFF;
+        }
+        if (most(others, other -> other.doubts(id))) {
+            return SUSPECT;
+        }
+        return told.store().log().spaceShort() ? DISK_FULL : UP;
+    }
+
+    /**
+     * Whether the test {@code say} holds for the reports of more than half of all nodes. The judged
+     * node is one of these nodes, and the test does not hold for it.
+     */
+    private static boolean most(Collection<NodeReport> others, Predicate<NodeReport> say) {
+        return others.stream().filter(say).count() * 2 > others.size() + 1;
+    }
+
+    public String word() {
+        return key().replace('-', ' ');
+    }
+
+    public String key() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /**
+     * Whether the node is starting, paused, down or unknown, so that no answer can be expected from
+     * it.
+     */
+    public boolean stopped() {
+        return switch (this) {
+            case UP, SUSPECT, CUT_OFF, DISK_FULL -> false;
+            case STARTING, DOWN, PAUSED, UNKNOWN -> true;
+        };
+    }
+}

@@ -1,0 +1,253 @@
+package dev.minidynamo.dashboard.console;
+
+import dev.minidynamo.client.ExplainResponse;
+import dev.minidynamo.client.ExplainResponse.Replica;
+import dev.minidynamo.client.NodeClient.Response;
+import dev.minidynamo.store.model.ClusterConfig;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+
+/**
+ * The result of a request, as the page shows it.
+ *
+ * @param mayBeOld whether a read may have missed the last write
+ * @param value the value in the chosen format; null if there is not exactly one, or if it is too
+ *     long to be shown
+ * @param rounds the answers of the replicas by the title of the round, which is "" if there is only
+ *     one round
+ */
+public record ConsoleResult(
+        boolean good,
+        boolean mayBeOld,
+        String headline,
+        @Nullable ExplainResponse told,
+        @Nullable String value,
+        Map<String, List<Row>> rounds,
+        String curl,
+        List<RequestTrace.Step> trace) {
+
+    private static final Map<String, String> MEANINGS =
+            Map.ofEntries(
+                    Map.entry("ack", "stored it on disk"),
+                    Map.entry("superseded", "has a newer version"),
+                    Map.entry("hinted", "missed it; another node keeps a hint for it"),
+                    Map.entry("newest", "has the newest version"),
+                    Map.entry("stale", "had an older version, which is being repaired"),
+                    Map.entry("missing", "has no value"),
+                    Map.entry("refused", "refused the request"),
+                    Map.entry("failed", "did not answer in time"),
+                    Map.entry("down", "is down, so it was not asked"),
+                    Map.entry("unasked", "was not asked"),
+                    Map.entry("pending", "had not answered yet"));
+
+    /** The answer of one replica, as a word and as a phrase. */
+    public record Row(Replica replica, String answer, String meaning) {}
+
+    /** Returns the format of a merged value: the chosen one, or hex if a sibling is not text. */
+    public ValueFormat mergeFormat(ValueFormat chosen) {
+        boolean binary =
+                told != null
+                        && told.siblings().stream()
+                                .anyMatch(one ->
+                                        chosen.fallsBackToHex(one.bytes(), one.contentType()));
+        return binary ? ValueFormat.HEX : chosen;
+    }
+
+    /** Returns all distinct siblings, as a proposal for the merged value. */
+    public String merged(ValueFormat chosen) {
+        ValueFormat format = mergeFormat(chosen);
+        return told == null
+                ? ""
+                : told.siblings().stream()
+                        .map(each -> format.show(each.bytes(), each.contentType()))
+                        .distinct()
+                        .collect(Collectors.joining(format == ValueFormat.TEXT ? ", " : "\n"));
+    }
+
+    /** Says for which nodes a write has left hints, and where; empty if it has left none. */
+    public String hints() {
+        if (told == null) {
+            return "";
+        }
+        List<String> sentences = new ArrayList<>();
+        Set<String> others = new TreeSet<>(told.hinted());
+        for (Replica fallback : fallbacks(told)) {
+            sentences.add(
+                    fallback.node() + " stored it as a hint for " + fallback.standsFor() + ".");
+            others.remove(fallback.standsFor());
+        }
+        others.forEach(node -> sentences.add("A hint was stored for " + node + "."));
+        return String.join(" ", sentences);
+    }
+
+    /** Returns the fallbacks that have acknowledged a write. They store it as a hint. */
+    private static List<Replica> fallbacks(ExplainResponse told) {
+        return told.replicas().stream()
+                .filter(one -> one.standsFor() != null && one.answer().equals("ack"))
+                .toList();
+    }
+
+    /** Creates the result of a request that could not be sent or got no valid answer. */
+    public static ConsoleResult refused(String sentence, String curl) {
+        return new ConsoleResult(false, false, sentence, null, null, Map.of(), curl, List.of());
+    }
+
+    static ConsoleResult of(ConsoleForm form, Response answer, String curl, ClusterSnapshot cluster) {
+        ExplainResponse told = answer.as(ExplainResponse.class);
+        if (told == null) {
+            return refused(answer.refusal(form.node()), curl);
+        }
+        List<String> hidden = cluster.hiddenFrom(form.node());
+        boolean mayBeOld = mayBeOld(told, cluster.config(), hidden.size());
+        String headline = mayBeOld ? oldHeadline(told, form.node(), hidden) : headline(form, told);
+        Map<String, List<Row>> rounds = new LinkedHashMap<>();
+        for (ExplainResponse.Round round : told.rounds()) {
+            rounds.put(
+                    told.rounds().size() == 1 ? "" : title(form, told, round.round()),
+                    asked(told, round).map(one -> row(form, told, one, cluster)).toList());
+        }
+        byte[] value = told.valueBase64();
+        return new ConsoleResult(
+                answer.ok() || told.siblings().size() > 1,
+                mayBeOld,
+                headline,
+                told,
+                value == null ? null : form.format().show(value, told.contentType()),
+                rounds,
+                curl,
+                RequestTrace.of(form, told.place(), rounds, headline));
+    }
+
+    private static boolean isStrict(ExplainResponse told) {
+        return "strict".equals(told.consistency());
+    }
+
+    /**
+     * Returns the replicas that a round concerns. The first round of a write that keeps siblings
+     * needs one replica only, and does not ask the others.
+     */
+    private static Stream<Replica> asked(ExplainResponse told, ExplainResponse.Round round) {
+        boolean one = round.round().equals("ask") && "sloppy".equals(told.consistency());
+        return round.replicas().stream().filter(each -> !one || !each.answer().equals("unasked"));
+    }
+
+    private static String title(ConsoleForm form, ExplainResponse told, String round) {
+        if ("sloppy".equals(told.consistency()) && !form.reads()) {
+            return round.equals("ask")
+                    ? "First round: one replica adds the change to the values that it has"
+                    : "Second round: send the result to all replicas";
+        }
+        if (round.equals("ask")) {
+            return "First round: ask a quorum for the newest version";
+        }
+        return form.reads()
+                ? "Second round: make sure that a quorum has it"
+                : "Second round: store a newer version on a quorum";
+    }
+
+    private static List<Replica> answered(ExplainResponse told) {
+        return told.replicas().stream()
+                .filter(replica -> RequestTrace.kind(replica.answer()).equals("answer"))
+                .toList();
+    }
+
+    private static boolean isSkipped(Replica replica) {
+        return RequestTrace.kind(replica.answer()).equals("skip");
+    }
+
+    private static long good(ExplainResponse told) {
+        return told.acknowledged() != null ? told.acknowledged() : answered(told).size();
+    }
+
+    /**
+     * Whether W nodes may have stored a newer write that a sloppy read did not see: W primaries
+     * that did not answer, or W running nodes on the other side of a network split. {@code hidden}
+     * is the number of the latter.
+     */
+    private static boolean mayBeOld(ExplainResponse told, ClusterConfig config, int hidden) {
+        boolean read = List.of("found", "not found").contains(String.valueOf(told.outcome()));
+        long own = answered(told).stream().filter(one -> one.standsFor() == null).count();
+        return read && !isStrict(told) && Math.max(config.n() - own, hidden) >= config.w();
+    }
+
+    private static String oldHeadline(ExplainResponse told, String node, List<String> hidden) {
+        int count = answered(told).size();
+        String those = count == 1 ? "the one replica that answered" : "the replicas that answered";
+        boolean late = told.replicas().stream().anyMatch(one -> one.answer().equals("pending"));
+        String others = late ? "Others had not answered yet" : "Others could not be reached";
+        if (!hidden.isEmpty()) {
+            others = node + " cannot reach " + DisplayFormat.list(hidden);
+        }
+        int values = told.siblings().size();
+        String found = values > 1 ? values + " concurrent values" : "Newest value";
+        return "found".equals(told.outcome())
+                ? "%s of %s. %s, so this may be old.".formatted(found, those, others)
+                : "No value on %s. %s, %s may have one."
+                        .formatted(those, others, hidden.isEmpty() ? "and" : "which");
+    }
+
+    private static String headline(ConsoleForm form, ExplainResponse told) {
+        String done = form.puts() ? "stored" : "deleted";
+        String why = String.valueOf(told.why());
+        String acks = DisplayFormat.count(good(told), fallbacks(told).isEmpty() ? "replica" : "node");
+        return switch (told.outcome()) {
+            case "written" -> "%s on %s (W=%d).".formatted(capital(done), acks, told.required());
+            case "found" ->
+                    told.siblings().size() > 1
+                            ? told.siblings().size() + " concurrent values."
+                            : "Found. %s answered (R=%d).".formatted(acks, told.required());
+            case "not found" ->
+                    "No value is stored under this key. %s answered (R=%d)."
+                            .formatted(acks, told.required());
+            case "conflict", "rejected" -> "Refused: %s. Nothing was %s.".formatted(why, done);
+            case "indeterminate" ->
+                    "%s on %s, but W=%d. The write may still take effect later."
+                            .formatted(capital(done), acks, told.required());
+            case "disk full" ->
+                    "%s on %s, but W=%d. The others have no space left."
+                            .formatted(capital(done), acks, told.required());
+            case "unavailable" ->
+                    told.replicas().stream().allMatch(ConsoleResult::isSkipped)
+                            ? "Refused: too few of the key's replicas can be reached (R=%d)."
+                                    .formatted(told.required())
+                            : "Refused: %s (%s answered, R=%d)."
+                                    .formatted(why, acks, told.required());
+            case null, default -> told.detail() == null ? why : told.detail();
+        };
+    }
+
+    private static String capital(String word) {
+        return Character.toUpperCase(word.charAt(0)) + word.substring(1);
+    }
+
+    private static Row row(ConsoleForm form, ExplainResponse told, Replica replica, ClusterSnapshot cluster) {
+        String answer = replica.answer();
+        if (answer.equals("down") && cluster.runs(replica.node())) {
+            String meaning = "from " + form.node() + ", so it was not asked";
+            return new Row(replica, "unreachable", meaning);
+        }
+        if (answer.equals("ack") && replica.standsFor() != null) {
+            return new Row(replica, answer, "stored it on disk as a hint");
+        }
+        int answered = answered(told).size();
+        if (answer.equals("newest") && answered < cluster.config().n() && !isStrict(told)) {
+            String meaning =
+                    answered == 1
+                            ? "is the only replica that answered"
+                            : "has the newest version of the " + answered + " that answered";
+            return new Row(replica, answer, meaning);
+        }
+        return new Row(replica, answer, MEANINGS.getOrDefault(answer, answer));
+    }
+}

@@ -1,0 +1,134 @@
+package dev.minidynamo.dashboard.console;
+
+import dev.minidynamo.client.HintPage;
+import dev.minidynamo.client.KeyLookup;
+import dev.minidynamo.client.KeyPage;
+import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.client.NodeClient.Response;
+import dev.minidynamo.dashboard.copies.NodeCopies.Status;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+
+import org.springframework.core.env.Environment;
+import org.springframework.stereotype.Service;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+
+/** Sends the console's requests for keys to the nodes, and converts the answers for the page. */
+@Service
+public record ConsoleService(ClusterPoller watch, NodeClient http, Environment settings) {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(8);
+    private static final Duration LOOK = Duration.ofSeconds(3);
+    private static final int PAGE = 25;
+
+    /**
+     * Returns the address at which users reach a node. The setting {@code dynamo.published} can
+     * contain it, as in {@code n1=localhost:9001,n2=…}; the default is the address that other nodes
+     * use.
+     */
+    public String published(String node) {
+        return Stream.of(settings.getProperty("dynamo.published", "").split("[,\\s]+"))
+                .filter(each -> each.startsWith(node + "="))
+                .map(each -> each.substring(node.length() + 1))
+                .findFirst()
+                .orElseGet(() -> address(node));
+    }
+
+    /** Returns the URL at which users reach a node. */
+    public String url(String node) {
+        return http.url(published(node));
+    }
+
+    private ClusterConfig config() {
+        return watch.snapshot().shown();
+    }
+
+    private String address(String node) {
+        return config().member(new NodeId(node)).address();
+    }
+
+    public ConsoleResult run(ConsoleForm form) {
+        String curl = "";
+        try {
+            String address = address(form.node());
+            NodeClient.Body body = form.body();
+            curl = form.curl(url(form.node()), http.hasApiToken());
+            String path = form.path() + "&explain=true";
+            String context = form.reads() ? "" : form.context();
+            Response answer = http.send(form.method(), address, path, body, context, PATIENCE);
+            return ConsoleResult.of(form, answer, curl, watch.snapshot());
+        } catch (IllegalArgumentException e) {
+            return ConsoleResult.refused(String.valueOf(e.getMessage()), "");
+        } catch (IOException e) {
+            return ConsoleResult.refused(form.node() + " did not answer.", curl);
+        }
+    }
+
+    public KeyLookup lookup(KeyText key) throws IOException {
+        return ask("/debug/explain?key=" + key.encoded(), KeyLookup.class).sorted();
+    }
+
+    public KeyPage browse(String prefix, String cursor) throws IOException {
+        String path = "/kv?limit=" + PAGE + "&prefix=" + KeyText.encode(prefix);
+        String from = cursor.isEmpty() ? "" : "&cursor=" + KeyText.encode(cursor);
+        return ask(path + from, KeyPage.class);
+    }
+
+    /** Returns a page of the hints that {@code node} keeps for {@code target}. */
+    public HintPage hints(String node, String target, String cursor) throws IOException {
+        NodeSnapshot keeper =
+                watch.snapshot()
+                        .node(node)
+                        .filter(NodeSnapshot::answering)
+                        .orElseThrow(() -> new IOException(node + " does not answer."));
+        if (watch.snapshot().copies().of(keeper.view().id()).status() == Status.UNSUPPORTED) {
+            throw new IOException(node + " has an older version, which does not list its hints.");
+        }
+        String path =
+                "/copies/hints?target=%s&cursor=%s"
+                        .formatted(KeyText.encode(target), KeyText.encode(cursor));
+        return http.ask(keeper.view().address(), path, HintPage.class, LOOK);
+    }
+
+    private <T> T ask(String path, Class<T> kind) throws IOException {
+        List<NodeSnapshot> nodes = watch.snapshot().toAsk();
+        if (nodes.isEmpty()) {
+            throw new IOException("No node answers.");
+        }
+        return http.ask(nodes.getFirst().view().address(), path, kind, LOOK);
+    }
+
+    /** Stores sample keys through healthy nodes; returns the number of stored keys. */
+    public int loadSamples(int count) {
+        List<NodeSnapshot> nodes = watch.snapshot().toAsk();
+        return (int)
+                IntStream.range(0, nodes.isEmpty() ? 0 : count)
+                        .parallel()
+                        .filter(i -> storeSample(i, nodes.get(i % nodes.size()).id()))
+                        .count();
+    }
+
+    private boolean storeSample(int i, String node) {
+        Map<String, String> sample =
+                Map.of(
+                        "operation",
+                        "put",
+                        "node",
+                        node,
+                        "key",
+                        "sample:%03d".formatted(i),
+                        "value",
+                        "{\"name\":\"sample %d\",\"square\":%d}".formatted(i, i * i),
+                        "format",
+                        "json");
+        return run(ConsoleForm.of(sample, config())).good();
+    }
+}

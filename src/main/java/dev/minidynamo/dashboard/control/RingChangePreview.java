@@ -1,0 +1,134 @@
+package dev.minidynamo.dashboard.control;
+
+import dev.minidynamo.client.MembersReport.Move;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.ClusterConfig.Member;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.NodeCondition;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.live.RingPicture;
+
+/**
+ * The data that a planned change of the ring would move.
+ *
+ * @param dead whether the node is down, so that it is removed without handing over its data
+ * @param arcs the lengths of dashes and gaps that mark the arcs whose first replica changes
+ * @param warning a sentence if the new node does not make the data any safer, or else empty
+ */
+public record RingChangePreview(
+        String node,
+        boolean joins,
+        boolean dead,
+        String arcs,
+        String sentence,
+        String comparison,
+        String warning) {
+
+    /** The number of copies with which one node can fail while reads and writes go on. */
+    private static final int SAFE_COPIES = 3;
+
+    static RingChangePreview join(ClusterSnapshot now, NodeId id) {
+        return of(now, id, now.ring().members().with(new Member(id, id + ":1", "", null)));
+    }
+
+    /**
+     * Returns what would move if this member left. Throws an exception with the reason if it cannot
+     * leave.
+     */
+    static RingChangePreview leave(ClusterSnapshot now, NodeId id) {
+        Membership members = now.ring().members();
+        NodeCondition condition = now.node(id.value()).map(NodeSnapshot::condition).orElse(null);
+        boolean dead = condition == NodeCondition.DOWN;
+        return of(now, id, dead ? members.without(id) : members.leaving(id));
+    }
+
+    private static RingChangePreview of(ClusterSnapshot now, NodeId id, Membership next) {
+        Ring before = now.ring();
+        Ring after = new Ring(next);
+        boolean joins = !before.members().contains(id);
+        boolean dead = !next.contains(id);
+        double modulo = movedByModulo(before.members().staying().size(), next.staying().size());
+        return new RingChangePreview(
+                id.value(),
+                joins,
+                dead,
+                RingPicture.dashes((joins ? after : before).vnodes(), id),
+                sentence(
+                        now,
+                        id,
+                        joins,
+                        dead,
+                        Move.between(before, after, from -> keysPerPartition(now, from))),
+                "The first replica changes for %s of the keys, on the marked arcs. With hash modulo number of nodes, it would change for %s."
+                        .formatted(whole(replaced(before, after)), whole(modulo)),
+                joins ? warning(now.config().n()) : "");
+    }
+
+    /** N never changes while a cluster runs, so a cluster that began with one node keeps N=1. */
+    private static String warning(int n) {
+        return n >= SAFE_COPIES
+                ? ""
+                : "Each key stays on %s only, because this cluster began with N=%d. For three copies, export the keys, start a new cluster with --nodes=3 and another data folder, and import them."
+                        .formatted(DisplayFormat.count(n, "node"), n);
+    }
+
+    private static String sentence(
+            ClusterSnapshot now, NodeId id, boolean joins, boolean dead, List<Move> moves) {
+        double partitions = moves.stream().mapToInt(Move::partitions).sum();
+        String copies = whole(partitions / Ring.PARTITIONS / now.config().n());
+        if (dead) {
+            return "%s is down and cannot hand over its data. The others restore its copies, about %s of all, from their own. Data that only this node had is lost."
+                    .formatted(id, copies);
+        }
+        List<String> parts = new ArrayList<>();
+        long all = 0;
+        for (Move move : moves) {
+            all += move.keys();
+            parts.add(
+                    DisplayFormat.count(move.keys(), "key")
+                            + (joins ? " from " + move.from() : " to " + move.to()));
+        }
+        return "%s will %s about %s of all copies"
+                        .formatted(id, joins ? "take" : "hand over", copies)
+                + (all == 0 ? ". There are no keys yet." : ": " + DisplayFormat.list(parts) + ".");
+    }
+
+    private static double keysPerPartition(ClusterSnapshot now, NodeId id) {
+        Optional<NodeSnapshot> from = now.node(id.value());
+        long held = from.map(node -> node.report().store().liveKeys()).orElse(0L);
+        return (double) held / Math.max(1, now.ring().ownedBy(id).cardinality());
+    }
+
+    private static double replaced(Ring before, Ring after) {
+        long replaced =
+                IntStream.range(0, Ring.PARTITIONS)
+                        .filter(p -> !first(before, p).equals(first(after, p)))
+                        .count();
+        return (double) replaced / Ring.PARTITIONS;
+    }
+
+    private static NodeId first(Ring ring, int partition) {
+        return ring.preferenceList(partition).primaries().getFirst();
+    }
+
+    /**
+     * Returns the share of keys that would move if {@code hash modulo nodes} chose the node of a
+     * key, and the number of nodes changed from a to b.
+     */
+    private static double movedByModulo(int a, int b) {
+        long stay = IntStream.range(0, a * b).filter(hash -> hash % a == hash % b).count();
+        return 1 - (double) stay / (a * b);
+    }
+
+    private static String whole(double share) {
+        return Math.round(share * 100) + " %";
+    }
+}

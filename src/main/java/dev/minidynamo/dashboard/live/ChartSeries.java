@@ -1,0 +1,141 @@
+package dev.minidynamo.dashboard.live;
+
+import dev.minidynamo.client.NodeReport;
+import dev.minidynamo.store.coordinator.CoordinatorStatus;
+import dev.minidynamo.store.coordinator.CoordinatorStatus.Latency;
+import dev.minidynamo.dashboard.process.AgentEvent;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+
+/** The data of the charts: the last five minutes, with one point per second. */
+public final class ChartSeries {
+
+    private static final long KEPT_MILLIS = 300_000;
+
+    /**
+     * One point: the requests per second of all nodes together, and the highest latencies of any
+     * node in ms, which are null if there were no requests.
+     *
+     * @param divergenceKnown if false, {@code divergence} is only a lower bound
+     */
+    public record Sample(
+            long t,
+            double ops,
+            double errors,
+            @Nullable Double p50,
+            @Nullable Double p99,
+            Map<String, Long> hints,
+            long divergence,
+            boolean divergenceKnown) {}
+
+    public record Mark(long t, String node, String what) {}
+
+    private final Map<String, NodeReport> before = new HashMap<>();
+    private final Deque<Sample> samples = new ArrayDeque<>();
+    private final Deque<Mark> marks = new ArrayDeque<>();
+    private final Map<String, String> lastMarks = new HashMap<>();
+
+    public synchronized Sample take(ClusterSnapshot snapshot) {
+        long now = snapshot.atMillis();
+        Sample sample = of(snapshot);
+        samples.addLast(sample);
+        samples.removeIf(old -> now - old.t() > KEPT_MILLIS);
+        marks.removeIf(old -> now - old.t() > KEPT_MILLIS);
+        return sample;
+    }
+
+    private Sample of(ClusterSnapshot snapshot) {
+        double ops = 0;
+        double errors = 0;
+        long p50 = 0;
+        long p99 = 0;
+        long divergence = 0;
+        Map<String, Long> hints = new LinkedHashMap<>();
+        for (NodeSnapshot node : snapshot.nodes()) {
+            String id = node.id();
+            NodeReport now = node.report();
+            hints.put(id, snapshot.hintsFor(id));
+            divergence += now.differing();
+            if (node.condition().stopped()) {
+                before.remove(id); // otherwise its next rate would be averaged over the pause
+            } else if (node.answering()) {
+                NodeReport last = before.put(id, now);
+                if (last != null && isLater(now, last)) {
+                    long millis = now.clock().wallMillis() - last.clock().wallMillis();
+                    ops += (operations(now) - operations(last)) * 1000.0 / millis;
+                    errors += (errors(now) - errors(last)) * 1000.0 / millis;
+                }
+                for (Latency latency : latencies(now)) {
+                    p50 = Math.max(p50, latency.p50Micros());
+                    p99 = Math.max(p99, latency.p99Micros());
+                }
+            }
+        }
+        boolean known = snapshot.isDivergenceKnown();
+        return new Sample(
+                snapshot.atMillis(),
+                ops,
+                errors,
+                ops > 0 ? (Double) (p50 / 1000.0) : null,
+                ops > 0 ? (Double) (p99 / 1000.0) : null,
+                hints,
+                known ? divergence : snapshot.copies().differing(),
+                known);
+    }
+
+    /** Whether both reports are from the same process, and {@code now} is the later one. */
+    private static boolean isLater(NodeReport now, NodeReport last) {
+        return last.startedMillis() == now.startedMillis()
+                && last.clock().wallMillis() < now.clock().wallMillis();
+    }
+
+    private static List<Latency> latencies(NodeReport node) {
+        return List.of(node.coordinator().readLatency(), node.coordinator().writeLatency());
+    }
+
+    private static long operations(NodeReport node) {
+        return latencies(node).stream().mapToLong(Latency::count).sum();
+    }
+
+    private static long errors(NodeReport node) {
+        CoordinatorStatus all = node.coordinator();
+        return all.rejected() + all.indeterminate() + all.readsUnavailable();
+    }
+
+    /**
+     * Records when a process comes up, pauses or ends. The points of the charts are a second apart
+     * and could miss it.
+     */
+    public synchronized void take(AgentEvent event) {
+        String node = event.node().value();
+        String last = lastMarks.getOrDefault(node, "up");
+        String what =
+                switch (event.state()) {
+                    case UP -> "up";
+                    case PAUSED -> "paused";
+                    case KILLED, CRASHED, STOPPED -> "down";
+                    case STARTING, UNKNOWN -> last;
+                };
+        if (!what.equals(last)) {
+            lastMarks.put(node, what);
+            marks.addLast(new Mark(event.atMillis(), node, what));
+        }
+    }
+
+    public synchronized List<Sample> all() {
+        return List.copyOf(samples);
+    }
+
+    public synchronized List<Mark> marks() {
+        return List.copyOf(marks);
+    }
+}

@@ -1,0 +1,194 @@
+package dev.minidynamo.dashboard.live;
+
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.ResponseStatusException;
+import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
+import org.springframework.web.servlet.mvc.method.annotation.SseEmitter.SseEventBuilder;
+
+import tools.jackson.databind.json.JsonMapper;
+
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.dashboard.cluster.EventTimeline;
+
+/**
+ * Sends updates to every open page: first the whole state, then only changes.
+ *
+ * <p>Each page has a bounded queue and its own thread, so that a slow page does not delay others.
+ * If a page falls behind, its queue is replaced by the whole state. The page stays connected, so it
+ * shows "reconnecting" only if the dashboard is really gone.
+ */
+@RestController
+public final class EventStreamHub {
+
+    static final int MAX_PAGES = 100;
+
+    static final int QUEUE = 256;
+
+    private final ClusterPoller watch;
+    private final EventTimeline timeline;
+    private final TrafficGenerator traffic;
+    private final ChartSeries samples = new ChartSeries();
+    private final Map<String, String> pending = new TreeMap<>();
+    private final Map<String, Long> parts = new TreeMap<>();
+    private final List<Page> pages = new CopyOnWriteArrayList<>();
+    private Map<String, String> values;
+
+    /**
+     * The last version number that a part of the page got. It starts at the current time, so that
+     * versions are higher than those of an earlier process of the dashboard.
+     */
+    private long lastVersion = System.currentTimeMillis();
+
+    public EventStreamHub(ClusterPoller watch, EventTimeline timeline, ProcessSupervisor fleet, TrafficGenerator traffic) {
+        this.watch = watch;
+        this.timeline = timeline;
+        this.traffic = traffic;
+        this.values = valuesOf(watch.snapshot());
+        watch.onSnapshot(this::take);
+        timeline.onEvent(event -> publish("timeline", event));
+        fleet.onEvent(samples::take);
+    }
+
+    /** Shows the action in progress on a node; an empty text removes it. */
+    public synchronized void doing(String node, String words) {
+        pending.put(node, words);
+        refresh(watch.snapshot(), null);
+    }
+
+    /** Makes every open page reload one of its parts, such as {@code scenario/handoff}. */
+    public synchronized void changed(String part) {
+        parts.put(part, ++lastVersion);
+        publish("changed", Map.of("part", part, "version", lastVersion));
+    }
+
+    private synchronized void take(ClusterSnapshot snapshot) {
+        timeline.take(snapshot);
+        refresh(snapshot, samples.take(snapshot));
+    }
+
+    private Map<String, String> valuesOf(ClusterSnapshot snapshot) {
+        Map<String, String> all = LivePageTexts.of(snapshot, pending);
+        all.putAll(traffic.values());
+        boolean empty = snapshot.keys() <= traffic.keys();
+        all.put("store.empty", empty ? "true" : "");
+        return all;
+    }
+
+    private void refresh(ClusterSnapshot snapshot, ChartSeries.@Nullable Sample sample) {
+        Map<String, String> now = valuesOf(snapshot);
+        Map<String, String> changes = new TreeMap<>(now);
+        changes.entrySet().removeAll(values.entrySet());
+        values = now;
+        Map<String, Object> delta = new LinkedHashMap<>();
+        delta.put("values", changes);
+        if (sample != null) {
+            delta.put("sample", sample);
+            delta.put("marks", samples.marks());
+        }
+        publish("delta", delta);
+    }
+
+    /**
+     * Returns the whole state, for new pages, and for pages that poll because their event stream
+     * does not work.
+     */
+    @GetMapping("/events/state")
+    public synchronized Map<String, Object> snapshot() {
+        return Map.of(
+                "values", values,
+                "samples", samples.all(),
+                "marks", samples.marks(),
+                "timeline", timeline.newestFirst(),
+                "parts", new TreeMap<>(parts));
+    }
+
+    private synchronized void publish(String name, Object body) {
+        if (!pages.isEmpty()) {
+            String data = JsonMapper.shared().writeValueAsString(body);
+            pages.forEach(page -> page.tell(name, data));
+        }
+    }
+
+    @GetMapping(path = "/events", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
+    public synchronized SseEmitter connect() {
+        if (pages.size() >= MAX_PAGES) {
+            throw new ResponseStatusException(
+                    HttpStatus.SERVICE_UNAVAILABLE,
+                    MAX_PAGES + " pages are connected already. Close one and try again.");
+        }
+        Page page = new Page();
+        pages.add(page);
+        return page.emitter;
+    }
+
+    /** Ends all streams, so that they do not delay the shutdown. */
+    @EventListener(ContextClosedEvent.class)
+    public void closing() {
+        for (Page page : pages) {
+            page.forget();
+            page.emitter.complete();
+        }
+    }
+
+    /**
+     * One open page. Updates are queued only under the hub's lock, so that no change is lost
+     * between the whole state and the first update.
+     */
+    private final class Page {
+
+        private final SseEmitter emitter = new SseEmitter(0L);
+        private final BlockingQueue<SseEventBuilder> queue = new ArrayBlockingQueue<>(QUEUE);
+        private final Thread sender =
+                Thread.ofPlatform().daemon().name("event-stream").unstarted(this::send);
+
+        Page() {
+            emitter.onCompletion(this::forget);
+            emitter.onError(error -> forget());
+            tellAll();
+            sender.start();
+        }
+
+        private void forget() {
+            pages.remove(this);
+            sender.interrupt();
+        }
+
+        private void tellAll() {
+            tell("snapshot", JsonMapper.shared().writeValueAsString(snapshot()));
+        }
+
+        void tell(String name, String data) {
+            if (!queue.offer(SseEmitter.event().name(name).data(data))) {
+                queue.clear();
+                tellAll();
+            }
+        }
+
+        private void send() {
+            try {
+                while (true) {
+                    emitter.send(queue.take());
+                }
+            } catch (IOException | IllegalStateException | InterruptedException e) {
+                forget();
+            }
+        }
+    }
+}

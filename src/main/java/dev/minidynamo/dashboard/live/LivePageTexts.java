@@ -1,0 +1,238 @@
+package dev.minidynamo.dashboard.live;
+
+import dev.minidynamo.client.CopiesReport;
+import dev.minidynamo.client.NodeReport;
+import dev.minidynamo.store.antientropy.AntiEntropyStatus;
+import dev.minidynamo.store.hints.HintStatus;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot.Link;
+import dev.minidynamo.dashboard.copies.NodeCopies;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.store.storage.StoreStatus;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.NodeCondition;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+
+/**
+ * All changing texts of the page, by name.
+ *
+ * <p>The page is rendered from this map, and the event stream sends the changed entries, so an
+ * updated page and a reloaded one look the same. Some entries are the values of HTML attributes; an
+ * empty text means that the attribute is absent.
+ */
+final class LivePageTexts {
+
+    private final Map<String, String> values = new TreeMap<>();
+    private final ClusterSnapshot snapshot;
+
+    private LivePageTexts(ClusterSnapshot snapshot) {
+        this.snapshot = snapshot;
+    }
+
+    /**
+     * Returns the texts and states that the page shows for a snapshot, by names such as "n2.keys".
+     *
+     * @param pending the actions in progress by node, such as "killing…"
+     */
+    static Map<String, String> of(ClusterSnapshot snapshot, Map<String, String> pending) {
+        LivePageTexts live = new LivePageTexts(snapshot);
+        long page = snapshot.ring().fingerprint() + snapshot.shown().hashCode();
+        live.values.put("page", Long.toHexString(page));
+        live.health();
+        snapshot.nodes().forEach(node -> live.node(node, pending.getOrDefault(node.id(), "")));
+        live.links();
+        return live.values;
+    }
+
+    private static String flag(boolean set) {
+        return set ? "true" : "";
+    }
+
+    private void health() {
+        HealthSentence health = new HealthSentence(snapshot);
+        values.put("health.headline", new Headline(snapshot).text());
+        values.put("health.sentence", health.sentence());
+        values.put("health.announcement", health.announcement());
+        values.put("health.level", health.level());
+        long faults = snapshot.faults();
+        values.put("faults", faults == 0 ? "" : String.valueOf(faults));
+    }
+
+    private void node(NodeSnapshot node, String doing) {
+        String id = node.id() + ".";
+        NodeCondition condition = node.condition();
+        values.put(id + "condition", condition.key());
+        values.put(id + "icon", "#icon-" + condition.key());
+        values.put(id + "word", doing.isEmpty() ? condition.word() : doing);
+        values.put(id + "detail", detail(node));
+        values.put(id + "asof", asOf(node));
+        values.put(id + "stale", flag(!node.answering()));
+        values.put(id + "confirm", flag(snapshot.losesWritesWithout(node.id())));
+
+        ProcessState state = node.view().state();
+        boolean free = doing.isEmpty() && node.view().controllable();
+        values.put(id + "no-kill", flag(!free || !state.running()));
+        boolean pausable = free && node.view().pausable();
+        values.put(id + "no-pause", flag(!pausable || state != ProcessState.UP));
+        values.put(id + "no-resume", flag(!free || state != ProcessState.PAUSED));
+        values.put(id + "no-restart", flag(!free || state == ProcessState.STARTING));
+        boolean stays = snapshot.ring().members().staying().contains(node.view().id());
+        values.put(id + "no-remove", flag(!stays || !doing.isEmpty()));
+        values.put(id + "awaited", RingPicture.awaited(snapshot.ring(), node));
+
+        NodeReport report = node.report();
+        long told = node.answering() ? snapshot.atMillis() : node.told().atMillis();
+        Map<String, String> figures = figures(report, told);
+        figures.forEach((name, text) -> values.put(id + name, told > 0 ? text : DisplayFormat.NONE));
+        long hints = report.hints().count();
+        values.put(id + "hint-count", hints == 0 ? "" : DisplayFormat.number(hints));
+    }
+
+    /** Returns the figures of a node, from its last report. */
+    private Map<String, String> figures(NodeReport node, long now) {
+        StoreStatus store = node.store();
+        String segments = DisplayFormat.count(store.log().segments(), "segment");
+        Map<String, String> figures = new TreeMap<>();
+        figures.put("keys", DisplayFormat.number(store.liveKeys()));
+        figures.put("tombstones", DisplayFormat.number(store.tombstones()));
+        figures.put("hints", hints(node.hints()));
+        figures.put("log", DisplayFormat.bytes(store.log().bytes()) + " in " + segments);
+        figures.put("sync", DisplayFormat.micros(store.log().syncP99Nanos() / 1000));
+        figures.put("snapshot", DisplayFormat.ago(store.snapshot().atMillis(), now));
+        figures.put("ae", antiEntropy(node.antiEntropy(), now));
+        figures.put("divergence", divergence(node));
+        figures.put("clock", DisplayFormat.signedMillis(node.clock().offsetMillis()));
+        figures.put("uptime", DisplayFormat.duration(now - node.startedMillis()));
+        return figures;
+    }
+
+    private String detail(NodeSnapshot node) {
+        String lasted = "for " + DisplayFormat.duration(snapshot.atMillis() - node.sinceMillis());
+        String note = node.view().note();
+        if (!note.isEmpty()) {
+            return lasted + " · " + note;
+        }
+        if (node.condition() == NodeCondition.DOWN) {
+            return lasted + " · " + node.view().state().word();
+        }
+        if (node.condition() == NodeCondition.DISK_FULL) {
+            return lasted + " · reads only";
+        }
+        if (node.view().controllable() && !node.view().pausable()) {
+            return lasted + " · cannot be paused, because its system has no SIGSTOP";
+        }
+        String moving = moving(node);
+        if (!moving.isEmpty()) {
+            return moving;
+        }
+        boolean young = node.healthy() && !node.report().synchronised();
+        return lasted + (young ? " · not yet synchronised" : received(node));
+    }
+
+    private String divergence(NodeReport node) {
+        if (snapshot.isDivergenceKnown()) {
+            return DisplayFormat.number(node.differing());
+        }
+        long differing =
+                snapshot.copies().rows().stream()
+                        .filter(row -> row.differs() && row.owners().contains(node.node()))
+                        .count();
+        return differing == 0 ? "unknown" : "at least " + DisplayFormat.number(differing);
+    }
+
+    /** Returns how many hints a node has received since it started, if any. */
+    private String received(NodeSnapshot node) {
+        NodeCopies copies = snapshot.copies().of(node.view().id());
+        CopiesReport report = copies.report();
+        return report == null || !copies.isCurrent() || report.hintsReceived() == 0
+                ? ""
+                : " · got " + DisplayFormat.count(report.hintsReceived(), "hint");
+    }
+
+    /**
+     * Returns the progress of a node that receives or hands over data, or an empty text if all its
+     * data has moved.
+     */
+    private String moving(NodeSnapshot node) {
+        Ring ring = snapshot.ring();
+        NodeId id = node.view().id();
+        if (id.equals(ring.members().leaving())) {
+            long left = node.report().antiEntropy().strays();
+            return "leaving, " + DisplayFormat.count(left, "key") + " left to hand over";
+        }
+        int pending = node.report().pending().cardinality();
+        double owned = ring.ownership(id) * Ring.PARTITIONS * snapshot.config().n();
+        return pending == 0 || owned == 0 || ring.members().epoch() == 0
+                ? ""
+                : "has " + (int) (100 - 100 * pending / owned) + " % of its data";
+    }
+
+    private String asOf(NodeSnapshot node) {
+        if (node.answering()) {
+            return "";
+        }
+        return node.told().atMillis() == 0
+                ? "has not answered yet"
+                : "as of " + DisplayFormat.ago(node.told().atMillis(), snapshot.atMillis());
+    }
+
+    private static String hints(HintStatus hints) {
+        String waiting =
+                hints.targets().stream()
+                        .filter(target -> target.count() > 0)
+                        .map(target -> target.target() + ": " + DisplayFormat.number(target.count()))
+                        .collect(Collectors.joining(", "));
+        return (waiting.isEmpty() ? "none" : waiting) + (hints.paused() ? "; delivery paused" : "");
+    }
+
+    private static String antiEntropy(AntiEntropyStatus done, long now) {
+        if (!done.enabled()) {
+            return "paused";
+        }
+        if (done.lastRunMillis() <= 0) {
+            return "not yet";
+        }
+        return DisplayFormat.ago(done.lastRunMillis(), now)
+                + (done.lastPeer() == null ? "" : " with " + done.lastPeer())
+                + ", "
+                + DisplayFormat.number(done.totalPulled())
+                + " pulled";
+    }
+
+    private void links() {
+        values.put("split.confirm", flag(snapshot.losesWritesWith(snapshot.split())));
+        List<String> ids = snapshot.nodes().stream().map(NodeSnapshot::id).toList();
+        for (int i = 0; i < ids.size(); i++) {
+            for (int j = i + 1; j < ids.size(); j++) {
+                link(ids.get(i), ids.get(j));
+            }
+        }
+    }
+
+    private void link(String a, String b) {
+        String name = "link." + a + "." + b;
+        String confirm = flag(snapshot.losesWritesWith(List.of(Link.cut(a, b))));
+        values.put(name + ".confirm", confirm);
+        values.put("link." + b + "." + a + ".confirm", confirm);
+        values.put(name, "ok");
+        values.put(name + ".text", "");
+        for (ClusterSnapshot.Link link : snapshot.links()) {
+            if (link.joins(a, b)) {
+                NodeReport.Link fault = link.fault();
+                String slow =
+                        "slow: +" + fault.delayMillis() + " ms, " + fault.lossPercent() + " % lost";
+                String what = fault.drop() ? "cut" : slow;
+                long left = link.untilMillis() - snapshot.atMillis();
+                values.put(name, fault.drop() ? "cut" : "slow");
+                values.put(name + ".text", what + ", ends in " + DisplayFormat.duration(left));
+            }
+        }
+    }
+}

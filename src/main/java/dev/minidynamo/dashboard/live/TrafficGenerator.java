@@ -1,0 +1,305 @@
+package dev.minidynamo.dashboard.live;
+
+import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.client.NodeClient.Response;
+import dev.minidynamo.client.NodeClient.Body;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Service;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.console.KeyText;
+
+/**
+ * A load that people can follow: twice a second, it reads one of a few keys and writes the next
+ * word into it. Each key goes through its own node, so that only one node keeps a hint for it.
+ *
+ * <p>Its values have a content type of their own. If the read finds another client's value, the
+ * traffic leaves the key alone and continues with another name, such as {@code traffic/tea-2}.
+ *
+ * <p>A request that gets no answer is repeated through another node, as client libraries do. It
+ * fails if a node refuses it, or if no node answers.
+ */
+@Service
+public final class TrafficGenerator {
+
+    static final String PREFIX = "traffic/";
+    static final String CONTENT_TYPE = "text/plain; charset=utf-8; writer=traffic";
+
+    private static final Duration PAUSE = Duration.ofMillis(500);
+    private static final int WRITES_IN_TEN_MINUTES = 1_200;
+
+    /** A key, and the words that it gets in turn. */
+    private record Subject(String name, List<String> words) {
+
+        Subject(String name, String words) {
+            this(name, List.of(words.split(" ")));
+        }
+    }
+
+    private static final List<Subject> SUBJECTS =
+            List.of(
+                    new Subject("tea", "green black mint chai white sage rose"),
+                    new Subject("fruit", "pear plum kiwi fig lime date apple"),
+                    new Subject("bread", "rye pita naan bagel toast spelt roll"),
+                    new Subject("herb", "basil dill chive sorrel cress anise bay"),
+                    new Subject("color", "red blue pink gold gray teal olive"));
+
+    /**
+     * The maximum time to wait for an answer. A running node answers every request within two
+     * seconds.
+     */
+    private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+    /**
+     * The time to live of a key. It removes keys that the dashboard cannot delete: those of a
+     * dashboard that was killed, and a write that a paused node received and carries out when it is
+     * resumed.
+     */
+    private static final Duration TTL = Duration.ofMinutes(1);
+
+    private final ClusterPoller watch;
+    private final NodeClient http;
+    private final int writes;
+    private final Duration pause;
+    private @Nullable Run run;
+    private volatile boolean closing;
+
+    @Autowired
+    public TrafficGenerator(ClusterPoller watch, NodeClient http, ProcessSupervisor fleet) {
+        this(watch, http, WRITES_IN_TEN_MINUTES, PAUSE);
+        fleet.beforeClose(this::close);
+    }
+
+    TrafficGenerator(ClusterPoller watch, NodeClient http, int writes, Duration pause) {
+        this.watch = watch;
+        this.http = http;
+        this.writes = writes;
+        this.pause = pause;
+    }
+
+    /** Switches the traffic on, unless it is on already. */
+    public synchronized void start() {
+        if (run == null || !run.on) {
+            run = new Run();
+            run.thread.start();
+            watch.lookSoon();
+        }
+    }
+
+    /** Switches the traffic off. Its keys are then deleted in the background. */
+    public synchronized void stop() {
+        if (run != null) {
+            run.on = false;
+            watch.lookSoon();
+        }
+    }
+
+    /**
+     * Switches the traffic off and waits until its keys are deleted, but only for a few seconds.
+     */
+    public void stopAndWait() {
+        stop();
+        Run last = last();
+        try {
+            if (last != null) {
+                last.thread.join(PATIENCE.multipliedBy(2));
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void close() {
+        closing = true;
+        stopAndWait();
+    }
+
+    private synchronized @Nullable Run last() {
+        return run;
+    }
+
+    /** Returns how many keys the traffic may have in the store now. */
+    int keys() {
+        Run last = last();
+        return last != null && last.thread.isAlive() ? SUBJECTS.size() : 0;
+    }
+
+    /**
+     * Returns the texts about the traffic that the page shows, by name, like {@link LivePageTexts}.
+     */
+    Map<String, String> values() {
+        Run last = last();
+        boolean on = last != null && last.on;
+        return Map.of(
+                "traffic.on",
+                String.valueOf(on),
+                "traffic.next",
+                String.valueOf(!on),
+                "traffic.text",
+                last == null ? "" : last.counts(),
+                "traffic.failure",
+                last == null ? "" : last.failure);
+    }
+
+    /** A run of the traffic, from switching it on to switching it off. */
+    private final class Run {
+
+        /** The number in the name of a subject's key, if other clients use the names before. */
+        private final Map<Subject, Integer> numbers = new ConcurrentHashMap<>();
+
+        private final AtomicLong succeeded = new AtomicLong();
+        private final AtomicLong failed = new AtomicLong();
+        private final Thread thread =
+                Thread.ofPlatform().daemon().name("traffic").unstarted(this::go);
+        private volatile String failure = "";
+        private volatile boolean on = true;
+
+        String counts() {
+            String good = DisplayFormat.number(succeeded.get());
+            return good + " succeeded, " + DisplayFormat.number(failed.get()) + " failed";
+        }
+
+        private void go() {
+            try {
+                try (ExecutorService threads = Executors.newCachedThreadPool()) {
+                    for (int i = 0; on && i < writes; i++) {
+                        int number = i;
+                        threads.execute(() -> readAndWrite(number));
+                        Thread.sleep(pause);
+                    }
+                    on = false;
+                } // waits for every answer, so that no write follows the deletes
+                removeKeys();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+
+        private void readAndWrite(int turn) {
+            int index = turn % SUBJECTS.size();
+            Subject subject = SUBJECTS.get(index);
+            int number = numbers.getOrDefault(subject, 1);
+            String key = key(subject, number);
+            String path = path(key);
+            try {
+                Response read = send(index, "GET", path, null, "");
+                succeeded.incrementAndGet();
+                if (read.status() != HttpStatus.NOT_FOUND.value() && !isOwn(read)) {
+                    numbers.put(subject, number + 1);
+                    return;
+                }
+                String word = nextWord(key, subject, turn / SUBJECTS.size());
+                String expiring = path + "&ttl=" + TTL.toSeconds();
+                send(index, "PUT", expiring, Body.of(CONTENT_TYPE, word), context(read));
+                succeeded.incrementAndGet();
+            } catch (IOException e) {
+                failure = "Last failure: " + e.getMessage();
+                failed.incrementAndGet();
+            }
+        }
+
+        /**
+         * Deletes the keys. Repeats a failed delete until the time to live of the keys is over, or
+         * until another run has taken the keys over.
+         */
+        private void removeKeys() throws InterruptedException {
+            long deadline = System.nanoTime() + TTL.toNanos();
+            int turn = 0;
+            while (turn < SUBJECTS.size() && System.nanoTime() < deadline && equals(last())) {
+                Subject subject = SUBJECTS.get(turn);
+                String path = path(key(subject, numbers.getOrDefault(subject, 1)));
+                try {
+                    Response read = send(turn, "GET", path, null, "");
+                    if (isOwn(read)) {
+                        send(turn, "DELETE", path, null, context(read));
+                    }
+                    turn++;
+                } catch (IOException e) {
+                    if (closing) {
+                        return;
+                    }
+                    Thread.sleep(pause.multipliedBy(2));
+                }
+            }
+        }
+    }
+
+    private static String key(Subject subject, int number) {
+        return PREFIX + subject.name + (number == 1 ? "" : "-" + number);
+    }
+
+    private static String path(String key) {
+        return "/kv?key=" + KeyText.encode(key);
+    }
+
+    /** Skips the words that nodes have now, because an old copy would then look like a new one. */
+    private String nextWord(String key, Subject subject, int round) {
+        ClusterSnapshot now = watch.snapshot();
+        List<String> words = new ArrayList<>(subject.words);
+        Collections.rotate(words, -round);
+        List<String> held =
+                now.copies().compare(Key.utf8(key), now.ring()).holdings().stream()
+                        .flatMap(holding -> Stream.ofNullable(holding.copy()))
+                        .map(copy -> ValueLabel.newest(copy).text())
+                        .toList();
+        return words.stream()
+                .filter(word -> !held.contains(word))
+                .findFirst()
+                .orElse(words.getFirst());
+    }
+
+    private static boolean isOwn(Response read) {
+        return read.ok() && String.valueOf(read.header("Content-Type")).endsWith("writer=traffic");
+    }
+
+    /** Returns the context of a read, which is empty unless the key keeps siblings. */
+    private static String context(Response read) {
+        return Objects.requireNonNullElse(read.header("Dynamo-Context"), "");
+    }
+
+    /**
+     * Sends a request through the node whose turn it is. If that node does not answer, tries the
+     * next one. If the request fails, throws an exception with a sentence for the page.
+     */
+    private Response send(int turn, String method, String path, @Nullable Body body, String context)
+            throws IOException {
+        List<NodeSnapshot> nodes =
+                watch.snapshot().nodes().stream()
+                        .filter(node -> node.answering() && !node.condition().stopped())
+                        .toList();
+        for (int i = 0; i < nodes.size(); i++) {
+            NodeSnapshot node = nodes.get((turn + i) % nodes.size());
+            Response answer;
+            try {
+                answer = http.send(method, node.view().address(), path, body, context, PATIENCE);
+            } catch (IOException e) {
+                continue;
+            }
+            if (answer.status() >= 400 && answer.status() != HttpStatus.NOT_FOUND.value()) {
+                throw new IOException(answer.refusal(node.id()));
+            }
+            return answer;
+        }
+        throw new IOException("No node answers.");
+    }
+}

@@ -1,0 +1,281 @@
+package dev.minidynamo.dashboard.process;
+
+import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.dashboard.process.NodeControl.Action;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * All nodes that this process observes and controls: its own child processes, or those of remote
+ * agents. {@link #follow} updates the fleet when members join or leave the ring.
+ */
+public final class ProcessSupervisor implements AutoCloseable {
+
+    private static final Duration TICK = Duration.ofMillis(200);
+    private static final Duration FAREWELL = Duration.ofSeconds(5);
+    private static final int EVENTS_KEPT = 500;
+
+    private final List<NodeControl> nodes = new CopyOnWriteArrayList<>();
+    private final List<NodeControl> dismissed = new CopyOnWriteArrayList<>();
+    private final Deque<AgentEvent> events = new ArrayDeque<>();
+    private final List<Consumer<AgentEvent>> listeners = new ArrayList<>();
+    private final NodeClient http;
+    private final NodeProcess.@Nullable Dependencies processes;
+    private final @Nullable NodePlanner planner;
+    private final List<Runnable> beforeClose = new CopyOnWriteArrayList<>();
+    private final List<Consumer<NodeProcessView>> beforeEnd = new CopyOnWriteArrayList<>();
+    private List<NodeId> members;
+    private volatile boolean watching;
+
+    private ProcessSupervisor(
+            ClusterConfig cluster,
+            NodeClient http,
+            @Nullable BiConsumer<NodeId, String> log,
+            @Nullable NodePlanner planner) {
+        this.http = http;
+        this.members = cluster.ids();
+        this.planner = planner;
+        this.processes =
+                log == null
+                        ? null
+                        : new NodeProcess.Dependencies(
+                                new ProcessOperations(),
+                                http::answers,
+                                NodeProcess.LONGEST_PAUSE,
+                                log,
+                                this::publish);
+    }
+
+    /**
+     * Creates a fleet of child processes. {@code log} receives each line of their output. Without a
+     * planner, no nodes can be added later.
+     */
+    public static ProcessSupervisor ofProcesses(
+            ClusterConfig cluster,
+            List<LaunchPlan> plans,
+            NodeClient http,
+            BiConsumer<NodeId, String> log,
+            @Nullable NodePlanner planner) {
+        ProcessSupervisor fleet = new ProcessSupervisor(cluster, http, log, planner);
+        plans.forEach(plan -> fleet.nodes.add(fleet.process(plan)));
+        return fleet;
+    }
+
+    /** Creates a fleet of nodes that are controlled by the agents in nodes.json. */
+    public static ProcessSupervisor ofAgents(ClusterConfig cluster, NodeClient http) {
+        ProcessSupervisor fleet = new ProcessSupervisor(cluster, http, null, null);
+        fleet.follow(cluster);
+        return fleet;
+    }
+
+    private NodeControl process(LaunchPlan plan) {
+        return new NodeProcess(plan, Objects.requireNonNull(processes));
+    }
+
+    /** Starts the nodes that belong to this process, and observes all nodes. */
+    public synchronized void start() {
+        nodes.forEach(NodeControl::start);
+        watching = true;
+        nodes.forEach(this::watch);
+    }
+
+    private void watch(NodeControl node) {
+        if (watching) {
+            Thread.ofPlatform().name("watch-" + node.id()).daemon().start(() -> lookAfter(node));
+        }
+    }
+
+    /**
+     * Observes a node until it is removed from the fleet. A node that has left the ring usually
+     * ends by itself; if its process still runs after {@link #FAREWELL}, stops it.
+     */
+    private void lookAfter(NodeControl node) {
+        try {
+            while (watching && nodes.contains(node)) {
+                look(node);
+                Thread.sleep(TICK);
+            }
+            if (watching) {
+                Thread.sleep(FAREWELL);
+                node.stop();
+                dismissed.remove(node);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * Observes a node once. Publishes an exception as an event, so that the observation continues.
+     */
+    private void look(NodeControl node) {
+        try {
+            node.tick();
+        } catch (RuntimeException | Error e) {
+            long now = System.currentTimeMillis();
+            ProcessState state = node.view().state();
+            publish(new AgentEvent(now, node.id(), state, "cannot be observed: " + e));
+        }
+    }
+
+    private void publish(AgentEvent event) {
+        List<Consumer<AgentEvent>> told;
+        synchronized (events) {
+            events.addLast(event);
+            if (events.size() > EVENTS_KEPT) {
+                events.removeFirst();
+            }
+            told = List.copyOf(listeners);
+        }
+        told.forEach(listener -> listener.accept(event));
+    }
+
+    /**
+     * Calls {@code listener} with the latest past events and with every new event. The listener
+     * must not block.
+     */
+    public void onEvent(Consumer<AgentEvent> listener) {
+        synchronized (events) {
+            events.forEach(listener);
+            listeners.add(listener);
+        }
+    }
+
+    /** Returns the name that the next node would get. */
+    public NodeId nextName(ClusterConfig cluster) {
+        return planner().nextName(cluster);
+    }
+
+    private NodePlanner planner() {
+        if (planner == null) {
+            throw new ControlException(
+                    "This dashboard cannot start nodes, because agents on other machines run them."
+                            + " Start a node there and let it join. It then appears here.");
+        }
+        return planner;
+    }
+
+    /** Starts a new node, which is not a member of the ring yet. */
+    public synchronized NodeControl add(ClusterConfig cluster, NodeId id) {
+        if (find(id).isPresent()) {
+            throw new ControlException("The node " + id + " already exists.");
+        }
+        NodeControl node = process(planner().plan(cluster, id));
+        nodes.add(node);
+        node.start();
+        watch(node);
+        return node;
+    }
+
+    /** Adds nodes that have joined the ring, and removes nodes that have left it. */
+    public synchronized void follow(ClusterConfig cluster) {
+        for (ClusterConfig.Member member : cluster.nodes()) {
+            if (find(member.id()).isEmpty()) {
+                NodeControl node = new RemoteNodeControl(member, http, this::publish);
+                nodes.add(node);
+                watch(node);
+            }
+        }
+        List<NodeId> left = new ArrayList<>(members);
+        members = cluster.ids();
+        left.removeAll(members);
+        left.forEach(id -> find(id).ifPresent(this::dismiss));
+    }
+
+    public synchronized void dismiss(NodeControl node) {
+        dismissed.add(node);
+        nodes.remove(node);
+    }
+
+    /**
+     * Waits until all nodes are up; returns false after the timeout, or if a node is not running.
+     */
+    public boolean awaitUp(Duration atMost) {
+        long deadline = System.nanoTime() + atMost.toNanos();
+        while (System.nanoTime() < deadline) {
+            List<NodeProcessView> views = views();
+            if (views.stream().allMatch(view -> view.state() == ProcessState.UP)) {
+                return true;
+            }
+            LockSupport.parkNanos(20_000_000);
+            if (views.stream().anyMatch(view -> !view.state().running())) {
+                return false;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Returns the last observed state of every node, in the order in which the nodes were added.
+     * Never blocks.
+     */
+    public List<NodeProcessView> views() {
+        return nodes.stream().map(NodeControl::view).toList();
+    }
+
+    private Optional<NodeControl> find(NodeId id) {
+        return nodes.stream().filter(node -> node.id().equals(id)).findFirst();
+    }
+
+    public NodeControl node(NodeId id) {
+        return find(id).orElseThrow(
+                        () -> new NoSuchElementException("There is no node " + id + "."));
+    }
+
+    /**
+     * Calls {@code listener} with each node that is about to be killed, restarted or paused. The
+     * node waits for the listener.
+     */
+    public void beforeEnd(Consumer<NodeProcessView> listener) {
+        beforeEnd.add(listener);
+    }
+
+    /** Carries out an action on a node, see {@link NodeControl#act}. */
+    public NodeProcessView act(NodeId id, Action action) {
+        NodeControl node = node(id);
+        boolean ends = action == Action.KILL || action == Action.RESTART;
+        if ((ends || action == Action.PAUSE) && node.view().state() == ProcessState.UP) {
+            beforeEnd.forEach(listener -> listener.accept(node.view()));
+        }
+        return node.act(action);
+    }
+
+    /**
+     * Registers a task that {@link #close} runs before it stops the nodes. If several threads call
+     * {@code close} at once, each of them runs the task.
+     */
+    public void beforeClose(Runnable last) {
+        beforeClose.add(last);
+    }
+
+    /**
+     * Stops all nodes that belong to this process, in parallel, and waits until they have ended.
+     */
+    @Override
+    public void close() {
+        beforeClose.forEach(Runnable::run);
+        synchronized (this) { // waits until no node is being started
+            watching = false;
+        }
+        try (var stops = Executors.newCachedThreadPool()) {
+            nodes.forEach(node -> stops.execute(node::stop));
+            dismissed.forEach(node -> stops.execute(node::stop));
+        }
+    }
+}

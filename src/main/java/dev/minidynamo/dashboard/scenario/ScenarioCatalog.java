@@ -1,0 +1,82 @@
+package dev.minidynamo.dashboard.scenario;
+
+import java.util.List;
+
+/** All scenarios, in the order in which the page shows them. */
+final class ScenarioCatalog {
+
+    static final List<Scenario> ALL =
+            List.of(
+                    new Scenario(
+                            "handoff",
+                            "Sloppy quorum and hinted handoff",
+                            "Writes succeed while a replica is down. Another node keeps them as"
+                                    + " hints on its disk, which survive a kill, and delivers them"
+                                    + " when the replica is back.",
+                            List.of("P2", "P3", "P4"),
+                            FailureScenarios::handoff),
+                    new Scenario(
+                            "tombstone",
+                            "A delete stays a delete",
+                            "A replica that was down during a delete comes back with the old"
+                                    + " values. Handoff, read repair and anti-entropy do not spread"
+                                    + " them: the keys stay deleted.",
+                            List.of("P4", "P7"),
+                            FailureScenarios::tombstone),
+                    new Scenario(
+                            "cold-keys",
+                            "Cold keys",
+                            "A replica missed writes, the hints for them are lost, and no client"
+                                + " reads the keys. Anti-entropy alone brings the replica all of"
+                                + " them.",
+                            List.of("P4"),
+                            FailureScenarios::coldKeys),
+                    new Scenario(
+                            "read-repair",
+                            "Read repair",
+                            "A replica missed writes, the hints for them are lost, and anti-entropy"
+                                    + " is paused. Reading a key repairs its copy on the replica.",
+                            List.of("P4"),
+                            FailureScenarios::readRepair),
+                    new Scenario(
+                            "durability",
+                            "Everything dies at once",
+                            "All nodes get SIGKILL in the middle of writing. After the restart,"
+                                    + " every acknowledged write can be read.",
+                            List.of("P1", "P2"),
+                            FailureScenarios::durability),
+                    new Scenario(
+                            "quorum-loss",
+                            "Too few nodes",
+                            "With fewer than W nodes, a write gets 503, and the answer says whether"
+                                + " it was sent to replicas. Writes succeed again as soon as enough"
+                                + " nodes are back.",
+                            List.of("P2", "P3"),
+                            FailureScenarios::quorumLoss),
+                    new Scenario(
+                            "gray-failure",
+                            "Gray failure",
+                            "The other nodes stop waiting for a paused node within seconds, and"
+                                    + " their latency stays below twice its usual value. The node"
+                                    + " catches up when it is resumed.",
+                            List.of("P4", "P12"),
+                            FailureScenarios::grayFailure),
+                    new Scenario(
+                            "grow-and-shrink",
+                            "Grow and shrink",
+                            "Under load, a node joins and leaves again. No request fails, no key is"
+                                    + " lost, and only the keys move that the ring assigns to other"
+                                    + " nodes.",
+                            List.of("P1", "P3", "P4"),
+                            GrowAndShrinkScenario::run),
+                    new Scenario(
+                            "shopping-cart",
+                            "The shopping cart",
+                            "One client adds milk on one side of a split network, another adds"
+                                    + " bread on the other side. A cart keeps both until a client"
+                                    + " merges them. An ordinary key loses one write.",
+                            List.of("P14"),
+                            ShoppingCartScenario::run));
+
+    private ScenarioCatalog() {}
+}

@@ -1,0 +1,186 @@
+package dev.minidynamo.dashboard.scenario;
+
+import dev.minidynamo.client.ExplainResponse;
+import dev.minidynamo.client.KeyLookup;
+import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.client.NodeClient.Response;
+import dev.minidynamo.client.NodeReport;
+import dev.minidynamo.client.SiblingValue;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.dashboard.console.KeyText;
+import dev.minidynamo.dashboard.console.ValueFormat;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.dashboard.process.NodeControl;
+import dev.minidynamo.dashboard.process.NodeProcessView;
+import dev.minidynamo.dashboard.process.ProcessState;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** The requests of scenarios to the nodes of a running cluster. */
+class ScenarioClient {
+
+    private static final Duration ASK = Duration.ofSeconds(2);
+    private static final Duration OPERATION = Duration.ofSeconds(10);
+
+    /** The result of a write; the status is 0 if there was no answer. */
+    record Write(int status, String version, String outcome, String counts, long micros) {
+
+        boolean acknowledged() {
+            return status >= 200 && status < 300;
+        }
+    }
+
+    /** The sorted values that a read found, and the context for a write that replaces them. */
+    record Read(List<String> values, String context) {}
+
+    private final ClusterPoller watch;
+    private final ProcessSupervisor fleet;
+    private final NodeClient http;
+
+    ScenarioClient(ClusterPoller watch, ProcessSupervisor fleet, NodeClient http) {
+        this.watch = watch;
+        this.fleet = fleet;
+        this.http = http;
+    }
+
+    Ring ring() {
+        return watch.ring();
+    }
+
+    ClusterConfig config() {
+        return ring().members().config();
+    }
+
+    List<String> nodes() {
+        return ring().nodes().stream().map(NodeId::value).toList();
+    }
+
+    NodeControl node(String id) {
+        return fleet.node(new NodeId(id));
+    }
+
+    void act(String id, NodeControl.Action action) {
+        fleet.act(new NodeId(id), action);
+    }
+
+    private String address(String node) {
+        return node(node).view().address();
+    }
+
+    /** Reads all values of a key with the default quorum. */
+    Read read(String through, String key) {
+        String path = "/kv?explain=true&key=" + KeyText.encode(key);
+        Response answer;
+        try {
+            answer = http.send("GET", address(through), path, null, OPERATION);
+        } catch (IOException e) {
+            throw new ScenarioFailedException(through + " did not answer a request to " + path + ".");
+        }
+        ExplainResponse told = answer.as(ExplainResponse.class);
+        if (told == null || told.outcome() == null || told.outcome().equals("unavailable")) {
+            throw new ScenarioFailedException(answer.refusal(through));
+        }
+        Stream<byte[]> values =
+                told.siblings().isEmpty()
+                        ? Stream.ofNullable(told.valueBase64())
+                        : told.siblings().stream().map(SiblingValue::bytes);
+        return new Read(
+                values.map(value -> ValueFormat.TEXT.show(value, null)).sorted().toList(),
+                Objects.requireNonNullElse(told.context(), ""));
+    }
+
+    /** Reads the value of a key with the default quorum; returns null if there is none. */
+    final @Nullable String get(String through, String key) {
+        List<String> values = read(through, key).values();
+        return values.isEmpty() ? null : values.getFirst();
+    }
+
+    /** Writes a value, or deletes the key if {@code value} is null. */
+    final Write write(String through, String key, @Nullable String value) {
+        return write(through, key, value, "", 0);
+    }
+
+    /**
+     * Writes a value, or deletes the key if {@code value} is null.
+     *
+     * @param context the context of an earlier read whose values the write replaces, or ""
+     * @param w the number of replicas that must acknowledge the write, or 0 for the default
+     */
+    Write write(String through, String key, @Nullable String value, String context, int w) {
+        String method = value == null ? "DELETE" : "PUT";
+        NodeClient.Body body = value == null ? null : NodeClient.Body.of("text/plain", value);
+        String quorum = w == 0 ? "" : "&w=" + w;
+        String ttl = value == null ? "" : "&ttl=3600"; // keys of a scenario expire
+        String path = "/kv?explain=true&key=" + KeyText.encode(key) + quorum + ttl;
+        long start = System.nanoTime();
+        try {
+            Response answer = http.send(method, address(through), path, body, context, OPERATION);
+            long micros = (System.nanoTime() - start) / 1000;
+            ExplainResponse told = answer.as(ExplainResponse.class);
+            if (told == null) {
+                return new Write(answer.status(), "", answer.text(), "", micros);
+            }
+            String version = Objects.requireNonNullElse(told.version(), "");
+            String outcome = told.outcome() == null ? told.detail() : told.outcome();
+            String counts = told.acknowledged() + " of " + told.required();
+            return new Write(answer.status(), version, String.valueOf(outcome), counts, micros);
+        } catch (IOException e) {
+            return new Write(0, "", through + " did not answer", "", 0);
+        }
+    }
+
+    /** Returns what each node stores for a key. Unlike a read, this repairs no replica. */
+    List<KeyLookup.Replica> inspect(String through, String key) {
+        String path = "/debug/explain?key=" + KeyText.encode(key);
+        try {
+            return http.ask(address(through), path, KeyLookup.class, OPERATION).replicas();
+        } catch (IOException e) {
+            throw new ScenarioFailedException(through + " did not say which replicas hold " + key + ".");
+        }
+    }
+
+    /** Returns the reports of the nodes that answer. */
+    Map<String, NodeReport> reports() {
+        Map<String, NodeReport> reports = new LinkedHashMap<>();
+        for (NodeProcessView node : fleet.views()) {
+            boolean asked = node.state() == ProcessState.UP || node.state() == ProcessState.UNKNOWN;
+            NodeReport report = asked ? http.status(node.address(), ASK) : null;
+            if (report != null) {
+                reports.put(node.id().value(), report);
+            }
+        }
+        return reports;
+    }
+
+    final NodeReport report(String node) {
+        NodeReport report = reports().get(node);
+        if (report == null) {
+            throw new ScenarioFailedException(node + " does not answer.");
+        }
+        return report;
+    }
+
+    final long hintsFor(String target) {
+        return reports().values().stream().mapToLong(r -> r.hintsFor(target)).sum();
+    }
+
+    /** Returns the node that keeps the most hints for {@code target}. */
+    final String keeperOfHints(String target) {
+        return reports().entrySet().stream()
+                .max(Comparator.comparingLong(node -> node.getValue().hintsFor(target)))
+                .orElseThrow(() -> new ScenarioFailedException("No node answers."))
+                .getKey();
+    }
+}

@@ -1,0 +1,80 @@
+package dev.minidynamo.server;
+
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.ClusterConfig.Member;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.server.config.CommandException;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asks the cluster to accept this node as a member, and repeats the request until the cluster
+ * accepts. Runs on the event loop.
+ */
+public final class JoinTask {
+
+    private static final Logger LOG = LoggerFactory.getLogger(JoinTask.class);
+    private static final long PAUSE_MILLIS = 1_000;
+
+    private final Node node;
+    private final Scheduler loop;
+    private final Member self;
+    private String before = "";
+    private String told = "";
+
+    public JoinTask(Node node, Scheduler loop, Member self) {
+        this.node = node;
+        this.loop = loop;
+        this.self = self;
+    }
+
+    public void ask() {
+        if (node.rings().isMember()) {
+            end(node.ring().members().config());
+            return;
+        }
+        Membership next;
+        try {
+            next = node.ring().members().with(self);
+        } catch (IllegalArgumentException impossible) {
+            askAgain(String.valueOf(impossible.getMessage()));
+            return;
+        }
+        node.rings().changes().change(next, this::askAgain);
+    }
+
+    /**
+     * Asks again after a second, or at once if {@code why} is empty, because the cluster has then
+     * accepted this node. Logs a reason only when it is given twice in a row, because a single
+     * refusal can result from a ring that is briefly outdated.
+     */
+    private void askAgain(String why) {
+        String kind = why.replaceAll(" \\d+ ", " "); // ignores numbers, such as of remaining keys
+        if (kind.equals(before) && !kind.equals(told)) {
+            LOG.info("{} is waiting to join the cluster: {}.", self.id(), why);
+            told = kind;
+        }
+        before = kind;
+        loop.after(why.isEmpty() ? 0 : PAUSE_MILLIS, this::ask);
+    }
+
+    private void end(ClusterConfig cluster) {
+        String address = cluster.member(self.id()).address();
+        if (address.equals(self.address())) {
+            LOG.info(
+                    "{} has joined the cluster \"{}\", which now has {} nodes.",
+                    self.id(),
+                    cluster.cluster(),
+                    cluster.nodes().size());
+        } else {
+            LOG.error(
+                    "{} ends because another node with this name has joined, at {}.",
+                    self.id(),
+                    address);
+            Thread.ofPlatform().start(() -> System.exit(CommandException.USAGE));
+        }
+    }
+}

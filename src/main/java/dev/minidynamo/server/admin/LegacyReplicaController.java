@@ -1,0 +1,205 @@
+package dev.minidynamo.server.admin;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+
+import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.RequestHandler;
+import dev.minidynamo.store.protocol.BatchHeaderSource;
+import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.NodeContext;
+import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.server.kv.RawKey;
+import dev.minidynamo.server.http.RawRequest;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestMethod;
+import org.springframework.web.bind.annotation.RestController;
+
+import tools.jackson.core.JacksonException;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import dev.minidynamo.server.http.EventLoopCaller;
+
+/**
+ * {@code /internal/put}, {@code /internal/get} and {@code /internal/keys}: JSON requests that
+ * access only this node's own replica. They keep their first form, so that old scripts work.
+ */
+@RestController public
+record LegacyReplicaController(
+        EventLoopCaller loop,
+        RequestHandler replica,
+        BatchHeaderSource identity,
+        NodeContext node,
+        ApiOptions options) {
+
+    private static final int MAX_KEYS = 1000;
+
+    /**
+     * The body of {@code /internal/put}, and a part of the answer of {@code /internal/get}.
+     *
+     * @param record the same fields in a nested object, as the first version sent them, or null
+     * @param value the value in Base64
+     * @param ts the hybrid timestamp; by default the node's current time
+     * @param writer_id the writer; by default this node
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record RecordBody(
+            @Nullable RecordBody record,
+            @Nullable String key,
+            @Nullable String value,
+            @Nullable Long ts,
+            @Nullable String writer_id,
+            boolean tombstone) {}
+
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Found(boolean found, @Nullable RecordBody record) {}
+
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Applied(boolean applied, @Nullable String current) {}
+
+    /** The body of {@code /internal/keys}; all fields are optional. */
+    record KeysBody(@Nullable String prefix, @Nullable String after, @Nullable Integer limit) {}
+
+    record Keys(List<Entry> keys, boolean more) {}
+
+    record Entry(String key, long ts, String writer_id, int value_bytes) {}
+
+    @PostMapping("/internal/get")
+    Found get(RawRequest request) {
+        Key key = key(body(request.body(), RecordBody.class).key());
+        return switch (ask(new Request.Read(key, null, false))) {
+            case Reply.Found(Cell cell) -> new Found(true, record(key, cell));
+            case Reply.Missing _ -> new Found(false, null);
+            case Reply other -> throw unexpected(other);
+        };
+    }
+
+    @PostMapping("/internal/put")
+    Applied put(RawRequest request) {
+        RecordBody sent = body(request.body(), RecordBody.class);
+        RecordBody body = sent.record() == null ? sent : sent.record();
+        Key key = key(body.key());
+        Version version = version(body.ts(), body.writer_id());
+        Cell cell =
+                body.tombstone()
+                        ? new Cell.Tombstone(version)
+                        : new Cell.Live(
+                                version,
+                                value(body.value()),
+                                Cell.DEFAULT_CONTENT_TYPE,
+                                Cell.NEVER);
+        return switch (ask(new Request.Write(key, cell, Request.Cause.CLIENT, null))) {
+            case Reply.Written _ -> new Applied(true, null);
+            case Reply.Superseded(Version current) -> new Applied(false, current.toString());
+            case Reply other -> throw unexpected(other);
+        };
+    }
+
+    @RequestMapping(
+            path = "/internal/keys",
+            method = {RequestMethod.GET, RequestMethod.POST})
+    Keys keys(RawRequest request) {
+        byte[] sent = request.body();
+        KeysBody wanted =
+                sent.length == 0 ? new KeysBody(null, null, null) : body(sent, KeysBody.class);
+        int limit = wanted.limit() == null ? MAX_KEYS : Math.clamp(wanted.limit(), 1, MAX_KEYS);
+        String prefix = wanted.prefix() == null ? "" : wanted.prefix();
+        Key after = wanted.after() == null ? null : key(wanted.after());
+        Reply reply = ask(new Request.Scan(prefix.getBytes(StandardCharsets.UTF_8), after, limit));
+        if (!(reply instanceof Reply.Page page)) {
+            throw unexpected(reply);
+        }
+        List<Entry> entries = new ArrayList<>();
+        for (Reply.PageEntry one : page.entries()) {
+            Version is = one.version();
+            String writer = is.writer().value();
+            entries.add(new Entry(one.key().toString(), is.timestamp(), writer, one.valueBytes()));
+        }
+        return new Keys(entries, page.more());
+    }
+
+    /**
+     * Parses the body as JSON whatever its {@code Content-Type} is, because {@code curl -d}
+     * declares a form.
+     */
+    private static <T> T body(byte[] json, Class<T> type) {
+        try {
+            T body = JsonMapping.MAPPER.readValue(json, type);
+            if (body != null) {
+                return body;
+            }
+        } catch (JacksonException e) {
+            // refused below
+        }
+        throw ProblemException.badRequest("the body is not a JSON object with the expected fields");
+    }
+
+    private Reply ask(Request request) {
+        return loop.await(done -> replica.handle(node.self(), request, done));
+    }
+
+    private static RecordBody record(Key key, Cell cell) {
+        byte[] value = cell instanceof Cell.Live live ? live.value() : new byte[0];
+        return new RecordBody(
+                null,
+                key.toString(),
+                Base64.getEncoder().encodeToString(value),
+                cell.version().timestamp(),
+                cell.version().writer().value(),
+                cell instanceof Cell.Tombstone);
+    }
+
+    private static Key key(@Nullable String text) {
+        if (text == null) {
+            throw ProblemException.badRequest("key is missing; send {\"key\":\"…\"}");
+        }
+        return RawKey.of(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private Version version(@Nullable Long ts, @Nullable String writer) {
+        if (ts != null && ts < 0) {
+            throw ProblemException.badRequest(
+                    "ts is " + ts + "; it must be a hybrid timestamp, which is not negative");
+        }
+        long timestamp = ts == null ? loop.call(() -> identity.header().timestamp() + 1) : ts;
+        try {
+            return new Version(timestamp, writer == null ? node.self() : new NodeId(writer), 0);
+        } catch (IllegalArgumentException e) {
+            throw ProblemException.badRequest("writer_id: " + ProblemException.excerpt(e.getMessage()));
+        }
+    }
+
+    private byte[] value(@Nullable String base64) {
+        int maxBytes = options.bounds().valueBytes();
+        try {
+            byte[] value = Base64.getDecoder().decode(base64 == null ? "" : base64);
+            if (value.length > maxBytes) {
+                throw ProblemException.tooLarge(maxBytes);
+            }
+            return value;
+        } catch (IllegalArgumentException e) {
+            throw ProblemException.badRequest("value is not Base64");
+        }
+    }
+
+    private static ProblemException unexpected(Reply reply) {
+        if (!(reply instanceof Reply.Refused(Reply.Reason reason, String detail))) {
+            return new ProblemException(500, "the replica answered " + reply);
+        }
+        String sentence = "the replica refused the request: " + reason + ", " + detail;
+        return reason == Reply.Reason.DISK_FULL
+                ? new ProblemException(507, sentence)
+                : ProblemException.retryLater(sentence);
+    }
+}

@@ -1,0 +1,175 @@
+package dev.minidynamo.server.config;
+
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/**
+ * The flags of the commands that start servers. Picocli reads them as text, and {@link CommandLineFlags} turns
+ * them into Spring properties, which are checked together with the other settings.
+ */
+public record FlagDefinitions(CommandSpec command) {
+
+    /** Adds the flags of the program without a command, which runs a whole cluster or one node. */
+    public void ofCluster() {
+        value("--id", "ID", "Run only this node, given by its id in nodes.json.");
+        // If a flag has two names, the longer one is the name of the property.
+        add(
+                flag("--nodes", "--cluster-size")
+                        .paramLabel("COUNT")
+                        .description(
+                                "The number of nodes if there is no nodes.json (default: 3)."));
+        add(
+                flag("--port", "--first-port")
+                        .paramLabel("PORT")
+                        .description(
+                                "The port of the dashboard if there is no nodes.json; the nodes get"
+                                    + " the ports after it (default: 8080 for the dashboard, 9001"
+                                    + " and up for the nodes)."));
+        value(
+                "--heap",
+                "SIZE",
+                "The Java heap of each node, which limits the number of keys (default: a twelfth of"
+                        + " the memory, 256m to 2g).");
+        readOnly();
+        hidden(onOff("--supervised"));
+        ofNode();
+    }
+
+    /** Adds the flags of an agent, which passes most of them on to its node. */
+    public void ofAgent() {
+        add(
+                flag("--node")
+                        .paramLabel("ID")
+                        .required(true)
+                        .description("The node to run, given by its id in nodes.json."));
+        value(
+                "--heap",
+                "SIZE",
+                "The Java heap of the node, which limits the number of keys (default: a twelfth of"
+                        + " the memory, 256m to 2g).");
+        ofNode();
+    }
+
+    /** Adds the flags of a dashboard without nodes. */
+    public void ofConsole() {
+        ofServer();
+        readOnly();
+    }
+
+    /** Adds the flags of the command {@code simulate}. */
+    public void ofLessons() {
+        value("--listen", "HOST:PORT", "The address to listen on (default: 127.0.0.1:8080).");
+    }
+
+    private void readOnly() {
+        onOff(
+                "--read-only",
+                "Disable all actions of the dashboard that change something (default: false).");
+    }
+
+    private void ofServer() {
+        value("--config", "FILE", "The file that describes the cluster (default: nodes.json).");
+        value(
+                "--listen",
+                "HOST:PORT",
+                "The address to listen on (default: for a node, its address in nodes.json; for a"
+                        + " dashboard, 127.0.0.1:8080).");
+        value("--tls", "BUNDLE", "Use TLS with this Spring SSL bundle (default: no TLS).");
+        value(
+                "--hosts",
+                "NAME[,NAME]",
+                "Additional host names under which clients and proxies reach this server.");
+        onOff(
+                "--insecure",
+                "Accept connections from other machines without a secret (default: false).");
+    }
+
+    private void ofNode() {
+        ofServer();
+        value(
+                "--join",
+                "HOST:PORT[,HOST:PORT]",
+                "Join the cluster of these members; nodes.json is not needed then.");
+        value(
+                "--addr",
+                "HOST:PORT",
+                "With --join: the address at which the other nodes reach this one (default: the"
+                        + " address it listens on).");
+        value("--zone", "NAME", "With --join: the zone of the node (default: none).");
+        value(
+                "--agent",
+                "HOST:PORT",
+                "With --join: the address on which the node's agent listens (default: none).");
+        value(
+                "--data-dir",
+                "DIR",
+                "The data folder (default: data/ID for a node, data for a whole cluster).");
+        value(
+                "--snap-interval",
+                "TIME",
+                "The time between index snapshots (default: whenever the log has grown by 64"
+                        + " MiB).");
+        onOff("--ae", "Compare and repair replicas in the background (default: true).");
+        value("--ae-interval", "TIME", "The time between two comparisons (default: 5s).");
+        value(
+                "--ae-max",
+                "KEYS",
+                "The maximum number of keys that one comparison transfers (default: 20000).");
+        value(
+                "--sync",
+                "MODE",
+                "When writes are synced to disk: always, interval(100ms) or os (default: always).");
+        value(
+                "--mode",
+                "MODE",
+                "sloppy: other nodes stand in for unreachable replicas; strict: they do not"
+                        + " (default: sloppy).");
+        onOff(
+                "--hints",
+                "Keep hints: writes that a replica missed, to deliver them later (default: true).");
+        value(
+                "--drain",
+                "TIME",
+                "How long a node that stops or leaves still serves requests after it has reported"
+                        + " that it is not ready (default: 0s).");
+        onOff(
+                "--fault-injection",
+                "Allow requests that cut or slow links between nodes (default: true for a whole"
+                        + " cluster, otherwise false).");
+        value(
+                "--tls-client-auth",
+                "none|need",
+                "Whether clients must present a certificate (default: none).");
+        // Flags of the first Mini Dynamo. --kvwal changes the default data folder; the others have
+        // no effect.
+        hidden(flag("--kvwal"));
+        hidden(onOff("--kvsnap"));
+        hidden(onOff("--hintwal"));
+        hidden(onOff("--start-cache"));
+    }
+
+    private void value(String name, String label, String description) {
+        add(flag(name).paramLabel(label).description(description));
+    }
+
+    /** Adds a flag that is true or false; without a value it is true. */
+    private void onOff(String name, String description) {
+        add(onOff(name).description(description));
+    }
+
+    private void hidden(OptionSpec.Builder flag) {
+        add(flag.hidden(true));
+    }
+
+    private void add(OptionSpec.Builder flag) {
+        command.addOption(flag.build());
+    }
+
+    private static OptionSpec.Builder onOff(String name) {
+        return flag(name).paramLabel("true|false").arity("0..1").fallbackValue("true");
+    }
+
+    private static OptionSpec.Builder flag(String... names) {
+        return OptionSpec.builder(names).type(String.class);
+    }
+}

@@ -1,0 +1,97 @@
+package dev.minidynamo.server.config;
+
+import dev.minidynamo.client.NodeClient;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.autoconfigure.ssl.JksSslBundleProperties;
+import org.springframework.boot.autoconfigure.ssl.PemSslBundleProperties;
+import org.springframework.boot.autoconfigure.ssl.PropertiesSslBundle;
+import org.springframework.boot.autoconfigure.ssl.SslProperties;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.NestedExceptionUtils;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+import javax.net.ssl.SSLContext;
+
+/**
+ * The TLS configuration. Without a Spring SSL bundle, servers use plain HTTP. A node uses the
+ * certificate of its bundle both as a server and as a client. The bundle is read before any server
+ * starts, so that errors are reported in one sentence.
+ */
+public record TlsSettings(@Nullable String bundle, boolean clientsToo, @Nullable SSLContext context) {
+
+    public static TlsSettings read(Settings settings, GenericApplicationContext application) {
+        String name = settings.tls();
+        String auth = settings.tlsClientAuth();
+        boolean clientsToo = auth.equals("need");
+        if (!clientsToo && !auth.equals("none")) {
+            throw CommandException.value("tls-client-auth", auth, "none or need");
+        }
+        if (name == null && clientsToo) {
+            throw new CommandException("tls-client-auth is \"need\", but tls is not set.");
+        }
+        if (name == null) {
+            return new TlsSettings(null, false, null);
+        }
+        try {
+            return new TlsSettings(name, clientsToo, bundle(name, application).createSslContext());
+        } catch (IllegalStateException | IllegalArgumentException e) {
+            String why = NestedExceptionUtils.getMostSpecificCause(e).getMessage();
+            throw new CommandException("the SSL bundle \"" + name + "\" cannot be used: " + why + ".");
+        }
+    }
+
+    private static SslBundle bundle(String name, GenericApplicationContext application) {
+        SslProperties.Bundles all =
+                Binder.get(application.getEnvironment())
+                        .bindOrCreate("spring.ssl", SslProperties.class)
+                        .getBundle();
+        PemSslBundleProperties pem = all.getPem().get(name);
+        JksSslBundleProperties jks = all.getJks().get(name);
+        if (pem != null) {
+            return PropertiesSslBundle.get(pem, application);
+        }
+        if (jks != null) {
+            return PropertiesSslBundle.get(jks, application);
+        }
+        Set<String> names = new TreeSet<>(all.getPem().keySet());
+        names.addAll(all.getJks().keySet());
+        throw CommandException.value(
+                "tls", name, "a bundle in spring.ssl.bundle.pem or .jks, which contain " + names);
+    }
+
+    /** Returns the Spring properties that enable TLS for the server. */
+    public Map<String, Object> server() {
+        Map<String, Object> properties = new TreeMap<>();
+        if (bundle != null) {
+            properties.put("server.ssl.bundle", bundle);
+            properties.put("server.ssl.client-auth", clientsToo ? "need" : "none");
+        }
+        return properties;
+    }
+
+    /**
+     * Returns this configuration for a server that browsers use: it requires no client
+     * certificates, because browsers usually have none.
+     */
+    public TlsSettings forPeople() {
+        return new TlsSettings(bundle, false, context);
+    }
+
+    public NodeClient http(Settings settings) {
+        return new NodeClient(settings.secret(), settings.apiToken(), context);
+    }
+
+    /** Registers the SSL context as a bean, for the beans that connect to nodes. */
+    public void register(GenericApplicationContext application) {
+        if (context != null) {
+            application.registerBean(SSLContext.class, () -> context);
+        }
+    }
+}

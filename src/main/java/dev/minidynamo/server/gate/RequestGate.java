@@ -1,0 +1,106 @@
+package dev.minidynamo.server.gate;
+
+import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.server.kv.RawKey;
+
+import org.eclipse.jetty.ee11.servlet.ServletHandler;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.http.UriCompliance;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.Connector;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.thread.Scheduler;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** The handler before the servlets of a server. It refuses a request or passes it on. */
+public abstract sealed class RequestGate extends Handler.Wrapper permits NodeGate, PageGate {
+
+    /** The rules for URIs. They allow any bytes in the path of a key; a gate checks other paths. */
+    private static final UriCompliance ANY_KEY =
+            UriCompliance.from("*,-FRAGMENT,-USER_INFO,-UTF16_ENCODINGS");
+
+    private static final int MAX_DISCARD_SECONDS = 60;
+
+    /** Puts this gate before the servlets of a server that has not been started. */
+    public void guard(Server server) {
+        server.insertHandler(this);
+        server.getDescendant(ServletHandler.class).setDecodeAmbiguousURIs(true);
+        for (Connector connector : server.getConnectors()) {
+            HttpConfiguration http =
+                    connector
+                            .getConnectionFactory(HttpConnectionFactory.class)
+                            .getHttpConfiguration();
+            http.setUriCompliance(ANY_KEY);
+            http.setHeaderCacheCaseSensitive(true); // keeps the case of content types
+            http.setFormEncodedMethods("POST"); // "curl -X PUT -d" declares its value as a form
+        }
+    }
+
+    /** Throws a {@link ProblemException} for a forwarded prefix that Spring could not decode as a path. */
+    static void checkForwardedPrefix(Request request) {
+        request.getHeaders().getValuesList("X-Forwarded-Prefix").forEach(RawKey::checkEncoding);
+    }
+
+    /** Passes a request on to the servlets, on this thread. */
+    final void serve(Request request, Response response, Callback callback) {
+        try {
+            if (!getHandler().handle(request, response, callback)) {
+                Response.writeError(request, response, callback, HttpStatus.NOT_FOUND_404);
+            }
+        } catch (Exception failure) {
+            callback.failed(failure);
+        }
+    }
+
+    /**
+     * Sends a refusal without waiting, and then discards the rest of the body. Many clients read no
+     * response before they have sent the whole request; they would find the connection closed.
+     */
+    static void refuse(ProblemException problem, Request request, Response response, Callback callback) {
+        Callback sent =
+                Callback.from(
+                        InvocationType.NON_BLOCKING,
+                        () -> discardBody(request, callback),
+                        callback::failed);
+        problem.answer().send(response, sent);
+    }
+
+    private static void discardBody(Request request, Callback callback) {
+        // A client that waits for "100 Continue" sends no body after an error.
+        boolean sendsBody =
+                !request.getHeaders().contains(HttpHeader.EXPECT)
+                        && (request.getLength() > 0
+                                || request.getHeaders().contains(HttpHeader.TRANSFER_ENCODING));
+        if (sendsBody) {
+            // A client that sends without a pause would occupy the thread that waits for sockets.
+            request.getComponents().getExecutor().execute(() -> readToEnd(request, callback));
+        } else {
+            callback.succeeded();
+        }
+    }
+
+    private static void readToEnd(Request request, Callback callback) {
+        Scheduler.Task deadline =
+                request.getComponents()
+                        .getScheduler()
+                        .schedule(
+                                () -> request.fail(new TimeoutException()),
+                                MAX_DISCARD_SECONDS,
+                                TimeUnit.SECONDS);
+        Runnable end =
+                () -> {
+                    deadline.cancel();
+                    callback.succeeded();
+                };
+        Content.Source.consumeAll(request, Callback.from(end, _ -> end.run()));
+    }
+}

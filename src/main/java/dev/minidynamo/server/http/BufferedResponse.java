@@ -1,0 +1,70 @@
+package dev.minidynamo.server.http;
+
+import dev.minidynamo.client.JsonMapping;
+
+import jakarta.servlet.http.HttpServletResponse;
+
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/** An answer to a request, before it is sent. */
+public final class BufferedResponse {
+
+    private static final byte[] NOTHING = {};
+
+    private final int status;
+    private final List<String> headers = new ArrayList<>(8);
+    private @Nullable String contentType;
+    private byte[] body = NOTHING;
+
+    public BufferedResponse(int status) {
+        this.status = status;
+    }
+
+    public BufferedResponse header(String name, String value) {
+        headers.add(name);
+        headers.add(value);
+        return this;
+    }
+
+    public BufferedResponse body(String type, byte[] bytes) {
+        contentType = type;
+        body = bytes;
+        return this;
+    }
+
+    public BufferedResponse json(Object value) {
+        return body("application/json", JsonMapping.MAPPER.writeValueAsBytes(value));
+    }
+
+    /** Sends this answer; does not wait until the client has read it. */
+    public void send(Response response, Callback callback) {
+        response.setStatus(status);
+        for (int i = 0; i < headers.size(); i += 2) {
+            response.getHeaders().put(headers.get(i), headers.get(i + 1));
+        }
+        if (contentType != null) {
+            response.getHeaders().put(HttpHeader.CONTENT_TYPE, contentType);
+        }
+        response.write(true, ByteBuffer.wrap(body), callback);
+    }
+
+    /** Sends this answer as the response of a servlet, unless a response has already begun. */
+    public void send(HttpServletResponse response) throws IOException {
+        if (!response.isCommitted()) {
+            response.setStatus(status);
+            for (int i = 0; i < headers.size(); i += 2) {
+                response.setHeader(headers.get(i), headers.get(i + 1));
+            }
+            response.setContentType(contentType);
+            response.getOutputStream().write(body);
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package dev.minidynamo.server.http;
+
+import dev.minidynamo.store.ports.Scheduler;
+
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Runs code on the event loop for other threads, which wait for the result. */
+public record EventLoopCaller(Scheduler loop, long patienceMillis) {
+
+    public void run(Runnable order) {
+        call(() -> {
+            order.run();
+            return true;
+        });
+    }
+
+    /** Runs {@code question} on the event loop and returns its result. */
+    public <T> T call(Supplier<T> question) {
+        return await(answer -> answer.accept(question.get()));
+    }
+
+    /**
+     * Runs {@code question} on the event loop, and waits for the result that {@code question}
+     * passes to its argument. Throws a {@link ProblemException} 503 if the result does not arrive in time.
+     */
+    public <T> T await(Consumer<Consumer<T>> question) {
+        return await((answer, _) -> question.accept(answer));
+    }
+
+    /**
+     * Like {@link #await(Consumer)}, but {@code question} can also report a failure, which is
+     * thrown as {@link CompletionException}.
+     */
+    public <T> T await(BiConsumer<Consumer<T>, Consumer<Exception>> question) {
+        CompletableFuture<T> answer = new CompletableFuture<>();
+        loop.execute(() -> {
+            if (!loop.attempt(
+                    () -> question.accept(answer::complete, answer::completeExceptionally))) {
+                answer.completeExceptionally(ProblemException.bug());
+            }
+        });
+        try {
+            return answer.get(patienceMillis, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            throw new ProblemException(
+                    503,
+                    "the command did not finish within "
+                            + patienceMillis
+                            + " ms; the node continues it");
+        } catch (ExecutionException e) {
+            throw new CompletionException(e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ProblemException(503, "the node is stopping");
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package dev.minidynamo.server.http;
+
+import dev.minidynamo.client.ExplainResponse;
+import dev.minidynamo.client.JsonMapping;
+
+import jakarta.servlet.http.HttpServletResponse;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * An error answer with problem details (RFC 9457). It is thrown to end a request, and has no stack
+ * trace.
+ */
+public final class ProblemException extends RuntimeException {
+
+    public static final String CONTENT_TYPE = "application/problem+json";
+
+    public static final String RETRY_AFTER = "Retry-After";
+
+    private static final int MAX_EXCERPT_CHARS = 200;
+    private static final long serialVersionUID = 1L;
+
+    private final int status;
+    private final transient Map<String, Object> details = new LinkedHashMap<>();
+    private final transient Map<String, String> headers = new LinkedHashMap<>();
+
+    /**
+     * @param detail a sentence for users: what was wrong, and what is valid
+     */
+    public ProblemException(int status, String detail) {
+        super(detail, null, false, false);
+        this.status = status;
+        with("type", "about:blank").with("title", title(status));
+        with("status", status).with("detail", detail);
+    }
+
+    private static String title(int status) {
+        HttpStatus known = HttpStatus.resolve(status);
+        return known == null ? "Error" : known.getReasonPhrase();
+    }
+
+    public static ProblemException badRequest(String detail) {
+        return new ProblemException(400, detail);
+    }
+
+    public static ProblemException badForm() {
+        return badRequest("the query or the form cannot be parsed");
+    }
+
+    public static ProblemException bug() {
+        return new ProblemException(500, "the request failed because of a bug; see the node's log");
+    }
+
+    /** Returns a refusal that tells the client to try again. */
+    public static ProblemException retryLater(String detail) {
+        return new ProblemException(503, detail).header(RETRY_AFTER, "1");
+    }
+
+    public static ProblemException tooLarge(int maxBytes) {
+        return new ProblemException(413, "the body is too large; the limit is " + maxBytes + " bytes")
+                .with("maxValueBytes", maxBytes);
+    }
+
+    /** Returns a refusal of an operation by this node, before any replica was asked. */
+    public static ProblemException rejected(String detail, int required) {
+        return retryLater(detail).after(required, 0).as("rejected", List.of());
+    }
+
+    /** Returns as much of a client's text as an error may repeat. */
+    public static String excerpt(@Nullable String sent) {
+        String text = String.valueOf(sent);
+        return text.codePointCount(0, text.length()) <= MAX_EXCERPT_CHARS
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, MAX_EXCERPT_CHARS)) + "…";
+    }
+
+    public int status() {
+        return status;
+    }
+
+    public ProblemException with(String name, Object value) {
+        details.put(name, value);
+        return this;
+    }
+
+    /** Adds how many replicas were required for an operation, and how many acknowledged it. */
+    public ProblemException after(int required, int acknowledged) {
+        return with("required", required).with("acknowledged", acknowledged);
+    }
+
+    /** Adds the outcome of the operation and the answers of its replicas. */
+    public ProblemException as(String outcome, List<ExplainResponse.Replica> replicas) {
+        return with("outcome", outcome).with("replicas", replicas);
+    }
+
+    public ProblemException header(String name, @Nullable String value) {
+        if (value != null) {
+            headers.put(name, value);
+        }
+        return this;
+    }
+
+    public BufferedResponse answer() {
+        BufferedResponse answer = new BufferedResponse(status);
+        headers.forEach(answer::header);
+        return answer.body(CONTENT_TYPE, JsonMapping.MAPPER.writeValueAsBytes(details));
+    }
+
+    public void send(HttpServletResponse response) throws IOException {
+        answer().send(response);
+    }
+}

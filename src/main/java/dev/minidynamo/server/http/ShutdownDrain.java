@@ -1,0 +1,77 @@
+package dev.minidynamo.server.http;
+
+import dev.minidynamo.store.ports.Scheduler;
+
+
+
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.stereotype.Component;
+
+/**
+ * Sends clients to other nodes before this node stops or leaves the ring.
+ *
+ * <p>As soon as Spring begins to stop the program, the node reports that it is not ready. Load
+ * balancers notice that some seconds later. The graceful shutdown of Spring Boot would meanwhile
+ * refuse their requests. So this class first lets the node serve them for the time of the setting
+ * {@code drain}. Each answer closes its connection, because otherwise a client would notice only
+ * with its next request that the connection has ended.
+ *
+ * <p>No other bean with a lifecycle may depend on this one, because Spring would stop it first.
+ */
+@Component public
+final class ShutdownDrain implements SmartLifecycle {
+
+    private static final long LOOK_MILLIS = 500;
+
+    private final Scheduler loop;
+    private final NodeContext node;
+    private final long drainMillis;
+    private HttpConfiguration http = new HttpConfiguration();
+    private volatile boolean running;
+
+    ShutdownDrain(Scheduler loop, NodeContext node, ApiOptions options) {
+        this.loop = loop;
+        this.node = node;
+        this.drainMillis = options.times().drainMillis();
+    }
+
+    /** Sets the configuration of the web server, before it starts. */
+    public void of(HttpConfiguration server) {
+        http = server;
+    }
+
+    private void keepConnectionsOrNot() {
+        http.setPersistentConnectionsEnabled(running && !node.isLeaving());
+    }
+
+    @Override
+    public void start() {
+        running = true;
+        loop.every(LOOK_MILLIS, this::keepConnectionsOrNot);
+    }
+
+    /** Blocks until the time is over. Because of {@link #getPhase}, nothing has stopped yet. */
+    @Override
+    public void stop() {
+        running = false;
+        keepConnectionsOrNot();
+        if (node.isMember()) { // otherwise it has said farewell before it left
+            try {
+                Thread.sleep(drainMillis);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    @Override
+    public boolean isRunning() {
+        return running;
+    }
+
+    @Override
+    public int getPhase() {
+        return Integer.MAX_VALUE; // stops first
+    }
+}

@@ -1,0 +1,106 @@
+package dev.minidynamo.server.kv;
+
+import org.eclipse.jetty.http.HttpDateTime;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
+
+import java.util.List;
+import dev.minidynamo.server.http.ProblemException;
+
+/**
+ * Evaluates the conditions of a request (RFC 9110, §13), and refuses headers that writes do not
+ * support. {@code Range} is ignored, as the RFC allows.
+ */
+final class ConditionalRequests {
+
+    private static final List<HttpHeader> OF_WRITES =
+            List.of(HttpHeader.IF_MATCH, HttpHeader.IF_NONE_MATCH, HttpHeader.IF_UNMODIFIED_SINCE);
+
+    private static final long SECOND = 1_000;
+
+    private ConditionalRequests() {}
+
+    /** Returns the status for a read that found a value: 200, 304 or 412. */
+    static int statusOfRead(HttpFields headers, String etag, long writtenMillis) {
+        if (headers.contains(HttpHeader.IF_MATCH)) {
+            if (!names(headers, HttpHeader.IF_MATCH, etag, false)) {
+                return 412;
+            }
+        } else if (second(writtenMillis)
+                > date(headers, HttpHeader.IF_UNMODIFIED_SINCE, Long.MAX_VALUE)) {
+            return 412;
+        }
+        boolean known =
+                headers.contains(HttpHeader.IF_NONE_MATCH)
+                        ? names(headers, HttpHeader.IF_NONE_MATCH, etag, true)
+                        : second(writtenMillis) + SECOND
+                                <= date(headers, HttpHeader.IF_MODIFIED_SINCE, -1);
+        return known ? 304 : 200;
+    }
+
+    /**
+     * Returns the {@code Last-Modified} date of a value, in whole seconds. Clients send it back to
+     * ask whether the value has changed.
+     *
+     * <p>Two versions can be written within the same second. So a value first has the date at which
+     * its second began. If a client sends this date, the answer is always that the value has
+     * changed. Once the second has passed on every clock, the value has the date at which its
+     * second ended. Only this date can get the answer "not changed". For example, a value written
+     * at 10.3 has the date 10 until 12, and then 11.
+     */
+    static long lastModifiedMillis(long writtenMillis, long nowMillis) {
+        long end = second(writtenMillis) + SECOND;
+        return end + SECOND <= nowMillis ? end : Math.min(end - SECOND, second(nowMillis));
+    }
+
+    private static long second(long millis) {
+        return millis / SECOND * SECOND;
+    }
+
+    /** Returns the date in a header, or {@code other} if there is not exactly one valid date. */
+    private static long date(HttpFields headers, HttpHeader header, long other) {
+        List<String> dates = headers.getValuesList(header);
+        long date = dates.size() == 1 ? HttpDateTime.parseToEpoch(dates.getFirst()) : -1;
+        return date < 0 ? other : date;
+    }
+
+    /** Whether a header contains {@code etag} or a {@code *}. */
+    private static boolean names(
+            HttpFields headers, HttpHeader header, String etag, boolean weaklyToo) {
+        for (String field : String.join(",", headers.getValuesList(header)).split(",", -1)) {
+            String tag = field.strip();
+            tag = weaklyToo && tag.startsWith("W/") ? tag.substring(2) : tag;
+            if (tag.equals(etag) || tag.equals("*")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Refuses headers of a write that are not supported. Ignoring them would break the client's
+     * expectation or store a different value.
+     */
+    static void refuseOnWrite(HttpFields headers) {
+        for (HttpHeader name : OF_WRITES) {
+            if (headers.contains(name)) {
+                throw ProblemException.badRequest(
+                        "conditional writes are not supported (" + name + "); the last write wins");
+            }
+        }
+        if (headers.contains(HttpHeader.CONTENT_RANGE)) {
+            throw ProblemException.badRequest(
+                    "partial writes are not supported (Content-Range); send the whole value");
+        }
+        String coding = headers.get(HttpHeader.CONTENT_ENCODING);
+        if (coding != null && !coding.equalsIgnoreCase("identity")) {
+            throw new ProblemException(
+                            415,
+                            ("values with a content encoding are not supported (Content-Encoding:"
+                                 + " %s); send the value unencoded, or declare the format in"
+                                 + " Content-Type")
+                                    .formatted(ProblemException.excerpt(coding)))
+                    .header("Accept-Encoding", "identity");
+        }
+    }
+}

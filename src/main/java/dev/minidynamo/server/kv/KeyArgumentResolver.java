@@ -1,0 +1,54 @@
+package dev.minidynamo.server.kv;
+
+import dev.minidynamo.store.coordinator.QuorumMode;
+
+import jakarta.servlet.http.HttpServletRequest;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.MethodParameter;
+import org.springframework.web.bind.support.WebDataBinderFactory;
+import org.springframework.web.context.request.NativeWebRequest;
+import org.springframework.web.method.support.HandlerMethodArgumentResolver;
+import org.springframework.web.method.support.ModelAndViewContainer;
+
+import java.io.IOException;
+import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.NodeContext;
+import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.server.http.RawRequest;
+
+/** Creates the arguments {@link KeyRequest} and {@link RawRequest}; refuses invalid requests. */
+public record KeyArgumentResolver(NodeContext node, ApiOptions options)
+        implements HandlerMethodArgumentResolver {
+
+    @Override
+    public boolean supportsParameter(MethodParameter parameter) {
+        Class<?> type = parameter.getParameterType();
+        return type == RawRequest.class || KeyController.ReadRequest.class.isAssignableFrom(type);
+    }
+
+    @Override
+    public Object resolveArgument(
+            MethodParameter parameter,
+            @Nullable ModelAndViewContainer container,
+            NativeWebRequest web,
+            @Nullable WebDataBinderFactory binders)
+            throws IOException {
+        RawRequest request = RawRequest.of((HttpServletRequest) web.getNativeRequest());
+        if (parameter.getParameterType() == RawRequest.class) {
+            return request;
+        }
+        if (!node.isLetIn()) {
+            throw ProblemException.rejected(
+                    node.self() + " is not a member of the ring, so it serves no keys",
+                    node.config().w());
+        }
+        if (parameter.getParameterType() == KeyController.ReadRequest.class
+                && ListKeysRequest.isAskedFor(request)) {
+            return ListKeysRequest.of(request.query(), node.config(QuorumMode.SLOPPY), options);
+        }
+        KeyRequest asked = KeyRequest.of(request, node, options);
+        asked.requireContext(node.ring().keepsSiblings(asked.key()));
+        return asked;
+    }
+}

@@ -1,0 +1,274 @@
+package dev.minidynamo.server.kv;
+
+import dev.minidynamo.client.ExplainResponse;
+import dev.minidynamo.client.SiblingValue;
+import dev.minidynamo.store.coordinator.ListOutcome;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.ReplicaAnswer;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.ports.Clock;
+import dev.minidynamo.store.protocol.ContextCodec;
+import dev.minidynamo.store.protocol.Reply;
+
+import org.eclipse.jetty.http.DateGenerator;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Set;
+import dev.minidynamo.server.http.BufferedResponse;
+import dev.minidynamo.server.http.ProblemException;
+
+/**
+ * Converts outcomes to HTTP answers. These distinguish rejected writes, which will never appear,
+ * from indeterminate writes, which may still appear (promise P2).
+ */
+public record KeyResponses(Ring ring, Clock clock) {
+
+    private static final Set<String> UNCHOSEN_TYPES =
+            Set.of(Cell.DEFAULT_CONTENT_TYPE, "application/x-www-form-urlencoded");
+
+    /**
+     * Returns the answer to a read.
+     *
+     * @param micros the duration of the read, for {@code explain=true}
+     */
+    BufferedResponse read(KeyRequest asked, ReadOutcome outcome, long micros) {
+        return asked.explained()
+                ? explained(status(outcome), new ExplainView(ring).explain(asked, outcome, micros))
+                : read(asked, outcome);
+    }
+
+    /** Returns the answer to a write or a delete. */
+    BufferedResponse written(KeyRequest asked, WriteOutcome outcome, long micros) {
+        return asked.explained()
+                ? explained(status(outcome), new ExplainView(ring).explain(asked, outcome, micros))
+                : written(asked, outcome);
+    }
+
+    private static BufferedResponse explained(int status, ExplainResponse body) {
+        BufferedResponse answer = new BufferedResponse(status).json(body);
+        return status == 503 ? answer.header(ProblemException.RETRY_AFTER, "1") : answer;
+    }
+
+    /** Returns the answer to a request for a page of keys. */
+    BufferedResponse page(ListOutcome outcome) {
+        return switch (outcome) {
+            case ListOutcome.Page page -> new BufferedResponse(200).json(ListKeysRequest.json(page));
+            case ListOutcome.Unavailable(int answered, int needed) ->
+                    ProblemException.retryLater(
+                                    ("only %d of %d required replicas of a partition listed its"
+                                                    + " keys")
+                                            .formatted(answered, needed))
+                            .after(needed, answered)
+                            .as("rejected", List.of())
+                            .answer();
+        };
+    }
+
+    private BufferedResponse read(KeyRequest asked, ReadOutcome outcome) {
+        long nowMillis = clock.wallMillis();
+        HttpFields headers = asked.headers();
+        Key key = asked.key();
+        BufferedResponse answer =
+                switch (outcome) {
+                    case ReadOutcome.Value value -> value(value.cell(), headers, nowMillis);
+                    case ReadOutcome.Several several ->
+                            (several.alive().size() == 1
+                                            ? value(several.alive().getFirst(), headers, nowMillis)
+                                            : SiblingResponses.several(several, headers))
+                                    .header(
+                                            SiblingResponses.CONTEXT,
+                                            SiblingResponses.context(key, several.held()));
+                    case ReadOutcome.NotFound nothing -> nothing(key, nothing.winner());
+                    case ReadOutcome.Unavailable(String why, int answered, int needed, _) ->
+                            ProblemException.retryLater(
+                                            ("too few replicas answered the read: %s; %d of %d"
+                                                            + " required replicas answered")
+                                                    .formatted(why, answered, needed))
+                                    .after(needed, answered)
+                                    .as("rejected", replicas(outcome.replicas()))
+                                    .answer();
+                };
+        return consistency(answer, outcome.replicas(), outcome.rounds().strict());
+    }
+
+    private static BufferedResponse nothing(Key key, @Nullable Cell winner) {
+        BufferedResponse answer = new ProblemException(404, "this key has no value").answer();
+        return winner instanceof Siblings replaced
+                ? answer.header(SiblingResponses.CONTEXT, SiblingResponses.context(key, replaced))
+                : answer;
+    }
+
+    private static BufferedResponse value(Cell.Live cell, HttpFields headers, long nowMillis) {
+        String etag = etag(cell.version());
+        long writtenMillis = cell.version().wallMillis();
+        int status = ConditionalRequests.statusOfRead(headers, etag, writtenMillis);
+        BufferedResponse answer =
+                status == 412
+                        ? new ProblemException(
+                                        412,
+                                        "the value has another version than the condition requires")
+                                .answer()
+                        : new BufferedResponse(status);
+        answer.header("ETag", etag)
+                .header(
+                        "Last-Modified",
+                        DateGenerator.formatDate(
+                                ConditionalRequests.lastModifiedMillis(writtenMillis, nowMillis)));
+        if (status == 304) {
+            answer.header("Content-Length", Integer.toString(cell.value().length));
+        }
+        if (cell.expiresAtMillis() != Cell.NEVER) {
+            answer.header("Dynamo-Expires", Long.toString(cell.expiresAtMillis()));
+        }
+        return status == 200 ? content(answer, cell, headers) : answer;
+    }
+
+    /**
+     * Adds the value with its content type. A browser that opens the address of a key would save
+     * the value to a file if the client that stored it chose no type, or if {@code curl -d}
+     * declared a form. If such a value is text, the browser shows it.
+     */
+    private static BufferedResponse content(BufferedResponse answer, Cell.Live cell, HttpFields headers) {
+        if (UNCHOSEN_TYPES.contains(cell.contentType())
+                && isFromBrowser(headers)
+                && SiblingValue.text(cell.value()) != null) {
+            return answer.header("Vary", "Accept").body("text/plain;charset=utf-8", cell.value());
+        }
+        return answer.body(cell.contentType(), cell.value());
+    }
+
+    /**
+     * Whether a browser opens the address. Browsers then ask for HTML and XHTML first; some
+     * programs mention HTML too.
+     */
+    private static boolean isFromBrowser(HttpFields headers) {
+        String accepted = headers.get(HttpHeader.ACCEPT);
+        return accepted != null
+                && accepted.replace(" ", "").startsWith("text/html,application/xhtml+xml,");
+    }
+
+    /**
+     * Returns the status for an outcome. A write without {@code explain} has 204 instead of 200.
+     */
+    private static int status(WriteOutcome outcome) {
+        return switch (outcome) {
+            case WriteOutcome.Written _ -> 200;
+            case WriteOutcome.Conflict _ -> 409;
+            case WriteOutcome.Rejected _, WriteOutcome.Indeterminate _ -> 503;
+            case WriteOutcome.DiskFull _ -> 507;
+        };
+    }
+
+    private static int status(ReadOutcome outcome) {
+        return switch (outcome) {
+            case ReadOutcome.Value _ -> 200;
+            case ReadOutcome.Several several -> several.alive().size() == 1 ? 200 : 300;
+            case ReadOutcome.NotFound _ -> 404;
+            case ReadOutcome.Unavailable _ -> 503;
+        };
+    }
+
+    private static BufferedResponse written(KeyRequest asked, WriteOutcome outcome) {
+        BufferedResponse answer =
+                switch (outcome) {
+                    case WriteOutcome.Written written ->
+                            new BufferedResponse(204).header("ETag", etag(written.version()));
+                    case WriteOutcome.Conflict conflict ->
+                            new ProblemException(status(outcome), conflict.why()).answer();
+                    case WriteOutcome.Rejected rejected ->
+                            ProblemException.retryLater(
+                                            "the write was not sent to any replica: "
+                                                    + rejected.why())
+                                    .after(rejected.needed(), 0)
+                                    .with("live", rejected.live())
+                                    .as("rejected", replicas(rejected.replicas()))
+                                    .answer();
+                    case WriteOutcome.Indeterminate(int acks, int needed, Siblings again, _) ->
+                            ProblemException.retryLater(
+                                            "too few replicas acknowledged the write"
+                                                    + mayAppear(again))
+                                    .header(SiblingResponses.CONTEXT, context(asked, again))
+                                    .after(needed, acks)
+                                    .as("indeterminate", replicas(outcome.replicas()))
+                                    .answer();
+                    case WriteOutcome.DiskFull(int acks, int needed, Siblings again, _) -> {
+                        String why = whyFull(outcome.replicas());
+                        String detail = "too few replicas have space (" + why + ")";
+                        yield new ProblemException(status(outcome), detail + mayAppear(again))
+                                .header(SiblingResponses.CONTEXT, context(asked, again))
+                                .after(needed, acks)
+                                .as("indeterminate", replicas(outcome.replicas()))
+                                .answer();
+                    }
+                };
+        return consistency(answer, outcome.replicas(), outcome.rounds().strict());
+    }
+
+    /**
+     * Returns the end of the message, which tells the client how to repeat the write. If the key
+     * keeps siblings, repeating the write without a context could add the value a second time.
+     */
+    private static String mayAppear(@Nullable Siblings again) {
+        return again == null
+                ? "; the write may still become visible; it is safe to repeat it"
+                : "; the write may still become visible; to repeat it, send the Dynamo-Context of"
+                        + " this answer, so that the new write replaces it";
+    }
+
+    private static @Nullable String context(KeyRequest asked, @Nullable Siblings again) {
+        return again == null ? null : ContextCodec.DEFAULT.ofFailedWrite(asked.key(), again);
+    }
+
+    /** Returns the reason that a replica with a full disk gave. */
+    private static String whyFull(List<ReplicaAnswer> replicas) {
+        String reason = Reply.Reason.DISK_FULL + ": ";
+        return replicas.stream()
+                .map(ReplicaAnswer::detail)
+                .filter(detail -> detail.startsWith(reason))
+                .map(detail -> detail.substring(reason.length()))
+                .findFirst()
+                .orElse("the disk is full");
+    }
+
+    static List<ExplainResponse.Replica> replicas(List<ReplicaAnswer> answers) {
+        return answers.stream().map(KeyResponses::replica).toList();
+    }
+
+    static String etag(Version version) {
+        return '"' + version.toString() + '"';
+    }
+
+    private static ExplainResponse.Replica replica(ReplicaAnswer answer) {
+        NodeId primary = answer.fallbackFor();
+        Version version = answer.version();
+        return new ExplainResponse.Replica(
+                answer.node().value(),
+                primary == null ? null : primary.value(),
+                answer.answer().word(),
+                version == null ? null : version.toString(),
+                answer.elapsedMicros(),
+                answer.detail().isEmpty() ? null : answer.detail());
+    }
+
+    private static BufferedResponse consistency(
+            BufferedResponse answer, List<ReplicaAnswer> replicas, boolean strict) {
+        StringBuilder words = new StringBuilder(48);
+        for (ReplicaAnswer replica : replicas) {
+            words.append(words.isEmpty() ? "" : " ")
+                    .append(replica.node().value())
+                    .append('=')
+                    .append(replica.answer().word());
+        }
+        return answer.header("Dynamo-Replicas", words.toString())
+                .header("Dynamo-Consistency", strict ? "strict" : "sloppy");
+    }
+}

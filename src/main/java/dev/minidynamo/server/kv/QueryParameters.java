@@ -1,0 +1,106 @@
+package dev.minidynamo.server.kv;
+
+import dev.minidynamo.store.coordinator.QuorumMode;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.ProblemException;
+
+/**
+ * The parameters of a raw query string, as bytes. The servlet API is not used, because it also
+ * looks for parameters in the body of a form. That body is the value to store.
+ */
+public final class QueryParameters {
+
+    private static final int MAX_TIMEOUT_MILLIS = 60_000;
+
+    private final Map<String, byte[]> parameters = new TreeMap<>();
+
+    /**
+     * Parses a query string as it was sent; refuses parameters that are not in {@code accepted}.
+     */
+    public QueryParameters(@Nullable String raw, List<String> accepted) {
+        for (String parameter : (raw == null ? "" : raw).split("&", -1)) {
+            if (!parameter.isEmpty()) {
+                add(parameter, accepted);
+            }
+        }
+    }
+
+    private void add(String parameter, List<String> accepted) {
+        String[] parts = parameter.split("=", 2);
+        String name = new String(RawKey.decode(parts[0]), StandardCharsets.UTF_8);
+        if (!accepted.contains(name)) {
+            throw ProblemException.badRequest(
+                    "the query parameter \"%s\" is unknown here; the parameters are %s"
+                            .formatted(ProblemException.excerpt(name), accepted));
+        }
+        if (parameter.indexOf('+') >= 0) {
+            throw ProblemException.badRequest(
+                    ("a + in the parameter \"%s\" is ambiguous; write a space as %%20 and a plus"
+                                    + " sign as %%2B")
+                            .formatted(name));
+        }
+        if (parameters.put(name, RawKey.decode(parts.length == 1 ? "" : parts[1])) != null) {
+            throw ProblemException.badRequest("the query parameter \"" + name + "\" is given twice");
+        }
+    }
+
+    public byte @Nullable [] bytes(String name) {
+        return parameters.get(name);
+    }
+
+    @Nullable String text(String name) {
+        byte[] value = parameters.get(name);
+        return value == null ? null : new String(value, StandardCharsets.UTF_8);
+    }
+
+    /** Returns a whole number within {@code least..most}, or {@code otherwise} if it is missing. */
+    long number(String name, long least, long most, long otherwise) {
+        String text = text(name);
+        if (text == null) {
+            return otherwise;
+        }
+        try {
+            long value = Long.parseLong(text);
+            if (value >= least && value <= most) {
+                return value;
+            }
+        } catch (NumberFormatException e) {
+            // refused below
+        }
+        throw wrong(name, text, "a whole number from " + least + " to " + most);
+    }
+
+    long timeoutMillis(ApiOptions options) {
+        return number("timeout", 1, MAX_TIMEOUT_MILLIS, options.times().operationMillis());
+    }
+
+    boolean flag(String name) {
+        return switch (text(name)) {
+            case null -> false;
+            case "false" -> false;
+            case "true", "" -> true;
+            case String other -> throw wrong(name, other, "true or false");
+        };
+    }
+
+    QuorumMode mode(QuorumMode otherwise) {
+        return switch (text("mode")) {
+            case null -> otherwise;
+            case "strict" -> QuorumMode.STRICT;
+            case "sloppy" -> QuorumMode.SLOPPY;
+            case String other -> throw wrong("mode", other, "strict or sloppy");
+        };
+    }
+
+    private static ProblemException wrong(String name, String text, String accepted) {
+        return ProblemException.badRequest(
+                name + " is \"" + ProblemException.excerpt(text) + "\"; it must be " + accepted);
+    }
+}

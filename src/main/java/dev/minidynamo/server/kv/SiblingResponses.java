@@ -1,0 +1,104 @@
+package dev.minidynamo.server.kv;
+
+import dev.minidynamo.client.SiblingValue;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.protocol.ContextCodec;
+
+import org.eclipse.jetty.http.DateGenerator;
+import org.eclipse.jetty.http.HttpFields;
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import dev.minidynamo.server.http.BufferedResponse;
+import dev.minidynamo.server.http.ProblemException;
+
+/**
+ * Converts the concurrent values of a key to HTTP answers, and reads and writes the context: the
+ * versions that a client has read (Dynamo §4.1).
+ */
+public final class SiblingResponses {
+
+    static final String CONTEXT = "Dynamo-Context";
+
+    private static final String MULTIPART = "multipart/mixed";
+
+    private SiblingResponses() {}
+
+    /**
+     * Returns the context for a client that reads a cell: the versions in the cell, encoded as
+     * text. The client sends the context back when it writes the key.
+     */
+    static String context(Key key, Siblings held) {
+        return ContextCodec.DEFAULT.ofRead(key, held);
+    }
+
+    /**
+     * Returns the versions that the client has read, or null if it sent no context. Throws 400 if
+     * the context is not valid or belongs to another key.
+     */
+    static @Nullable Siblings contextOf(HttpFields headers, Key key) {
+        String text = headers.get(CONTEXT);
+        if (text == null || text.isBlank()) {
+            return null;
+        }
+        try {
+            return ContextCodec.decode(key, text);
+        } catch (IllegalArgumentException e) {
+            throw ProblemException.badRequest(
+                    CONTEXT + " " + e.getMessage() + "; send the one from a read of this key");
+        }
+    }
+
+    /**
+     * Returns all values, as JSON or, if the client accepts {@code multipart/mixed}, as unchanged
+     * parts.
+     */
+    static BufferedResponse several(ReadOutcome.Several several, HttpFields headers) {
+        String accepted = headers.get("Accept");
+        BufferedResponse answer = new BufferedResponse(300);
+        if (accepted != null && accepted.contains(MULTIPART)) {
+            String boundary = UUID.randomUUID().toString();
+            return answer.body(
+                    MULTIPART + "; boundary=" + boundary, parts(several.alive(), boundary));
+        }
+        return answer.json(Map.of("values", json(several.alive())));
+    }
+
+    public static List<SiblingValue> json(List<Cell.Live> values) {
+        return values.stream().map(SiblingResponses::json).toList();
+    }
+
+    private static SiblingValue json(Cell.Live value) {
+        String text = SiblingValue.text(value.value());
+        return new SiblingValue(
+                text,
+                text == null ? value.value() : null,
+                value.contentType(),
+                value.version().toString(),
+                value.version().writer().value(),
+                value.version().wallMillis(),
+                expiry(value));
+    }
+
+    /** Returns the time at which a value expires, or null if it does not. */
+    static @Nullable Long expiry(Cell.Live value) {
+        return value.expiresAtMillis() == Cell.NEVER ? null : (Long) value.expiresAtMillis();
+    }
+
+    private static byte[] parts(List<Cell.Live> values, String boundary) {
+        StringBuilder text = new StringBuilder(); // one character for each byte
+        for (Cell.Live value : values) {
+            text.append("--" + boundary + "\r\nContent-Type: " + value.contentType())
+                    .append("\r\nETag: " + KeyResponses.etag(value.version()) + "\r\nLast-Modified: ")
+                    .append(DateGenerator.formatDate(value.version().wallMillis()) + "\r\n\r\n")
+                    .append(new String(value.value(), StandardCharsets.ISO_8859_1) + "\r\n");
+        }
+        return (text + "--" + boundary + "--\r\n").getBytes(StandardCharsets.ISO_8859_1);
+    }
+}

@@ -1,0 +1,174 @@
+package dev.minidynamo.server.metrics;
+
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.server.replication.HttpTransport;
+import dev.minidynamo.server.http.NodeContext;
+
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.boot.actuate.autoconfigure.endpoint.EndpointAutoConfiguration;
+import org.springframework.boot.actuate.autoconfigure.endpoint.web.WebEndpointAutoConfiguration;
+import org.springframework.boot.actuate.autoconfigure.info.InfoContributorAutoConfiguration;
+import org.springframework.boot.actuate.autoconfigure.info.InfoEndpointAutoConfiguration;
+import org.springframework.boot.actuate.autoconfigure.scheduling.ScheduledTasksEndpointAutoConfiguration;
+import org.springframework.boot.actuate.endpoint.web.EndpointLinksResolver;
+import org.springframework.boot.actuate.endpoint.web.EndpointMapping;
+import org.springframework.boot.actuate.endpoint.web.EndpointMediaTypes;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointsSupplier;
+import org.springframework.boot.actuate.info.InfoContributor;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.health.autoconfigure.actuate.endpoint.AvailabilityProbesAutoConfiguration;
+import org.springframework.boot.health.autoconfigure.actuate.endpoint.HealthEndpointAutoConfiguration;
+import org.springframework.boot.health.autoconfigure.application.AvailabilityHealthContributorAutoConfiguration;
+import org.springframework.boot.health.autoconfigure.contributor.HealthContributorAutoConfiguration;
+import org.springframework.boot.health.autoconfigure.registry.HealthContributorRegistryAutoConfiguration;
+import org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration;
+import org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration;
+import org.springframework.boot.micrometer.metrics.autoconfigure.MetricsEndpointAutoConfiguration;
+import org.springframework.boot.micrometer.metrics.autoconfigure.export.prometheus.PrometheusMetricsExportAutoConfiguration;
+import org.springframework.boot.micrometer.metrics.autoconfigure.jvm.JvmMetricsAutoConfiguration;
+import org.springframework.boot.micrometer.metrics.autoconfigure.system.SystemMetricsAutoConfiguration;
+import org.springframework.boot.webmvc.actuate.endpoint.web.WebMvcEndpointHandlerMapping;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.util.function.SingletonSupplier;
+import org.springframework.web.servlet.HandlerMapping;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/**
+ * The health and metrics of a node. These beans are created when {@code /actuator} is first asked,
+ * or when another bean needs one of them, because they would make every start much slower.
+ */
+@Configuration(proxyBeanMethods = false)
+@Lazy
+@ImportAutoConfiguration({
+    EndpointAutoConfiguration.class,
+    WebEndpointAutoConfiguration.class,
+    AvailabilityProbesAutoConfiguration.class,
+    AvailabilityHealthContributorAutoConfiguration.class,
+    HealthContributorAutoConfiguration.class,
+    HealthContributorRegistryAutoConfiguration.class,
+    HealthEndpointAutoConfiguration.class,
+    InfoContributorAutoConfiguration.class,
+    InfoEndpointAutoConfiguration.class,
+    CompositeMeterRegistryAutoConfiguration.class,
+    JvmMetricsAutoConfiguration.class,
+    MetricsAutoConfiguration.class,
+    MetricsEndpointAutoConfiguration.class,
+    PrometheusMetricsExportAutoConfiguration.class,
+    ScheduledTasksEndpointAutoConfiguration.class,
+    SystemMetricsAutoConfiguration.class
+})
+class ActuatorConfiguration {
+
+    private static final String PATH = "/actuator";
+
+    /** Finds a package of Actuator in the name of a class or of its file. */
+    private static final Pattern ACTUATOR_CLASS =
+            Pattern.compile("org[./]springframework[./]boot[./](actuate|health|micrometer)");
+
+    @Bean
+    static BeanFactoryPostProcessor lazyActuator() {
+        return beans -> {
+            for (String name : beans.getBeanDefinitionNames()) {
+                BeanDefinition bean = beans.getBeanDefinition(name);
+                if (ACTUATOR_CLASS.matcher(name + " " + bean.getResourceDescription()).find()) {
+                    bean.setLazyInit(true);
+                }
+            }
+        };
+    }
+
+    /** Stands in for Actuator's own mapping, which the servlet would create at its start. */
+    @Bean
+    HandlerMapping actuatorMapping(ApplicationContext context) {
+        Supplier<HandlerMapping> endpoints = SingletonSupplier.of(() -> endpointMapping(context));
+        return request ->
+                request.getRequestURI().startsWith(request.getContextPath() + PATH)
+                        ? endpoints.get().getHandler(request)
+                        : null;
+    }
+
+    private static HandlerMapping endpointMapping(ApplicationContext context) {
+        var endpoints = context.getBean(WebEndpointsSupplier.class).getEndpoints();
+        WebMvcEndpointHandlerMapping mapping =
+                new WebMvcEndpointHandlerMapping(
+                        new EndpointMapping(PATH),
+                        endpoints,
+                        context.getBean(EndpointMediaTypes.class),
+                        null,
+                        new EndpointLinksResolver(endpoints, PATH),
+                        true);
+        mapping.setApplicationContext(context);
+        mapping.afterPropertiesSet();
+        mapping.getHandlerMethods()
+                .forEach((route, links) -> {
+                    if (route.getPatternValues().contains(PATH)) { // also with a final slash
+                        var withSlash = route.mutate().paths(PATH + "/").build();
+                        mapping.registerMapping(withSlash, links.getBean(), links.getMethod());
+                    }
+                });
+        return mapping;
+    }
+
+    @Bean
+    StatusSampler samples(Scheduler loop, Node node, HttpTransport transport, NodeContext context) {
+        return new StatusSampler(
+                loop,
+                () ->
+                        new StatusSample(
+                                node.status(),
+                                transport.traffic(),
+                                transport.otherRings(),
+                                context.isLetIn()),
+                System::nanoTime);
+    }
+
+    @Bean
+    MeterBinder nodeMetrics(StatusSampler samples) {
+        return registry -> NodeMetrics.register(registry, samples);
+    }
+
+    @Bean
+    MeterBinder peerMetrics(Scheduler loop, StatusSampler samples, Node node) {
+        return registry -> {
+            PeerMetrics metrics = new PeerMetrics(registry, samples);
+            metrics.follow(peers(node, node.ring().members()));
+            loop.execute(
+                    () -> node.rings().onChange(members -> metrics.follow(peers(node, members))));
+        };
+    }
+
+    private static List<NodeId> peers(Node node, Membership members) {
+        NodeId self = node.options().self();
+        return members.config().ids().stream().filter(id -> !id.equals(self)).toList();
+    }
+
+    @Bean
+    MeterBinder latencyHistograms(StatusSampler samples, PrometheusRegistry prometheus) {
+        return _ -> prometheus.register(new LatencyHistograms(samples));
+    }
+
+    @Bean
+    InfoContributor nodeInfo(Node node) {
+        return builder ->
+                builder.withDetail(
+                        "node",
+                        Map.of(
+                                "id", node.options().self().value(),
+                                "cluster", node.options().cluster().cluster(),
+                                "ringFingerprint", Long.toHexString(node.ring().fingerprint())));
+    }
+}

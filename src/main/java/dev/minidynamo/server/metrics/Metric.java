@@ -1,3 +1,0 @@
-package dev.minidynamo.server.metrics;
-
-record Metric(String name, String unit, String description) {}

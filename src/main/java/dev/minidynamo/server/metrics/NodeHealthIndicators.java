@@ -1,0 +1,149 @@
+package dev.minidynamo.server.metrics;
+
+import dev.minidynamo.store.hints.HintStatus;
+import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.server.http.NodeContext;
+import dev.minidynamo.store.storage.StoreStatus;
+import dev.minidynamo.store.storage.wal.LogStatus;
+
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * The components of a node's health. A component is DOWN if an operator should act. The node may
+ * still serve requests: only its readiness shows whether it does.
+ */
+@Configuration(proxyBeanMethods = false)
+@Lazy
+record NodeHealthIndicators(StatusSampler samples) {
+
+    static final String HUNG = "The event loop does not answer.";
+
+    /** Returns an indicator that evaluates the latest sample. */
+    private HealthIndicator by(Function<StatusSample, Health> judge) {
+        return () -> {
+            StatusSample sample = samples.latestUnlessHung();
+            return sample == null
+                    ? Health.down().withDetail("why", HUNG).build()
+                    : judge.apply(sample);
+        };
+    }
+
+    /**
+     * Whether clients should use this node. Replaces Spring's indicator, which knows nothing of the
+     * ring.
+     */
+    @Bean
+    HealthIndicator readinessStateHealthIndicator(
+            ApplicationAvailability application, NodeContext node) {
+        return new ReadinessTracker(samples, application, node);
+    }
+
+    /** Whether enough nodes are up for R and W, and no node is run by two processes at once. */
+    @Bean
+    HealthIndicator quorumHealthIndicator(ClusterConfig cluster) {
+        return by(sample ->
+                quorum(
+                        cluster,
+                        sample.status().node(),
+                        sample.status().failureDetector(),
+                        sample.otherRings()));
+    }
+
+    static Health quorum(
+            ClusterConfig cluster,
+            NodeId self,
+            FailureDetectorStatus failureDetector,
+            Set<NodeId> otherRings) {
+        List<String> up = new ArrayList<>(List.of(self.value()));
+        failureDetector.peers().stream()
+                .filter(peer -> peer.liveness() != FailureDetector.Liveness.DOWN)
+                .filter(peer -> !otherRings.contains(peer.id()))
+                .forEach(peer -> up.add(peer.id().value()));
+        int needed = Math.max(cluster.r(), cluster.w());
+        List<String> twice =
+                failureDetector.peers().stream()
+                        .filter(FailureDetectorStatus.Peer::runsTwice)
+                        .map(peer -> peer.id().value())
+                        .toList();
+        return upIf(up.size() >= needed && twice.isEmpty())
+                .withDetail("runTwice", twice)
+                .withDetail("up", up.stream().sorted().toList())
+                .withDetail("otherRing", otherRings.stream().map(NodeId::value).toList())
+                .withDetail("needed", needed)
+                .withDetail("nodes", failureDetector.peers().size() + 1)
+                .build();
+    }
+
+    /** Whether the store accepts writes and has no damaged data. */
+    @Bean
+    HealthIndicator storageHealthIndicator() {
+        return by(sample -> {
+            StoreStatus store = sample.status().store();
+            LogStatus log = store.log();
+            boolean takes = !log.failed() && !log.spaceShort() && !store.isMemoryShort();
+            return upIf(takes && store.damagedLeaves() == 0)
+                    .withDetail("keys", store.liveKeys())
+                    .withDetail("logBytes", log.bytes())
+                    .withDetail("diskFull", log.spaceShort())
+                    .withDetail("keyMemoryBytes", store.indexBytes())
+                    .withDetail("keyMemoryLimitBytes", store.indexBytesMost())
+                    .withDetail("failed", log.failed())
+                    .withDetail("damagedLeaves", store.damagedLeaves())
+                    .withDetail("synchronised", sample.status().synchronised())
+                    .build();
+        });
+    }
+
+    /**
+     * Shows how many hints the node keeps and has lost. It is UP even if hints were lost, because
+     * no action is needed.
+     */
+    @Bean
+    HealthIndicator hintsHealthIndicator() {
+        return by(sample -> {
+            HintStatus hints = sample.status().hints();
+            List<HintStatus.Target> targets = hints.targets();
+            return Health.up()
+                    .withDetail("count", hints.count())
+                    .withDetail("bytes", hints.bytes())
+                    .withDetail("paused", hints.paused())
+                    .withDetail(
+                            "overflowed",
+                            targets.stream().mapToLong(HintStatus.Target::overflowed).sum())
+                    .withDetail(
+                            "expired", targets.stream().mapToLong(HintStatus.Target::expired).sum())
+                    .build();
+        });
+    }
+
+    /** Whether this node's clock agrees with the majority's (promise P8). */
+    @Bean
+    HealthIndicator clockHealthIndicator(Node node) {
+        long allowedMillis = node.options().coordinator().maxDriftMillis();
+        return by(sample -> {
+            long offset = sample.status().clock().offsetMillis();
+            return upIf(Math.abs(offset) <= allowedMillis)
+                    .withDetail("offsetMillis", offset)
+                    .withDetail("allowedMillis", allowedMillis)
+                    .build();
+        });
+    }
+
+    private static Health.Builder upIf(boolean well) {
+        return well ? Health.up() : Health.down();
+    }
+}

@@ -1,0 +1,73 @@
+package dev.minidynamo.server.metrics;
+
+import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
+import dev.minidynamo.store.heartbeat.FailureDetectorStatus.Peer;
+import dev.minidynamo.server.http.NodeContext;
+
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+
+import java.util.List;
+
+/**
+ * Whether clients should send requests to this node.
+ *
+ * <p>A node that has just started is not ready until it may answer reads itself, and R nodes may
+ * answer strict reads. Kubernetes restarts the next node only then. If a node is down, this could
+ * take forever, so the node does not wait. For this reason, the first node of a new cluster becomes
+ * ready alone.
+ *
+ * <p>A node that was ready stays ready when others fail, because no other node could serve its
+ * clients better. It ceases to be ready before it stops or leaves the ring.
+ */
+final class ReadinessTracker implements HealthIndicator {
+
+    private final StatusSampler samples;
+    private final ApplicationAvailability application;
+    private final NodeContext node;
+    private volatile boolean caughtUp;
+
+    ReadinessTracker(StatusSampler samples, ApplicationAvailability application, NodeContext node) {
+        this.samples = samples;
+        this.application = application;
+        this.node = node;
+    }
+
+    @Override
+    public Health health() {
+        StatusSample sample = samples.latestUnlessHung();
+        if (sample == null) {
+            return Health.down().withDetail("why", NodeHealthIndicators.HUNG).build();
+        }
+        if (application.getReadinessState() != ReadinessState.ACCEPTING_TRAFFIC) {
+            return not("The node is stopping.");
+        }
+        if (!sample.letIn()) {
+            return not("The node is no member of the ring.");
+        }
+        if (node.isLeaving()) {
+            return not("The node is leaving the ring.");
+        }
+        caughtUp = caughtUp || hasCaughtUp(sample, node.config().r());
+        return caughtUp ? Health.up().build() : not("Strict reads are not possible yet.");
+    }
+
+    private static Health not(String why) {
+        return Health.outOfService().withDetail("why", why).build();
+    }
+
+    static boolean hasCaughtUp(StatusSample sample, int r) {
+        List<Peer> peers = sample.status().failureDetector().peers();
+        if (peers.stream().anyMatch(peer -> peer.liveness() == Liveness.DOWN)) {
+            return true;
+        }
+        long answering =
+                peers.stream()
+                        .filter(peer -> peer.liveness() == Liveness.UP && peer.synchronised())
+                        .filter(peer -> !sample.otherRings().contains(peer.id()))
+                        .count();
+        return sample.status().synchronised() && answering + 1 >= r;
+    }
+}

@@ -1,0 +1,18 @@
+package dev.minidynamo.server.metrics;
+
+import dev.minidynamo.store.NodeStatus;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.server.replication.PeerTrafficStats;
+
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The state of a node at one moment.
+ *
+ * @param otherRings the peers that refuse this node's requests, because their ring has other
+ *     members or settings
+ * @param letIn whether the cluster has accepted this node as a member
+ */
+record StatusSample(
+        NodeStatus status, Map<NodeId, PeerTrafficStats> traffic, Set<NodeId> otherRings, boolean letIn) {}

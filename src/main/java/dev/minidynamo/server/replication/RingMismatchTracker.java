@@ -1,0 +1,57 @@
+package dev.minidynamo.server.replication;
+
+import dev.minidynamo.store.model.NodeId;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
+
+/**
+ * The peers that refuse this node's requests, because their ring has other members or settings. A
+ * peer is logged once, but only if it still refuses requests after a few seconds, because a normal
+ * change of the ring takes a moment to reach all nodes.
+ */
+final class RingMismatchTracker {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RingMismatchTracker.class);
+    private static final long MOMENT_NANOS = 3_000_000_000L;
+
+    private final LongSupplier nanos;
+    private final Map<NodeId, Long> since = new TreeMap<>();
+    private final Set<NodeId> told = new TreeSet<>();
+
+    RingMismatchTracker(LongSupplier nanos) {
+        this.nanos = nanos;
+    }
+
+    /** Records that a peer refused requests; {@code sentence} describes both rings. */
+    void refused(NodeId peer, String sentence) {
+        long now = nanos.getAsLong();
+        Long first = since.putIfAbsent(peer, now);
+        if (first != null && now - first >= MOMENT_NANOS && told.add(peer)) {
+            LOG.warn(
+                    "{}. The nodes refuse each other's requests until their rings are equal.",
+                    sentence);
+        }
+    }
+
+    void accepted(NodeId peer) {
+        if (!since.isEmpty() && since.remove(peer) != null && told.remove(peer)) {
+            LOG.info("{} now has the same ring as this node.", peer);
+        }
+    }
+
+    void forget(NodeId peer) {
+        since.remove(peer);
+        told.remove(peer);
+    }
+
+    Set<NodeId> peers() {
+        return new TreeSet<>(since.keySet());
+    }
+}

@@ -1,0 +1,87 @@
+package dev.minidynamo.server.runtime;
+
+import dev.minidynamo.store.ports.DiskFullException;
+
+import java.io.IOException;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Distinguishes a full disk, or an exhausted quota, from other disk errors.
+ *
+ * <p>Java reports only the system's message, in the user's language, and no error number. So the
+ * messages for these errors are read from the C library. A failed write also counts as a full disk
+ * if there is almost no free space, whatever the message is.
+ */
+final class DiskFullDetector {
+
+    private static final long HARDLY_ANY_BYTES = 8 << 20;
+    private static final int LONGEST_WORDS = 1024;
+    private static final String ENGLISH = "No space left on device";
+
+    /** The messages for ENOSPC, and for EDQUOT on Linux and macOS. */
+    private static final List<String> WORDS =
+            List.of(ENGLISH, "Disk quota exceeded", words(28), words(122), words(69));
+
+    private DiskFullDetector() {}
+
+    /** Converts a write error to a {@link DiskFullException} if the disk is full. */
+    static IOException translated(IOException e, Path place) {
+        return isNamedBy(e) || !hasRoom(place) ? full(e) : e;
+    }
+
+    /**
+     * Converts a sync error to a {@link DiskFullException} if the system's message says that the
+     * disk is full. Returns any other error unchanged, even if there is almost no free space,
+     * because the state of the file is unknown after such an error.
+     */
+    static IOException translatedAtSync(IOException e) {
+        return isNamedBy(e) ? full(e) : e;
+    }
+
+    private static boolean isNamedBy(IOException e) {
+        String message = String.valueOf(e.getMessage());
+        return WORDS.stream().anyMatch(message::contains);
+    }
+
+    private static DiskFullException full(IOException e) {
+        DiskFullException full = new DiskFullException(String.valueOf(e.getMessage()));
+        full.initCause(e);
+        return full;
+    }
+
+    private static boolean hasRoom(Path place) {
+        try {
+            return Files.getFileStore(place).getUsableSpace() > HARDLY_ANY_BYTES;
+        } catch (IOException e) {
+            return true;
+        }
+    }
+
+    /** Returns the C library's message for an error number. */
+    @SuppressWarnings("restricted") // the manifest of the jar allows native access
+    static String words(int error) {
+        Linker linker = Linker.nativeLinker();
+        Charset locale =
+                Charset.forName(System.getProperty("sun.jnu.encoding"), StandardCharsets.UTF_8);
+        try {
+            MemorySegment text =
+                    (MemorySegment)
+                            linker.downcallHandle(
+                                            linker.defaultLookup().findOrThrow("strerror"),
+                                            FunctionDescriptor.of(
+                                                    ValueLayout.ADDRESS, ValueLayout.JAVA_INT))
+                                    .invokeExact(error);
+            return text.reinterpret(LONGEST_WORDS).getString(0, locale);
+        } catch (Throwable e) {
+            return ENGLISH; // native access is not allowed
+        }
+    }
+}

@@ -1,0 +1,154 @@
+package dev.minidynamo.store;
+
+import dev.minidynamo.store.hints.HintManager;
+import dev.minidynamo.store.hints.HintStatus;
+import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.store.storage.StoreStatus;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Records the events of a node for the timeline of the dashboard. Once a second, it reads the
+ * status of the node's parts.
+ */
+public final class NodeEventLog {
+
+    private static final long PERIOD_MILLIS = 1_000;
+    private static final int KEPT = 200;
+
+    private final NodePorts ports;
+    private final ArrayDeque<NodeEvent> events = new ArrayDeque<>();
+
+    /** The counters at the last check, by the kind of event that reports an increase. */
+    private final Map<String, Long> counted = new HashMap<>();
+
+    /** The number of hints lost since the last check, by their target and the reason. */
+    private final Map<String, Long> lostHints = new LinkedHashMap<>();
+
+    private long sequence;
+    private Scheduler.Timer timer = () -> {};
+    private long snapshotAtMillis;
+    private boolean mayAnswer;
+    private String otherFile = "";
+
+    NodeEventLog(NodePorts ports) {
+        this.ports = ports;
+    }
+
+    List<NodeEvent> events() {
+        return List.copyOf(events);
+    }
+
+    private void add(String kind, String text) {
+        if (events.size() == KEPT) {
+            events.remove();
+        }
+        events.add(new NodeEvent(++sequence, ports.clock().wallMillis(), kind, text));
+    }
+
+    void start(Node node) {
+        mayAnswer = node.mayAnswer();
+        if (node.store().blank()) {
+            add("blank", "Made without data and not synchronised since.");
+        }
+        node.failureDetector().onChange(this::peerChanged);
+        node.failureDetector().onSecondProcess(peer -> add("peer_twice", runsTwice(peer)));
+        node.hints().onLoss(this::hintLost);
+        timer = ports.scheduler().every(PERIOD_MILLIS, () -> note(node));
+    }
+
+    void stop() {
+        timer.cancel();
+    }
+
+    /** Returns the advice for an operator if two processes run with copies of one data folder. */
+    public static String runsTwice(NodeId peer) {
+        return "Two processes run as "
+                + peer
+                + ", with copies of one data folder. Stop one of them, and start it with an empty"
+                + " folder and an id of its own.";
+    }
+
+    private void peerChanged(NodeId peer, Liveness liveness) {
+        switch (liveness) {
+            case UP -> add("peer_up", peer + " is up.");
+            case SUSPECT -> add("peer_suspected", peer + " is suspected.");
+            case DOWN -> add("peer_down", peer + " is unreachable."); // other nodes may reach it
+        }
+    }
+
+    private void hintLost(NodeId target, @Nullable Key key, HintManager.Loss loss) {
+        String why =
+                switch (loss) {
+                    case OVERFLOWED -> "their space is full";
+                    case EXPIRED -> "they are too old";
+                    case SET_ASIDE -> "the node cannot read them";
+                    case DAMAGED -> "they failed their checksums";
+                };
+        lostHints.merge(target + " lost: " + why, 1L, Long::sum);
+    }
+
+    private void note(Node node) {
+        String other = node.rings().nodesFile.difference(node.ring().members());
+        if (!other.equals(otherFile)) {
+            otherFile = other;
+            add("nodes_file", other.isEmpty() ? "nodes.json names the members." : other);
+        }
+        lostHints.forEach((lost, hints) ->
+                add(
+                        "hint_lost",
+                        count(hints, "hint")
+                                + " for "
+                                + lost
+                                + ". Anti-entropy brings what they held."));
+        lostHints.clear();
+        List<HintStatus.Target> hints = node.hints().status().targets();
+        long stored = hints.stream().mapToLong(HintStatus.Target::stored).sum();
+        long delivered = hints.stream().mapToLong(HintStatus.Target::delivered).sum();
+        long repairs = node.coordinator().status().repairs();
+        long pulled = node.antiEntropy().status().totalPulled();
+        noteMore("hint_stored", stored, "hint", "stored");
+        noteMore("repaired", repairs, "stale replica", "repaired");
+        noteMore("hint_delivered", delivered, "hint", "delivered");
+        noteMore("pulled", pulled, "key", "pulled by anti-entropy");
+        noteStorage(node.store().status());
+        if (mayAnswer != node.mayAnswer()) {
+            mayAnswer = !mayAnswer;
+            String now = mayAnswer ? "Has caught up and counts in reads." : "Must catch up first.";
+            add("synchronised", now);
+        }
+    }
+
+    private void noteStorage(StoreStatus store) {
+        StoreStatus.Snapshot snapshot = store.snapshot();
+        if (snapshot.atMillis() != snapshotAtMillis) {
+            snapshotAtMillis = snapshot.atMillis();
+            String bytes = count(snapshot.bytes(), "byte");
+            long took = snapshot.tookMillis();
+            add("snapshot", "The index is on disk: " + bytes + " in " + took + " ms.");
+        }
+        noteMore("compacted", store.compaction().segments(), "segment", "of the log compacted");
+    }
+
+    private void noteMore(String kind, long now, String what, String done) {
+        Long before = counted.put(kind, now);
+        long more = now - (before == null ? 0 : before);
+        if (more > 0) {
+            add(kind, count(more, what) + " " + done + ".");
+        }
+    }
+
+    private static String count(long number, String what) {
+        return number + " " + what + (number == 1 ? "" : "s");
+    }
+}

@@ -1,0 +1,124 @@
+package dev.minidynamo.store.antientropy;
+
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Reply.KeyCell;
+import dev.minidynamo.store.protocol.Reply.LeafEntry;
+import dev.minidynamo.store.protocol.Reply.Reason;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.storage.EntryDigest;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import dev.minidynamo.store.catchup.CatchUpManager;
+import dev.minidynamo.store.catchup.StaleDataCheck;
+import dev.minidynamo.store.merkle.MerkleTree;
+import dev.minidynamo.store.merkle.MerkleWalk;
+import dev.minidynamo.store.merkle.RepairContext;
+import dev.minidynamo.store.merkle.ReadPacer;
+import dev.minidynamo.store.merkle.MerkleSync;
+
+/**
+ * Answers the requests of peers that compare their data with this node's. The answers contain
+ * hashes, entries and cells of its store.
+ *
+ * @param given the number of cells that each peer has fetched from this node
+ */
+public record AntiEntropyHandler(
+        RepairContext node, MerkleTree tree, StaleDataCheck start, CatchUpManager catchUp, Map<NodeId, Long> given) {
+
+    private static final int MOST_LEAVES = 4_096;
+    private static final int MOST_TOKENS = 4_096;
+
+    /** The size in bytes at which an answer ends. The last cell may exceed it. */
+    private static final long FETCH_BYTES = 1 << 20;
+
+    /**
+     * Returns the hashes of some tree nodes. If this node may not answer for a partition below a
+     * tree node, it returns a wrong hash, so that the peer finds a difference.
+     */
+    public Reply treeHashes(NodeId from, Request.TreeHashes request) {
+        catchUp.partitions.noticeDamage();
+        int level = request.level();
+        try {
+            if (request.indexes().size() > MerkleTree.width(level)) {
+                return unsupported("more hashes asked for than the level has");
+            }
+            List<Long> hashes = new ArrayList<>();
+            for (int index : request.indexes()) {
+                long hash = tree.hash(level, index, from);
+                hashes.add(catchUp.mayAnswerWithin(level, index) ? hash : ~hash);
+            }
+            return new Reply.Hashes(hashes);
+        } catch (IllegalArgumentException noSuchNode) {
+            return unsupported(String.valueOf(noSuchNode.getMessage()));
+        }
+    }
+
+    public Reply leafList(Request.LeafList request) {
+        if (request.leaves().size() > MOST_LEAVES) {
+            return unsupported("more than " + MOST_LEAVES + " leaves asked for");
+        }
+        catchUp.partitions.noticeDamage();
+        List<LeafEntry> entries = new ArrayList<>();
+        for (int leaf : request.leaves()) {
+            if (leaf < 0 || leaf >= MerkleTree.LEAVES) {
+                return unsupported("there is no leaf " + leaf);
+            }
+            int partition = leaf / MerkleTree.LEAVES_PER_PARTITION;
+            boolean whole = catchUp.partitions.earlier.hasLostNothing(partition);
+            boolean answers = catchUp.mayAnswerWithin(MerkleTree.LEAF_LEVEL, leaf);
+            if (!answers || (whole && !tree.owned().get(partition))) {
+                entries.add(MerkleWalk.mark(leaf, whole));
+            }
+            for (EntryDigest entry : node.store().leaf(leaf)) {
+                entries.add(new LeafEntry(entry.token(), entry.timestamp(), entry.hash()));
+            }
+        }
+        return new Reply.LeafEntries(entries);
+    }
+
+    public void fetch(NodeId from, Request.Fetch request, Consumer<Reply> onReply) {
+        if (!start.isPassed() && node.failureDetector().mayAnswer(from)) {
+            onReply.accept(
+                    new Reply.Refused(
+                            Reason.NOT_SYNCHRONISED,
+                            node.self() + " may hold what has been deleted since"));
+        } else if (request.tokens().size() > MOST_TOKENS) {
+            onReply.accept(unsupported("more than " + MOST_TOKENS + " cells asked for"));
+        } else {
+            List<KeyCell> cells = new ArrayList<>();
+            Runnable done =
+                    () -> {
+                        given.merge(from, (long) cells.size(), Long::sum);
+                        onReply.accept(new Reply.Cells(cells));
+                    };
+            read(new ArrayDeque<>(request.tokens()), FETCH_BYTES, cells, new ReadPacer(node), done);
+        }
+    }
+
+    private void read(
+            Deque<Long> tokens, long room, List<KeyCell> cells, ReadPacer pacer, Runnable done) {
+        if (tokens.isEmpty() || room <= 0) {
+            done.run();
+            return;
+        }
+        long token = tokens.remove();
+        Runnable read =
+                () -> {
+                    List<KeyCell> found = node.store().byToken(token);
+                    cells.addAll(found);
+                    long left = room - found.stream().mapToLong(MerkleSync::bytesOf).sum();
+                    pacer.next(() -> read(tokens, left, cells, pacer, done));
+                };
+        node.store().onceReadable(token, read, done);
+    }
+
+    private static Reply unsupported(String why) {
+        return new Reply.Refused(Reason.UNSUPPORTED, why);
+    }
+}

@@ -1,0 +1,145 @@
+package dev.minidynamo.store.catchup;
+
+import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.DataWatermark;
+
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import dev.minidynamo.store.merkle.RepairContext;
+
+/**
+ * Decides with which of the other owners of a partition this node has to compare itself before it
+ * may answer for the partition.
+ *
+ * <p>N-W+1 of them are enough. Each acknowledged write was stored by W of the N owners, so at most
+ * N-W lack it. Example with N=3 and W=2: at most one owner lacks the write, so of any two owners at
+ * least one has it.
+ *
+ * <p>This is true even if some owners have lost their data. If L of the W copies are lost with
+ * their disks, N-L owners can still answer, and W-L of them have the write. So N-W of those that
+ * can answer lack it, as before.
+ *
+ * <p>If fewer than N-W+1 can answer, this node has to compare itself with all other owners. Nodes
+ * that are not owners have no copies of the partition, unless the ring has changed ({@link
+ * PendingRingChanges}).
+ */
+final class SyncSourceSelector {
+
+    /**
+     * The time for which all reachable owners must have been up before a node that was down for
+     * long may catch up without the unreachable owners.
+     */
+    private static final long ALONE_MILLIS = 10_000;
+
+    private final RepairContext node;
+    private final StaleDataCheck start;
+    private final FailureDetector peers;
+
+    /**
+     * The peers that could not answer reads {@link StaleDataCheck#ASKING_MILLIS} after they came up,
+     * because they have to catch up themselves.
+     */
+    private final Set<NodeId> wereBehind = new TreeSet<>();
+
+    SyncSourceSelector(RepairContext node, StaleDataCheck start) {
+        this.node = node;
+        this.start = start;
+        this.peers = node.failureDetector();
+    }
+
+    void noteWhoIsBehind() {
+        node.peers().stream()
+                .filter(o -> !peers.mayAnswer(o))
+                .filter(o -> peers.upMillis(o) > StaleDataCheck.ASKING_MILLIS)
+                .forEach(wereBehind::add);
+    }
+
+    /**
+     * Returns the owners with which this node has to compare a partition. These are the owners that
+     * may answer reads. If they are fewer than N-W+1, and this node has not caught up since its
+     * start, owners that have to catch up themselves are added.
+     *
+     * @param everybody whether to add owners that have to catch up even if N-W+1 owners may answer
+     *     reads
+     */
+    List<NodeId> toAsk(List<NodeId> others, boolean everybody) {
+        List<NodeId> answering = others.stream().filter(this::canAnswer).toList();
+        if (start.isPassed() || (!everybody && answering.size() >= needed())) {
+            return answering;
+        }
+        return others.stream()
+                .filter(this::isUp)
+                .filter(o -> canAnswer(o) || peers.peer(o).wasBlank() || wereBehind.contains(o))
+                .toList();
+    }
+
+    private boolean isUp(NodeId peer) {
+        return peers.liveness(peer) == Liveness.UP;
+    }
+
+    private boolean canAnswer(NodeId peer) {
+        return isUp(peer) && peers.mayAnswer(peer);
+    }
+
+    private int writeQuorum() {
+        return node.ring().members().config().w();
+    }
+
+    /** Returns N-W+1. Of any N-W+1 owners, at least one holds a given acknowledged write. */
+    int needed() {
+        return node.ring().members().config().n() - writeQuorum() + 1;
+    }
+
+    List<NodeId> of(int partition) {
+        return node.owners(partition).stream().filter(owner -> !owner.equals(node.self())).toList();
+    }
+
+    /**
+     * Whether this node may finish catching up although some of the other owners are down or may
+     * not answer reads.
+     *
+     * <p>If this node has no data, two conditions must hold. W owners, including this node, had no
+     * data when they started. And each other owner has been compared, still has no data, or has
+     * never answered. Then this is the first start of the cluster, or more disks are lost than P1
+     * allows.
+     *
+     * <p>If this node has data, W owners, including this node, must have been up for a while, and
+     * all of them must be in the same situation. Either all were down for long and have to catch
+     * up. Or all have just restarted, so that none of them knows how much data this node had
+     * before.
+     *
+     * @param compared whether this node has been, or will be, compared with an owner
+     */
+    boolean mayDoWithout(List<NodeId> others, Predicate<NodeId> compared) {
+        List<NodeId> up = others.stream().filter(this::isUp).toList();
+        return switch (start.mayAnswer()) {
+            case BLANK ->
+                    1 + others.stream().filter(o -> peers.peer(o).wasBlank()).count()
+                                    >= writeQuorum()
+                            && others.stream()
+                                    .allMatch(o ->
+                                            compared.test(o)
+                                                    || peers.peer(o).isBlank()
+                                                    || peers.peer(o).neverAnswered());
+            case AWAY -> areEnough(up, compared, ALONE_MILLIS) && wereBehind.containsAll(up);
+            case CUT_OFF ->
+                    areEnough(up, compared, StaleDataCheck.ASKING_MILLIS)
+                            && up.stream().noneMatch(this::remembersThisNode);
+            default -> false;
+        };
+    }
+
+    private boolean areEnough(List<NodeId> up, Predicate<NodeId> compared, long upMillis) {
+        return up.size() + 1 >= writeQuorum()
+                && up.stream().allMatch(o -> peers.upMillis(o) >= upMillis)
+                && up.stream().allMatch(compared);
+    }
+
+    private boolean remembersThisNode(NodeId peer) {
+        return !DataWatermark.NONE.equals(peers.peer(peer).markSeen());
+    }
+}

@@ -1,0 +1,101 @@
+package dev.minidynamo.store.coordinator;
+
+import dev.minidynamo.store.coordinator.CoordinatorStatus.Latency;
+import dev.minidynamo.store.coordinator.CoordinatorStatus.ModeStatus;
+import dev.minidynamo.store.ports.LatencyWindow;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.ToLongFunction;
+
+/** The counters for {@link CoordinatorStatus}. They are used only on the event loop. */
+final class CoordinatorCounters {
+
+    private final LatencyWindow readLatency = new LatencyWindow();
+    private final LatencyWindow writeLatency = new LatencyWindow();
+    private final List<OfMode> modes = Arrays.stream(QuorumMode.values()).map(_ -> new OfMode()).toList();
+    long repairs;
+    long repairsSkipped;
+    int backgroundRepairs;
+
+    private static final class OfMode {
+
+        private final LatencyCounts.Running reads = new LatencyCounts.Running();
+        private final LatencyCounts.Running writes = new LatencyCounts.Running();
+        private long written;
+        private long rejected;
+        private long indeterminate;
+        private long diskFull;
+        private long answered;
+        private long unavailable;
+
+        ModeStatus status(QuorumMode mode) {
+            return new ModeStatus(
+                    mode,
+                    written,
+                    rejected,
+                    indeterminate,
+                    diskFull,
+                    answered,
+                    unavailable,
+                    reads.now(),
+                    writes.now());
+        }
+    }
+
+    void rollLatencies() {
+        readLatency.roll();
+        writeLatency.roll();
+    }
+
+    void wrote(QuorumMode mode, WriteOutcome outcome, long nanos) {
+        OfMode counts = modes.get(mode.ordinal());
+        counts.writes.record(nanos);
+        switch (outcome) {
+            case WriteOutcome.Written _ -> counts.written++;
+            case WriteOutcome.Rejected _, WriteOutcome.Conflict _ -> {
+                counts.rejected++;
+                return; // a rejection says nothing about how long writes take
+            }
+            case WriteOutcome.Indeterminate _ -> counts.indeterminate++;
+            case WriteOutcome.DiskFull _ -> counts.diskFull++;
+        }
+        writeLatency.record(nanos);
+    }
+
+    void read(QuorumMode mode, ReadOutcome outcome, long nanos) {
+        OfMode counts = modes.get(mode.ordinal());
+        counts.reads.record(nanos);
+        readLatency.record(nanos);
+        if (outcome instanceof ReadOutcome.Unavailable) {
+            counts.unavailable++;
+        } else {
+            counts.answered++;
+        }
+    }
+
+    CoordinatorStatus status(long inFlightBytes) {
+        List<ModeStatus> now =
+                Arrays.stream(QuorumMode.values()).map(m -> modes.get(m.ordinal()).status(m)).toList();
+        return new CoordinatorStatus(
+                sum(now, ModeStatus::written),
+                sum(now, ModeStatus::rejected),
+                sum(now, mode -> mode.indeterminate() + mode.diskFull()),
+                sum(now, ModeStatus::answered),
+                sum(now, ModeStatus::unavailable),
+                repairs,
+                repairsSkipped,
+                inFlightBytes,
+                latency(readLatency),
+                latency(writeLatency),
+                now);
+    }
+
+    private static Latency latency(LatencyWindow window) {
+        return new Latency(window.count(), window.micros(50), window.micros(99));
+    }
+
+    private static long sum(List<ModeStatus> modes, ToLongFunction<ModeStatus> count) {
+        return modes.stream().mapToLong(count).sum();
+    }
+}

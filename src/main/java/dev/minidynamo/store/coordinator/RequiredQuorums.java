@@ -1,0 +1,39 @@
+package dev.minidynamo.store.coordinator;
+
+import dev.minidynamo.store.model.ClusterConfig;
+
+/**
+ * The numbers of replicas that a request needs on the current ring.
+ *
+ * @param r for a read, the number of answers that it needs; for a strict write, the number of
+ *     replicas that must first report their newest version
+ * @param w for a write, the number of copies that it needs; for a strict read, the number of
+ *     replicas that must hold the answer
+ * @param strict whether the request behaves as if there were one copy (P5). This needs R+W&gt;N, so
+ *     that each read gets an answer from at least one replica that has the latest write.
+ * @param siblings whether both of two concurrent writes of the key are kept
+ */
+record RequiredQuorums(int r, int w, boolean strict, boolean siblings) {
+
+    static RequiredQuorums ofWrite(OperationOptions how, ClusterConfig cluster, boolean siblings) {
+        int meetsAllWrites = cluster.n() - cluster.w() + 1;
+        boolean strict =
+                how.quorum() >= cluster.w() && isStrict(how, cluster.r(), cluster, siblings);
+        return new RequiredQuorums(meetsAllWrites, how.quorum(), strict, siblings);
+    }
+
+    static RequiredQuorums ofRead(OperationOptions how, ClusterConfig cluster, boolean siblings) {
+        boolean strict = isStrict(how, cluster.w(), cluster, siblings);
+        return new RequiredQuorums(how.quorum(), cluster.w(), strict, siblings);
+    }
+
+    /**
+     * Whether a request can behave as if there were one copy. For this, it must be in strict mode,
+     * R+W must exceed N, and the key must not keep siblings. {@code otherQuorum} is the cluster's W
+     * for a read, and its R for a write.
+     */
+    private static boolean isStrict(
+            OperationOptions how, int otherQuorum, ClusterConfig cluster, boolean siblings) {
+        return how.mode() == QuorumMode.STRICT && how.quorum() + otherQuorum > cluster.n() && !siblings;
+    }
+}

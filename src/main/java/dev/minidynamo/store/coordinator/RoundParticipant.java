@@ -1,0 +1,109 @@
+package dev.minidynamo.store.coordinator;
+
+import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Reply.Reason;
+import dev.minidynamo.store.version.CellMerge;
+
+import org.jspecify.annotations.Nullable;
+
+/** The state of one node in one round of a request. */
+final class RoundParticipant {
+
+    final NodeId node;
+
+    /** The node itself if it is an owner; otherwise the owner for which it stands in. */
+    final NodeId owner;
+
+    Kind answer = Kind.UNASKED;
+
+    /** The copy that the node has returned. Null if it holds none or has not answered yet. */
+    @Nullable Cell cell;
+
+    /** The version of {@link #cell}, or the newer version that superseded the write. */
+    @Nullable Version version;
+
+    @Nullable Reason refusal;
+    Reply.@Nullable Failure failure;
+    String detail = "";
+    long sentNanos;
+    long elapsedNanos;
+
+    /** Whether the coordinator has already looked for another node to store the write. */
+    boolean replaced;
+
+    /**
+     * Whether the coordinator or another owner keeps a hint for this owner that does not count
+     * toward W; see {@link WriteRound}.
+     */
+    boolean hinted;
+
+    RoundParticipant(NodeId node, NodeId owner) {
+        this.node = node;
+        this.owner = owner;
+    }
+
+    boolean isOwner() {
+        return node.equals(owner);
+    }
+
+    /** Whether the node may still answer. */
+    boolean isOpen() {
+        return answer == Kind.PENDING || answer == Kind.UNASKED;
+    }
+
+    boolean hasFailed() {
+        return answer == Kind.DOWN || answer == Kind.REFUSED || answer == Kind.FAILED;
+    }
+
+    /** Whether the node certainly has not stored the write, and will not do so. */
+    boolean hasDeclined() {
+        return refusal == Reason.CLOCK_AHEAD || refusal == Reason.CONFLICT;
+    }
+
+    /** Whether the node has returned its copy, or has reported that it holds none. */
+    boolean hasTold() {
+        return answer == Kind.NEWEST;
+    }
+
+    /** Whether the node has stored the write, or already holds a cell that supersedes it. */
+    boolean hasStored() {
+        return answer == Kind.ACK || answer == Kind.SUPERSEDED;
+    }
+
+    /** Whether the node's copy is this cell, or one that supersedes it. */
+    boolean holds(Cell other) {
+        return cell != null && CellMerge.includes(cell, other);
+    }
+
+    void tells(@Nullable Cell held) {
+        answer = Kind.NEWEST;
+        cell = held;
+        version = held == null ? null : held.version();
+    }
+
+    void failed(Reply reply) {
+        answer = Kind.FAILED;
+        switch (reply) {
+            case Reply.Refused(Reason reason, String why) -> {
+                // If the ring has changed meanwhile, the node may have carried out the request.
+                answer = reason == Reason.RING_MISMATCH ? Kind.FAILED : Kind.REFUSED;
+                refusal = reason;
+                detail = reason + ": " + why;
+            }
+            case Reply.Failed(Reply.Failure how, String why) -> {
+                failure = how;
+                detail = how + ": " + why;
+            }
+            default -> detail = "unexpected answer " + reply;
+        }
+    }
+
+    ReplicaAnswer report(Kind as) {
+        NodeId standsInFor = isOwner() ? null : owner;
+        return new ReplicaAnswer(node, standsInFor, as, version, elapsedNanos / 1_000, detail);
+    }
+}

@@ -1,0 +1,297 @@
+package dev.minidynamo.store.hints;
+
+import dev.minidynamo.store.hints.HintManager.Loss;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.SiblingLimits;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Reply.Reason;
+import dev.minidynamo.store.version.CellMerge;
+import dev.minidynamo.store.version.LastWriteWinsRule;
+import dev.minidynamo.store.storage.CellLog;
+import dev.minidynamo.store.storage.EntryPage;
+import dev.minidynamo.store.storage.HintRecord;
+import dev.minidynamo.store.storage.IndexEntry;
+import dev.minidynamo.store.storage.wal.LogOptions;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * The hints for one target, and their delivery. The cells are in a log like that of the store, in
+ * {@code hints/<target>/}.
+ */
+final class TargetHintQueue implements HandoffSource {
+
+    /** The way in which a node disposes of a hint. */
+    enum Disposal {
+        /** The target has the cell, or a newer one. */
+        DELIVERED,
+        /** The hint will not be delivered, so this node has moved it to its own store. */
+        ADOPTED,
+        /** The hint is deleted, because an operator has dropped all hints for the target. */
+        DROPPED
+    }
+
+    /** The maximum size of the hints that wait for the disk, in bytes. */
+    static final long MOST_PENDING_BYTES = 16 << 20;
+
+    /**
+     * The most bytes that a record has besides its key and value, unless its content type is long.
+     */
+    private static final int RECORD_BYTES = 96;
+
+    final NodeId target;
+    final CellLog cells;
+    final HintDelivery delivery;
+    private final HintManager manager;
+    private final HintPorts node;
+    private final HintOptions options;
+    private long droppedUpToMillis = -1;
+
+    private long stored;
+    private long delivered;
+    private long refused;
+    private long failed;
+    private String lastProblem = "";
+
+    /**
+     * The number of hints that will not be delivered, by reason. {@link Loss#DAMAGED} includes
+     * parts of the log that could not be read.
+     */
+    private final Map<Loss, Long> losses = new EnumMap<>(Loss.class);
+
+    /** Reads the log of a target, or creates it if there is none. Runs on the worker. */
+    static CellLog read(NodeId target, HintPorts node, HintOptions options) throws IOException {
+        int segment = options.segmentBytes();
+        LogOptions log =
+                LogOptions.defaults(HintManager.directory(target), HintRecord.VERSION)
+                        .withSync(options.sync())
+                        .withMaxQueueBytes(MOST_PENDING_BYTES)
+                        .withSegments(segment, segment / 4);
+        return CellLog.read(node.logPorts(), log, new HintRecord());
+    }
+
+    TargetHintQueue(NodeId target, HintManager manager, CellLog cells) {
+        this.target = target;
+        this.manager = manager;
+        this.node = manager.node;
+        this.options = manager.options;
+        this.cells = cells;
+        losses.put(Loss.DAMAGED, cells.damages());
+        this.delivery = new HintDelivery(this, manager);
+        cells.start(this::damaged);
+    }
+
+    /** Stores a hint; {@code done} gets the reply once the hint is durable or refused. */
+    void store(Key key, Cell cell, Consumer<Reply> done) {
+        Cell held = cell instanceof Siblings ? cells.readNewest(key) : null;
+        if (held == null) {
+            append(key, cell, done);
+            return;
+        }
+        SiblingLimits limits = node.siblingLimits();
+        Siblings merged = limits.makeRoom(Siblings.of(CellMerge.join(held, cell)));
+        if (limits.refusal(Siblings.of(held), merged) == null) {
+            append(key, merged, done);
+        } else {
+            overflowed(key, done);
+        }
+    }
+
+    private void append(Key key, Cell cell, Consumer<Reply> done) {
+        IndexEntry held = cells.meta(key);
+        boolean siblings = cell instanceof Siblings;
+        boolean newer =
+                held == null || siblings || LastWriteWinsRule.compare(cell.version(), held.version()) > 0;
+        if (newer && isTooOld(key, cell.version())) {
+            lost(key, Loss.EXPIRED);
+            done.accept(new Reply.Refused(Reason.OVERLOADED, "the write is too old for a hint"));
+        } else if (newer && isFull(key, cell, held)) {
+            overflowed(key, done);
+        } else {
+            cells.apply(key, cell, reply -> stored(key, reply, done));
+        }
+    }
+
+    private void stored(Key key, Reply reply, Consumer<Reply> done) {
+        if (reply.isRefusal(Reason.OVERLOADED)) {
+            overflowed(key, done);
+            return;
+        }
+        stored += reply instanceof Reply.Written ? 1 : 0;
+        done.accept(reply);
+        delivery.proceed();
+    }
+
+    private boolean isFull(Key key, Cell cell, @Nullable IndexEntry replaced) {
+        long more =
+                replaced == null ? bytesOf(key, cell) : cell.valueBytes() - replaced.valueBytes();
+        return cells.bytes() + more > options.maxBytesPerTarget()
+                || (replaced == null
+                        && (cells.entries() >= options.maxHintsPerTarget()
+                                || cells.isMemoryFull(node.holds(key))));
+    }
+
+    static long bytesOf(Key key, Cell cell) {
+        return (long) RECORD_BYTES + key.bytes().length + cell.valueBytes();
+    }
+
+    private void overflowed(Key key, Consumer<Reply> done) {
+        lost(key, Loss.OVERFLOWED);
+        done.accept(new Reply.Refused(Reason.OVERLOADED, "the target's hints are at their bound"));
+    }
+
+    private long oldestToDeliver() {
+        return node.failureDetector().clusterMillis() - options.maxAgeMillis();
+    }
+
+    /**
+     * Whether a write is too old to be delivered. There is no such limit if this node does not own
+     * the key, because then the hint is the only copy of the write on this node.
+     */
+    private boolean isTooOld(Key key, Version version) {
+        return version.wallMillis() < oldestToDeliver() && node.isOwner(key);
+    }
+
+    /**
+     * Whether the target has left the ring. Its hints cannot be delivered any more, so this node
+     * moves the writes to its own store.
+     */
+    private boolean hasLeft() {
+        return !node.isMember(target);
+    }
+
+    Disposal endingOf(Key key, Version version) {
+        if (version.wallMillis() <= droppedUpToMillis) {
+            return Disposal.DROPPED;
+        }
+        return hasLeft() || isTooOld(key, version) ? Disposal.ADOPTED : Disposal.DELIVERED;
+    }
+
+    /**
+     * Returns the next hints to handle. If the target is down, returns only hints that may be too
+     * old to be delivered, or that an operator has dropped.
+     */
+    EntryPage page(boolean targetUp, int fromLeaf, int limit) {
+        long before =
+                targetUp || hasLeft()
+                        ? Long.MAX_VALUE
+                        : Math.max(oldestToDeliver(), droppedUpToMillis + 1);
+        return cells.page(before, fromLeaf, limit);
+    }
+
+    @Override
+    public NodeId target() {
+        return target;
+    }
+
+    @Override
+    public EntryPage writtenBefore(long millis, int fromLeaf, int limit) {
+        return cells.page(millis, fromLeaf, limit);
+    }
+
+    @Override
+    public void drop(IndexEntry hint, Consumer<Boolean> dropped) {
+        cells.giveUp(
+                hint.key(),
+                hint.version(),
+                gone -> {
+                    if (gone) {
+                        lost(hint.key(), Loss.EXPIRED);
+                    }
+                    dropped.accept(gone);
+                });
+    }
+
+    void ended(Key key, Disposal how) {
+        if (how == Disposal.DELIVERED) {
+            delivered++;
+        } else if (how == Disposal.ADOPTED && hasLeft()) {
+            manager.adopted++;
+        } else if (how == Disposal.ADOPTED) {
+            lost(key, Loss.EXPIRED);
+        }
+    }
+
+    void refused(Reply.Refused refusal) {
+        refused++;
+        lastProblem = refusal.reason() + " " + refusal.detail();
+    }
+
+    void failed(Reply reply) {
+        failed++;
+        lastProblem =
+                reply instanceof Reply.Failed(Reply.Failure failure, String detail)
+                        ? failure + " " + detail
+                        : "an answer that belongs to no write";
+    }
+
+    void lost(Key key, Loss loss) {
+        losses.merge(loss, 1L, Long::sum);
+        manager.lost(target, key, loss);
+    }
+
+    long count(Loss loss) {
+        return losses.getOrDefault(loss, 0L);
+    }
+
+    private void damaged(IndexEntry hint) {
+        lastProblem = "a hint does not pass its checksum";
+        lost(hint.key(), Loss.DAMAGED);
+        // The record may become readable again, but the hint is already reported as lost.
+        cells.giveUp(hint.key(), hint.version(), gone -> {});
+    }
+
+    long ageOf(long writtenMillis) {
+        return Math.max(0, node.clock().wallMillis() - writtenMillis);
+    }
+
+    /** Whether the target has left the ring and no hints for it remain. */
+    boolean isDoneWith() {
+        return hasLeft() && cells.bytes() == 0;
+    }
+
+    void dropAll() {
+        droppedUpToMillis = node.failureDetector().clusterMillis();
+        delivery.proceed();
+    }
+
+    /** Frees disk space, and handles the hints that are due, such as those that are now too old. */
+    void keepHouse() {
+        cells.compactIfNeeded(2L * options.segmentBytes());
+        delivery.proceed();
+    }
+
+    HintStatus.Target status() {
+        return new HintStatus.Target(
+                target,
+                cells.entries(),
+                cells.bytes(),
+                cells.entries() == 0 ? 0 : ageOf(cells.oldestMillis()),
+                cells.log().bytes(),
+                cells.log().segments(),
+                stored,
+                delivered,
+                count(Loss.EXPIRED),
+                count(Loss.OVERFLOWED),
+                count(Loss.SET_ASIDE),
+                count(Loss.DAMAGED),
+                refused,
+                failed,
+                delivery.window.size(),
+                lastProblem);
+    }
+
+    void close(Runnable closed) {
+        delivery.close();
+        cells.close(closed);
+    }
+}

@@ -1,0 +1,312 @@
+package dev.minidynamo.store.membership;
+
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Reply.Reason;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.Request.ChangeRing.Part;
+import dev.minidynamo.store.protocol.Transport.Priority;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Adds and removes members, one change at a time.
+ *
+ * <p>The member with the lowest name is the leader of a change. First it asks every member to
+ * agree, except those that are removed because they are dead. A member objects if it has an older
+ * or newer version of the ring, or has not finished the previous change; but unfinished work does
+ * not prevent the removal of dead members. If a member does not answer, there is no change either.
+ *
+ * <p>If nobody objects, the leader writes the next ring to its disk. From then on the change cannot
+ * be undone, and {@link RingGossip} spreads it.
+ */
+public final class RingChangeCoordinator {
+
+    private static final long TICK_MILLIS = 1_000;
+    private static final long ANSWER_MILLIS = 1_000;
+    private static final long ORDER_MILLIS = 4_000;
+    private static final String OTHER_RING =
+            "another change of the ring came first; look at it and ask again";
+
+    private static final String GONE_TOO = "; if it is gone for good too, take them out together";
+
+    private final NodeId self;
+    private final RingGossip keeper;
+    private Scheduler.Timer timer = () -> {};
+    private boolean ordering;
+
+    /**
+     * The highest epoch of the rings that other leaders may have written, as far as this node has
+     * heard from the members. If such a leader died before it told any other node, only its disk
+     * has the ring.
+     */
+    private long possible = -1;
+
+    private final RingChangeVoter agreement;
+
+    RingChangeCoordinator(NodeId self, RingGossip keeper) {
+        this.self = self;
+        this.keeper = keeper;
+        this.agreement = new RingChangeVoter(self, keeper);
+    }
+
+    public RingChangeVoter agreement() {
+        return agreement;
+    }
+
+    public void start() {
+        keeper.keepQuorums();
+        timer = keeper.own.ports().scheduler().every(TICK_MILLIS, this::tick);
+    }
+
+    public void stop() {
+        timer.cancel();
+    }
+
+    private void tick() {
+        agreement.noteLeaving();
+        keeper.agree();
+        Membership now = members();
+        Membership next = ownChange(now);
+        if (next != null && mayOrder(next)) {
+            order(next, false, _ -> {});
+        }
+        followFiles(now);
+    }
+
+    private boolean mayOrder(Membership next) {
+        return !ordering && leader(next).equals(self);
+    }
+
+    private Membership members() {
+        return keeper.ring.members();
+    }
+
+    public void handle(NodeId from, Request.ChangeRing change, Consumer<Reply> onReply) {
+        switch (change.part()) {
+            case ORDER -> order(change.next(), false, onReply);
+            case ORDER_REMOVAL -> order(change.next(), true, onReply);
+            case AGREE -> onReply.accept(answer(agreement.objection(from, change.next(), false)));
+            case AGREE_TO_REMOVAL ->
+                    onReply.accept(answer(agreement.objection(from, change.next(), true)));
+            case JOIN -> agreeToJoin(from, change.next(), onReply);
+        }
+    }
+
+    /** Gets the leader's ring first, because a newcomer copies from the owners on that ring. */
+    private void agreeToJoin(NodeId leader, Membership next, Consumer<Reply> onReply) {
+        keeper.exchange(
+                leader, () -> onReply.accept(answer(agreement.objectionToJoin(leader, next))));
+    }
+
+    private static Reply answer(String objection) {
+        return objection.isEmpty()
+                ? new Reply.Done()
+                : new Reply.Refused(Reason.UNSUPPORTED, objection);
+    }
+
+    /**
+     * Asks the leader of the change to make {@code next} the ring of the cluster.
+     *
+     * @param done receives an empty string once the change is made, or a sentence with the reason
+     *     why it is not
+     */
+    public void change(Membership next, Consumer<String> done) {
+        NodeId leader = leader(next);
+        Part part = lacksAMember(next) ? Part.ORDER_REMOVAL : Part.ORDER;
+        Request order = new Request.ChangeRing(next, part);
+        Consumer<Reply> answered = reply -> done.accept(objection(leader, reply));
+        keeper.own.transport().send(leader, order, Priority.CLIENT, ORDER_MILLIS, answered);
+    }
+
+    /** Whether a member is removed at once, without handing over its data. */
+    private boolean lacksAMember(Membership next) {
+        return !next.config().ids().containsAll(members().config().ids());
+    }
+
+    /** Returns the leader of a change: of the members that stay, the one with the lowest name. */
+    private NodeId leader(Membership next) {
+        List<NodeId> owners = next.staying();
+        return members().staying().stream()
+                .filter(owners::contains)
+                .min(NodeId::compareTo)
+                .orElse(self);
+    }
+
+    private void order(Membership next, boolean removal, Consumer<Reply> onReply) {
+        Membership now = members();
+        if (ordering || next.epoch() != now.changes() + 1) {
+            onReply.accept(answer(OTHER_RING));
+            return;
+        }
+        ordering = true;
+        if (next.hasNewMembers(now)) {
+            keeper.reach(next); // so that requests can be sent to new members
+        }
+        TreeSet<NodeId> asked = new TreeSet<>(next.config().ids());
+        NodeId left = now.leaving();
+        if (left != null && !removal) {
+            asked.add(left);
+        }
+        prepare(
+                asked.stream().filter(now::contains).toList(),
+                replies -> {
+                    // Earlier versions do not know from which owners they have to copy partitions.
+                    Set<String> outdated = objections(replies, RingChangeCoordinator::isUnknown, "");
+                    if (removal || outdated.isEmpty()) {
+                        askToAgree(next, removal, asked, onReply);
+                    } else {
+                        decide(next, outdated, onReply);
+                    }
+                });
+    }
+
+    /** Asks members for what this node has to know before it changes the ring. */
+    private void prepare(Collection<NodeId> asked, Consumer<Map<NodeId, Reply>> done) {
+        Consumer<Map<NodeId, Reply>> heard =
+                replies -> {
+                    for (Reply reply : replies.values()) {
+                        if (reply instanceof Reply.Prepared prepared) {
+                            possible = Math.max(possible, prepared.agreed());
+                        }
+                    }
+                    done.accept(replies);
+                };
+        Request prepare = new Request.PrepareChange();
+        keeper.own.transport().sendAll(asked, _ -> prepare, Priority.CLIENT, ANSWER_MILLIS, heard);
+    }
+
+    /** Returns a sentence for each reply that objects, with {@code advice} after a failure. */
+    private static Set<String> objections(
+            Map<NodeId, Reply> replies, Predicate<Reply> objects, String advice) {
+        Set<String> all = new TreeSet<>();
+        replies.forEach((member, reply) -> {
+            if (objects.test(reply)) {
+                all.add(objection(member, reply) + (reply instanceof Reply.Failed ? advice : ""));
+            }
+        });
+        return all;
+    }
+
+    private static boolean isUnknown(Reply reply) {
+        return reply instanceof Reply.Failed(Reply.Failure why, String _)
+                && why == Reply.Failure.UNKNOWN_REQUEST;
+    }
+
+    private void askToAgree(
+            Membership next, boolean removal, Set<NodeId> asked, Consumer<Reply> onReply) {
+        Membership now = members();
+        Part agree = removal ? Part.AGREE_TO_REMOVAL : Part.AGREE;
+        Function<NodeId, Request> ask =
+                member -> new Request.ChangeRing(next, now.contains(member) ? agree : Part.JOIN);
+        Predicate<Reply> objects = reply -> !(reply instanceof Reply.Done);
+        Consumer<Map<NodeId, Reply>> heard =
+                replies ->
+                        decide(
+                                next,
+                                objections(replies, objects, removal ? GONE_TOO : ""),
+                                onReply);
+        keeper.own.transport().sendAll(asked, ask, Priority.CLIENT, ANSWER_MILLIS, heard);
+    }
+
+    private void decide(Membership next, Set<String> objections, Consumer<Reply> onReply) {
+        Membership now = members();
+        if (next.epoch() != now.changes() + 1) {
+            objections.add(OTHER_RING);
+        }
+        if (!objections.isEmpty()) {
+            ordering = false;
+            keeper.reach(now);
+            onReply.accept(answer(String.join("; ", objections)));
+            return;
+        }
+        Membership outranking = next.outranking(now, possible);
+        keeper.learn(outranking, () -> tellAll(outranking, onReply));
+    }
+
+    /**
+     * Sends the new ring to all members, then replies. A member that is down gets the ring later.
+     * The reply is an objection if this node could not write the new ring to its disk, or has
+     * adopted another one.
+     */
+    private void tellAll(Membership next, Consumer<Reply> onReply) {
+        ordering = false;
+        List<NodeId> others = next.config().ids().stream().filter(o -> !o.equals(self)).toList();
+        Scheduler.forEach(others, keeper::exchange, () -> onReply.accept(answer(whatKept(next))));
+    }
+
+    private String whatKept(Membership next) {
+        Membership now = members();
+        if (now.epoch() < next.epoch()) {
+            return self + " could not write the new ring to its disk in time";
+        }
+        return Ring.fingerprintOf(now) == Ring.fingerprintOf(next) ? "" : OTHER_RING;
+    }
+
+    private static String objection(NodeId node, Reply reply) {
+        return switch (reply) {
+            case Reply.Done _ -> "";
+            case Reply.Refused refused -> refused.detail();
+            case Reply.Failed failed when isUnknown(failed) ->
+                    node + " runs an older version; upgrade it first";
+            case Reply.Failed failed -> node + " does not answer (" + failed.detail() + ")";
+            default -> node + " gave an answer that does not fit";
+        };
+    }
+
+    /**
+     * Returns a change that no operator asks for, or null. It removes the leaving member once that
+     * has handed over its data. Or it gives all members the {@code r} and {@code w} of the leader
+     * if they differ; this is a change of the ring, so that the members compare their data.
+     */
+    private @Nullable Membership ownChange(Membership now) {
+        NodeId left = now.leaving();
+        if (left != null) {
+            return now.without(left).ofFiles(now.ofFiles());
+        }
+        boolean allUp = now.config().ids().stream().allMatch(keeper.own.failureDetector()::isUp);
+        return keeper.quorumsDiffer() && now.epoch() >= 0 && allUp
+                ? new Membership(now.changes() + 1, now.config(), null, now.ofFiles())
+                : null;
+    }
+
+    /**
+     * Changes to the ring of {@code nodes.json} if all members that stay have the same file.
+     * Members that joined without a file have no say in {@code r} and {@code w}.
+     *
+     * <p>New members wait until the previous change has ended. It may never end while a dead member
+     * is part of the ring, so the members that the file lacks are then removed first.
+     */
+    private void followFiles(Membership now) {
+        NodesFileChange file = keeper.nodesFile;
+        Membership next = file.next(now);
+        if (next == null || !mayOrder(next)) {
+            return;
+        }
+        Predicate<Reply> sameFile =
+                reply -> reply instanceof Reply.Prepared is && file.agreesWith(is.ofFile(), now);
+        prepare(
+                now.staying().stream().filter(file.file().ids()::contains).toList(),
+                replies -> {
+                    if (replies.values().stream().allMatch(sameFile) && members().equals(now)) {
+                        Membership step =
+                                keeper.isChanging()
+                                        ? NodesFileChange.removalFirst(now, next)
+                                        : next;
+                        order(step, lacksAMember(step), _ -> {});
+                    }
+                });
+    }
+}

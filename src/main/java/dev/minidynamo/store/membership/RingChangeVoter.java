@@ -1,0 +1,138 @@
+package dev.minidynamo.store.membership;
+
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.Reply;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether this node agrees to a change of the ring that a leader has proposed; see {@link
+ * RingChangeCoordinator}.
+ */
+public final class RingChangeVoter {
+
+    private static final long PROMISE_MILLIS = 4_000;
+
+    private final NodeId self;
+    private final RingGossip keeper;
+    private @Nullable Promise promise;
+    private long farewellMillis;
+
+    /** The time since which this node has been leaving the ring, or null. */
+    private @Nullable Long leavingSinceMillis;
+
+    /**
+     * The highest epoch of the rings that other leaders may have written with the agreement of this
+     * node. This node forgets the number when it restarts, so each leader asks all members for it.
+     */
+    private long possible = -1;
+
+    /** The agreement of this node to a change that a leader has proposed. */
+    private record Promise(NodeId leader, Membership next, long millis) {}
+
+    RingChangeVoter(NodeId self, RingGossip keeper) {
+        this.self = self;
+        this.keeper = keeper;
+    }
+
+    /** Sets how long a leaving node at least stays a member, so that clients can move away. */
+    public void farewell(long millis) {
+        farewellMillis = millis;
+    }
+
+    /** Returns what a leader has to know before it changes the ring. */
+    public Reply prepared() {
+        return new Reply.Prepared(Membership.of(keeper.nodesFile.file()), possible);
+    }
+
+    String objectionToJoin(NodeId leader, Membership next) {
+        if (!keeper.own.store().isEmpty()) {
+            return self
+                    + " holds data of an earlier life, which would bring deleted values back;"
+                    + " start it with an empty data folder";
+        }
+        if (keeper.ring.members().epoch() != next.epoch() - 1 && next.epoch() > 1) {
+            return self + " does not know the ring of the cluster yet; ask again";
+        }
+        promise = new Promise(leader, next, keeper.own.monotonicMillis());
+        return "";
+    }
+
+    /** Whether this node has agreed to a ring. Its leader may have raised the epoch afterwards. */
+    boolean hasAgreedTo(Membership ring) {
+        return promise != null
+                && promise.next.epoch() <= ring.epoch()
+                && promise.next.staying().equals(ring.staying());
+    }
+
+    /**
+     * Returns the reason why this node objects to a change, or an empty string if it agrees.
+     *
+     * <p>For a few seconds after it has agreed to a change, a node objects to the changes of other
+     * leaders. It can agree to a second change of the same leader: a leader makes one change at a
+     * time, so it must have given up the first one.
+     */
+    String objection(NodeId leader, Membership next, boolean removal) {
+        Membership now = keeper.ring.members();
+        long millis = keeper.own.monotonicMillis();
+        if (next.epoch() != now.changes() + 1) {
+            return self + " has another ring; it will have the cluster's in a moment";
+        }
+        if (promise != null
+                && promise.next.epoch() == next.epoch()
+                && !leader.equals(promise.leader)
+                && millis - promise.millis < PROMISE_MILLIS) {
+            return "another change of the ring is under way";
+        }
+        String why = removal ? objectionToRemoval(now, next) : whatIsUnfinished(now);
+        if (why.isEmpty()) {
+            promise = new Promise(leader, next, millis);
+            if (!leader.equals(self)) {
+                possible = Math.max(possible, next.outranking(now, -1).epoch());
+            }
+        }
+        return why;
+    }
+
+    /**
+     * Lets dead members be removed at any time, but no node join while this node still copies.
+     * Example: n4 and n5 still copy from n1, n2 and n3. If n6 joined now, it would copy from n4 and
+     * n5, and then answer without the data (P5).
+     */
+    private String objectionToRemoval(Membership now, Membership next) {
+        return next.hasNewMembers(now) && keeper.isChanging() && keeper.pending() > 0
+                ? self + " has yet to copy " + keeper.pending() + " partitions"
+                : "";
+    }
+
+    private String whatIsUnfinished(Membership now) {
+        if (!keeper.own.mayAnswer()) {
+            return self + " has yet to catch up after its start";
+        }
+        if (keeper.pending() > 0) {
+            return self + " has yet to compare " + keeper.pending() + " partitions";
+        }
+        if (isSayingFarewell(now)) {
+            return self + " still gives its clients time to ask another node";
+        }
+        long hints = self.equals(now.leaving()) ? keeper.hints.status().count() : 0;
+        long keys = keeper.toHandOver() + hints;
+        return keys > 0 ? self + " has yet to hand over " + keys + " keys" : "";
+    }
+
+    void noteLeaving() {
+        if (!self.equals(keeper.ring.members().leaving())) {
+            leavingSinceMillis = null;
+        } else if (leavingSinceMillis == null) {
+            leavingSinceMillis = keeper.own.monotonicMillis();
+        }
+    }
+
+    private boolean isSayingFarewell(Membership now) {
+        return farewellMillis > 0
+                && self.equals(now.leaving())
+                && (leavingSinceMillis == null
+                        || keeper.own.monotonicMillis() - leavingSinceMillis < farewellMillis);
+    }
+}

@@ -1,0 +1,334 @@
+package dev.minidynamo.store.membership;
+
+import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
+import dev.minidynamo.store.merkle.RepairContext;
+import dev.minidynamo.store.hints.HintManager;
+import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Disk;
+import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.store.ports.DiskWorker;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.Transport.Priority;
+import dev.minidynamo.store.storage.EarlierRingsFile;
+import dev.minidynamo.store.storage.RingFile;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Keeps the ring of the cluster the same on every member, while members come and go.
+ *
+ * <p>Each change of the ring raises its number, the epoch. Two nodes that notice that their rings
+ * differ exchange them. Both adopt the ring with the higher epoch, and write it to disk before they
+ * use it. Heartbeats reveal such a difference, so a change spreads with them. {@link RingChangeCoordinator}
+ * makes the changes.
+ */
+public final class RingGossip {
+
+    private static final long TIMEOUT_MILLIS = 1_000;
+
+    private final NodeId self;
+    public final NodesFileChange nodesFile;
+    private final RingFile file;
+    private final Function<Membership, Ring> maker;
+    final Ring ring;
+    final RepairContext own;
+    final HintManager hints;
+    private final AntiEntropyScheduler antiEntropy;
+    private final RingChangeCoordinator changes;
+    private final Deque<Runnable> learning = new ArrayDeque<>();
+    private final Map<NodeId, List<Runnable>> exchanges = new TreeMap<>();
+    private final List<Consumer<Membership>> listeners = new ArrayList<>();
+    private Runnable left = () -> {};
+    private boolean writing;
+
+    /**
+     * Whether the members have agreed on another {@code r} or {@code w} since this node read its
+     * file.
+     */
+    private volatile boolean quorumsChanged;
+
+    /**
+     * Whether the disk is taking too long to write a ring. Until the write ends, the node adopts no
+     * other ring, and {@link #learn} runs its callback at once.
+     */
+    private boolean stuck;
+
+    /** The last ring of a peer that differed from this node's only in {@code r} or {@code w}. */
+    private @Nullable Membership withOtherQuorums;
+
+    /**
+     * @param maker creates the ring of the given members
+     */
+    @SuppressWarnings("this-escape") public
+    RingGossip(
+            ClusterConfig config,
+            Function<Membership, Ring> maker,
+            RepairContext own,
+            HintManager hints,
+            AntiEntropyScheduler antiEntropy) {
+        this.self = own.self();
+        this.ring = own.ring();
+        this.own = own;
+        this.hints = hints;
+        this.antiEntropy = antiEntropy;
+        this.nodesFile = new NodesFileChange(config);
+        this.maker = maker;
+        this.file = new RingFile(own.ports().disk());
+        this.changes = new RingChangeCoordinator(self, this);
+        own.failureDetector()
+                .onChange((peer, liveness) -> {
+                    // The peer may have another r and w, which the fingerprint does not show.
+                    if (liveness == Liveness.UP) {
+                        exchange(peer, () -> {});
+                    }
+                });
+    }
+
+    /** Returns the ring on disk or, if there is none, that of {@code nodes.json}. */
+    public static Membership lastRing(Disk disk, ClusterConfig config) {
+        Membership known = new RingFile(disk).read();
+        if (known == null || !known.config().cluster().equals(config.cluster())) {
+            return Membership.of(config);
+        }
+        Membership updated = known.updatedBy(config);
+        return keepsQuorums(disk) ? updated : updated.withQuorumsOf(config);
+    }
+
+    /**
+     * Whether the saved ring has the {@code r} and {@code w} on which the members have agreed.
+     * Earlier versions took them from {@code nodes.json}, and had no file with earlier rings.
+     */
+    private static boolean keepsQuorums(Disk disk) {
+        return new EarlierRingsFile(disk).exists();
+    }
+
+    /** Saves the quorums of {@code nodes.json} in the folder of an earlier version. */
+    void keepQuorums() {
+        if (ring.members().epoch() >= 0 && !keepsQuorums(own.ports().disk())) {
+            write(ring.members());
+        }
+    }
+
+    /**
+     * Returns the configuration with the default {@code r} and {@code w} of sloppy requests. These
+     * follow {@code nodes.json} at once, so that an operator can lower them while most nodes are
+     * lost. Strict requests keep those of the ring until all members agree (P5). May be called on
+     * any thread.
+     */
+    public ClusterConfig sloppyConfig() {
+        ClusterConfig agreed = ring.members().config();
+        return quorumsChanged ? agreed : agreed.withQuorumsOf(nodesFile.file());
+    }
+
+    public RingChangeCoordinator changes() {
+        return changes;
+    }
+
+    void reach(Membership members) {
+        listeners.forEach(listener -> listener.accept(members));
+    }
+
+    /**
+     * Calls {@code listener} with the members of each new ring, before any request is sent to them.
+     * This includes proposed rings with new members.
+     */
+    public void onChange(Consumer<Membership> listener) {
+        listeners.add(listener);
+    }
+
+    /** Runs {@code then} once this node has handed over all its data and left the ring. */
+    public void onLeft(Runnable then) {
+        left = then;
+    }
+
+    /** Whether this node is a member of the ring; false once it has left. */
+    public boolean isMember() {
+        return ring.members().contains(self);
+    }
+
+    /**
+     * Makes the ring of {@code nodes.json} the agreed ring of the cluster once more than half of
+     * its members have it. From then on, no node changes to the ring of another file on its own.
+     */
+    void agree() {
+        if (ring.members().epoch() >= 0 || !own.mayAnswer()) {
+            return;
+        }
+        FailureDetector peers = own.failureDetector();
+        long with =
+                ring.nodes().stream()
+                        .filter(o ->
+                                o.equals(self)
+                                        || peers.peer(o).ringFingerprint() == ring.fingerprint())
+                        .count();
+        if (with * 2 > ring.nodes().size()) {
+            learn(ring.members().agreed(), () -> {});
+        }
+    }
+
+    /**
+     * Adopts a ring if it is newer: writes it to disk, uses it, then runs {@code done}. If the disk
+     * is full or hangs, runs {@code done} without adopting the ring. The node tries again at its
+     * next contact with a peer that has the ring.
+     */
+    void learn(Membership other, Runnable done) {
+        if (differsInQuorums(other)) {
+            withOtherQuorums = other;
+        }
+        if (stuck || !isNewer(other)) {
+            done.run();
+        } else if (writing) {
+            learning.add(() -> learn(other, done));
+        } else if (!other.contains(self) && (!isMember() || ring.members().epoch() < 0)) {
+            become(other); // this node is in no agreed ring, so it writes none to disk
+            done.run();
+        } else {
+            learning.add(done);
+            write(other);
+        }
+    }
+
+    /**
+     * Whether a ring is newer than the current one, which means that its epoch is higher.
+     *
+     * <p>Two different rings have the same epoch if each half of a cluster has removed the other
+     * half as dead. Then the higher fingerprint wins, because every node must choose the same ring.
+     */
+    private boolean isNewer(Membership other) {
+        Membership now = ring.members();
+        boolean newer =
+                other.epoch() == now.epoch()
+                        ? now.epoch() >= 0 && Ring.fingerprintOf(other) > ring.fingerprint()
+                        : other.epoch() > now.epoch();
+        return newer && other.config().cluster().equals(now.config().cluster());
+    }
+
+    /**
+     * Whether a peer has the same ring as this node, but another {@code r} or {@code w}.
+     *
+     * <p>This happens if the nodes of a new cluster start with different files, or if a node is
+     * restored without its {@link EarlierRingsFile}. Example with N=3: n1 and n2 have R=W=2, and n3
+     * has R=1 and W=3. A write that n1 and n2 have stored is missing in a strict read of n3.
+     */
+    boolean quorumsDiffer() {
+        return withOtherQuorums != null && differsInQuorums(withOtherQuorums);
+    }
+
+    private boolean differsInQuorums(Membership other) {
+        return Ring.fingerprintOf(other) == ring.fingerprint()
+                && !other.config().hasQuorumsOf(ring.members().config());
+    }
+
+    private void write(Membership next) {
+        writing = true;
+        Runnable giveUp =
+                () -> {
+                    stuck = true;
+                    learnNext();
+                };
+        Scheduler.Timer patience = own.ports().scheduler().after(TIMEOUT_MILLIS, giveUp);
+        Runnable over =
+                () -> {
+                    patience.cancel();
+                    writing = false;
+                    stuck = false;
+                    learnNext();
+                };
+        DiskWorker.Job<Boolean> note = antiEntropy.noteBefore(next);
+        DiskWorker.Job<Membership> job =
+                () -> {
+                    note.run();
+                    file.write(next);
+                    return next;
+                };
+        own.writeFile(
+                job,
+                written -> {
+                    become(written);
+                    over.run();
+                },
+                _ -> over.run());
+    }
+
+    private void learnNext() {
+        while ((stuck || !writing) && !learning.isEmpty()) {
+            learning.remove().run();
+        }
+    }
+
+    private void become(Membership next) {
+        boolean leaves = self.equals(ring.members().leaving()) && !next.contains(self);
+        Ring before = new Ring(ring);
+        if (before.members().epoch() >= 0
+                && !next.config().hasQuorumsOf(before.members().config())) {
+            quorumsChanged = true;
+        }
+        ring.become(maker.apply(next));
+        reach(next);
+        if (ring.fingerprint() != before.fingerprint()) {
+            own.failureDetector().watch(next.config().ids());
+            antiEntropy.ringChanged(before, changes.agreement().hasAgreedTo(next));
+        }
+        if (leaves) {
+            left.run();
+        }
+    }
+
+    /** Exchanges rings with a peer, so that both have the newer one; then runs {@code done}. */
+    public void exchange(NodeId peer, Runnable done) {
+        List<Runnable> waiting = exchanges.get(peer);
+        if (waiting != null) {
+            waiting.add(done);
+            return;
+        }
+        exchanges.put(peer, new ArrayList<>(List.of(done)));
+        Runnable told = () -> exchanges.remove(peer).forEach(Runnable::run);
+        Consumer<Reply> heard =
+                reply -> {
+                    if (reply instanceof Reply.SharedRing shared) {
+                        learn(shared.members(), told);
+                    } else {
+                        told.run();
+                    }
+                };
+        Request share = new Request.ShareRing(ring.members());
+        own.transport().send(peer, share, Priority.CLIENT, TIMEOUT_MILLIS, heard);
+    }
+
+    /** Adopts a peer's ring if it is newer, then replies with the ring of this node. */
+    public void share(Membership theirs, Consumer<Reply> onReply) {
+        learn(theirs, () -> onReply.accept(shared()));
+    }
+
+    private Reply shared() {
+        return new Reply.SharedRing(
+                ring.members(), pending(), toHandOver(), nodesFile.fingerprint());
+    }
+
+    boolean isChanging() {
+        return antiEntropy.isRingChanging();
+    }
+
+    int pending() {
+        return antiEntropy.status().partitionsToSynchronise();
+    }
+
+    long toHandOver() {
+        return antiEntropy.status().strays();
+    }
+}

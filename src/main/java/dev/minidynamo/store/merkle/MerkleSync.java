@@ -1,0 +1,264 @@
+package dev.minidynamo.store.merkle;
+
+import dev.minidynamo.store.merkle.MerkleWalk.Differences;
+import dev.minidynamo.store.ring.PartitionSets;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Reply.KeyCell;
+import dev.minidynamo.store.protocol.Reply.LeafEntry;
+import dev.minidynamo.store.protocol.Request;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import dev.minidynamo.store.catchup.ResurrectionGuard;
+
+/**
+ * One comparison with one peer. It goes down the two Merkle trees to the keys that differ, and
+ * fetches the cells that are newer on the peer. The peer fetches the cells that are newer on this
+ * node in its own rounds.
+ */
+public final class MerkleSync {
+
+    private static final int FETCH_TOKENS = 512;
+
+    /** The time within which a healthy peer answers a request. */
+    private static final long SLOW_MILLIS = 100;
+
+    private final RepairContext node;
+    private final Predicate<LeafEntry> wanted;
+
+    private final MerkleWalk walk;
+    private Runnable ended = () -> {};
+    private long startedMillis;
+    private int maxKeys;
+    private boolean cancelled;
+
+    /** The time since which this round has been waiting for the peer, or null. */
+    private @Nullable Long askedMillis;
+
+    private boolean wasSlow;
+
+    /** The tokens of the cells that are newer on the peer and still have to be fetched. */
+    private final Deque<Long> tokens = new ArrayDeque<>();
+
+    public final NodeId peer;
+
+    /** Partitions of which this node now has everything that the peer has. */
+    public final BitSet compared = new BitSet();
+
+    /** The compared partitions for which the peer may answer. */
+    public final BitSet answeredFor = new BitSet();
+
+    /** The compared partitions of which the peer has lost nothing that it stored as an owner. */
+    public final BitSet whole = new BitSet();
+
+    /**
+     * The tokens of the entries that this node has and the peer lacks. They are kept only if {@link
+     * ResurrectionGuard} needs them, because they can be as many as the keys.
+     */
+    public final Set<Long> missing = new HashSet<>();
+
+    public long entriesListed;
+    public long differing;
+    public long pulled;
+    public long bytes;
+
+    /** Whether the round reached its limit of keys before everything was compared. */
+    public boolean more;
+
+    /** The reason why the round failed, or empty. */
+    public String error = "";
+
+    /**
+     * @param wanted decides which of the peer's newer entries are fetched
+     */
+    public MerkleSync(RepairContext node, NodeId peer, MerkleWalk walk, Predicate<LeafEntry> wanted) {
+        this.node = node;
+        this.peer = peer;
+        this.walk = walk;
+        this.wanted = wanted;
+        this.maxKeys = node.options().maxKeysPerRound();
+    }
+
+    /** Lowers the number of fetched keys at which this round ends. */
+    public void endAfter(int keys) {
+        maxKeys = Math.min(maxKeys, keys);
+    }
+
+    /** Prepares a round that fetches everything that is newer on the peer, however young it is. */
+    public static MerkleSync ofAllEntries(RepairContext node, MerkleTree tree, NodeId peer, BitSet partitions) {
+        return new MerkleSync(
+                node, peer, new MerkleWalk(tree, peer, node.store()::leaf, partitions), _ -> true);
+    }
+
+    /** Starts the round; {@code done} runs once at its end, unless the round is cancelled. */
+    public void start(Runnable done) {
+        ended = done;
+        startedMillis = node.monotonicMillis();
+        walkOn();
+    }
+
+    /** Ends the round silently; later answers are ignored. */
+    public void cancel() {
+        cancelled = true;
+    }
+
+    /** Returns the pause to make after the round, so that repair does not slow down clients. */
+    public long pauseMillis() {
+        long least = pulled * 1_000 / node.options().maxKeysPerSecond();
+        return Math.max(0, least - durationMillis());
+    }
+
+    /** Whether the peer has let this round wait for an answer, now or earlier. */
+    public boolean isSlow() {
+        return wasSlow
+                || (askedMillis != null && node.monotonicMillis() - askedMillis > SLOW_MILLIS);
+    }
+
+    public long durationMillis() {
+        return node.monotonicMillis() - startedMillis;
+    }
+
+    private void walkOn() {
+        Request request = more ? null : walk.next();
+        if (request == null) {
+            ended.run();
+            return;
+        }
+        ask(
+                request,
+                reply -> {
+                    Differences found = walk.answered(reply);
+                    if (found == null) {
+                        fail(reply);
+                    } else {
+                        repair(found);
+                    }
+                });
+    }
+
+    private void fail(Reply reply) {
+        error =
+                switch (reply) {
+                    case Reply.Refused refused -> refused.reason() + ": " + refused.detail();
+                    case Reply.Failed failed -> failed.failure() + ": " + failed.detail();
+                    default -> "an answer that does not fit the question";
+                };
+        ended.run();
+    }
+
+    private void ask(Request request, Consumer<Reply> onReply) {
+        askedMillis = node.monotonicMillis();
+        node.send(
+                peer,
+                request,
+                reply -> {
+                    wasSlow = isSlow();
+                    askedMillis = null;
+                    if (!cancelled) {
+                        bytes += bytesOf(reply);
+                        entriesListed +=
+                                reply instanceof Reply.LeafEntries l ? l.entries().size() : 0;
+                        onReply.accept(reply);
+                    }
+                });
+    }
+
+    private void repair(Differences found) {
+        differing += found.count + found.missing.size();
+        if (!node.mayAnswer() && !node.failureDetector().peer(peer).wasBlank()) {
+            missing.addAll(found.missing);
+        }
+        for (LeafEntry entry : found.newer) {
+            if (wanted.test(entry) && node.store().hasRoomFor(entry.token())) {
+                tokens.add(entry.token());
+            } else {
+                lacks(found, entry.token());
+            }
+        }
+        fetch(found);
+    }
+
+    /** Records that this node has not got a cell, so that its partition has not been compared. */
+    private static void lacks(Differences found, long token) {
+        found.partitions.clear(Ring.partitionOf(token));
+    }
+
+    private void fetch(Differences found) {
+        if (cancelled) {
+            return;
+        }
+        if (tokens.isEmpty()) {
+            note(found);
+            walkOn();
+            return;
+        }
+        List<Long> some = new ArrayList<>();
+        while (some.size() < FETCH_TOKENS && !tokens.isEmpty()) {
+            some.add(tokens.remove());
+        }
+        ask(
+                new Request.Fetch(some),
+                reply -> {
+                    if (reply instanceof Reply.Cells(List<KeyCell> cells)) {
+                        cells.forEach(cell -> some.remove(cell.key().token()));
+                        // The peer limits the size of its answers. So the remaining cells are
+                        // requested again, until an answer is empty.
+                        some.forEach(cells.isEmpty() ? token -> lacks(found, token) : tokens::add);
+                        Scheduler.forEach(
+                                cells, (cell, end) -> store(cell, found, end), () -> fetch(found));
+                    } else {
+                        fail(reply);
+                    }
+                });
+    }
+
+    /** Writes a fetched cell by a request to this node, which checks it like all other writes. */
+    private void store(KeyCell cell, Differences found, Runnable end) {
+        Consumer<Reply> heard =
+                reply -> {
+                    if (reply.isStored()) {
+                        pulled++;
+                    } else {
+                        lacks(found, cell.key().token());
+                    }
+                    end.run();
+                };
+        node.send(node.self(), RepairContext.write(cell), heard);
+    }
+
+    private void note(Differences found) {
+        more = pulled >= maxKeys;
+        compared.or(found.partitions);
+        if (node.failureDetector().mayAnswer(peer)) {
+            answeredFor.or(PartitionSets.and(found.answeredFor, found.partitions));
+            whole.or(PartitionSets.and(found.whole, found.partitions));
+        }
+    }
+
+    private static long bytesOf(Reply reply) {
+        return switch (reply) {
+            case Reply.Hashes(List<Long> hashes) -> 8L * hashes.size();
+            case Reply.LeafEntries(List<LeafEntry> entries) -> 24L * entries.size();
+            case Reply.Cells(List<KeyCell> cells) -> cells.stream().mapToLong(MerkleSync::bytesOf).sum();
+            default -> 0;
+        };
+    }
+
+    public static long bytesOf(KeyCell cell) {
+        int type = cell.cell() instanceof Cell.Live live ? live.contentType().length() : 0;
+        return 24L + cell.key().bytes().length + cell.cell().valueBytes() + type;
+    }
+}

@@ -1,0 +1,235 @@
+package dev.minidynamo.store.storage;
+
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Reply.KeyCell;
+import dev.minidynamo.store.protocol.Reply.Reason;
+import dev.minidynamo.store.version.CellMerge;
+import dev.minidynamo.store.version.LastWriteWinsRule;
+import dev.minidynamo.store.storage.IndexBucket.Slot;
+import dev.minidynamo.store.storage.wal.LogOptions;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Merges cells into the log, and answers once the result is durable.
+ *
+ * <p>A new cell is merged with the newest queued cell of its key. If none is queued, it is merged
+ * with the cell that the index points at. The result is appended to the log, unless the new cell
+ * adds nothing. If it adds nothing to a queued cell, the answer waits until the queued cell is
+ * durable.
+ */
+final class CellWriter {
+
+    /** The sender keeps its copy or hint, and succeeds after a client has merged the values. */
+    private static final Reply TOO_LARGE =
+            new Reply.Refused(Reason.OVERLOADED, "the values of the key are too large to merge");
+
+    private final CellLog cells;
+    private final Map<Key, QueuedCell> queued = new HashMap<>();
+    private final Set<Key> leaving = new HashSet<>();
+    long queuedBytes;
+
+    /** A cell that waits to be written to the log, or is being written. */
+    private static final class QueuedCell {
+
+        private final Cell cell;
+        private final List<Consumer<Reply>> same = new ArrayList<>();
+        private final List<Consumer<Reply>> older = new ArrayList<>();
+
+        /**
+         * The cell of the same key that was queued before this one. On a full disk, this cell can
+         * be refused while the earlier cell is still queued.
+         */
+        private @Nullable QueuedCell before;
+
+        private boolean ended;
+
+        QueuedCell(Cell cell, @Nullable QueuedCell before, Consumer<Reply> done) {
+            this.cell = cell;
+            this.before = before;
+            same.add(done);
+        }
+
+        void answer(Reply forSame, Reply forOlder) {
+            same.forEach(done -> done.accept(forSame));
+            older.forEach(done -> done.accept(forOlder));
+        }
+    }
+
+    CellWriter(CellLog cells) {
+        this.cells = cells;
+    }
+
+    /**
+     * Whether a new cell or a removal of the key is being written. Until this has ended, compaction
+     * must not copy the present record of the key.
+     */
+    boolean isBusy(Key key) {
+        return queued.containsKey(key) || leaving.contains(key);
+    }
+
+    /**
+     * Whether a queued cell of the key, or one of the siblings in it, may be older than a delete
+     * with this version.
+     */
+    boolean holdsOlderThan(Key key, Version delete) {
+        for (QueuedCell at = queued.get(key); at != null; at = at.before) {
+            boolean siblings = at.cell instanceof Siblings && at.cell.hasValue();
+            if (siblings || LastWriteWinsRule.compare(delete, at.cell.version()) > 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the newest cell of a key that is still being written, or null. */
+    @Nullable Cell queued(Key key) {
+        QueuedCell newest = queued.get(key);
+        return newest == null ? null : newest.cell;
+    }
+
+    void apply(Key key, Cell cell, Consumer<Reply> done) {
+        QueuedCell before = queued.get(key);
+        Slot slot = before == null ? cells.index.find(key) : null;
+        if (before != null && CellMerge.includes(before.cell, cell)) {
+            (cell.equals(before.cell) ? before.same : before.older).add(done);
+        } else if (before != null) {
+            append(key, CellMerge.join(before.cell, cell), done);
+        } else if (slot == null) {
+            append(key, cell, done);
+        } else {
+            applyToHeld(key, cell, slot, done);
+        }
+    }
+
+    /**
+     * Merges a cell with the durable cell of its key. Usually the version and the hash in the index
+     * decide, so the durable cell is not read from disk.
+     */
+    private void applyToHeld(Key key, Cell cell, Slot slot, Consumer<Reply> done) {
+        Version held = cells.index.version(slot);
+        int order = LastWriteWinsRule.compare(cell.version(), held);
+        if (slot.siblings() || cell instanceof Siblings) {
+            joinWithHeld(key, cell, slot, done); // The versions alone cannot decide.
+        } else if (order > 0) {
+            append(key, cell, done);
+        } else if (order < 0) {
+            done.accept(new Reply.Superseded(held));
+        } else if (!slot.damaged() && slot.hash() == CellRecord.of(key, cell).hash()) {
+            done.accept(new Reply.Written());
+        } else {
+            joinWithHeld(key, cell, slot, done);
+        }
+    }
+
+    /**
+     * Merges a cell with the durable cell of its key. If that cell is damaged, reports the damage,
+     * because the new cell may lack values that the damaged one had.
+     */
+    private void joinWithHeld(Key key, Cell cell, Slot slot, Consumer<Reply> done) {
+        KeyCell current = slot.damaged() ? null : cells.readOrTell(slot);
+        if (current == null) {
+            append(key, cell, done);
+        } else if (CellMerge.includes(current.cell(), cell)) {
+            boolean same = cell.equals(current.cell());
+            done.accept(
+                    same ? new Reply.Written() : new Reply.Superseded(current.cell().version()));
+        } else {
+            append(key, CellMerge.join(current.cell(), cell), done);
+        }
+    }
+
+    private void append(Key key, Cell cell, Consumer<Reply> done) {
+        byte[] encoded = CellRecord.encode(key, cell);
+        byte[] payload = cells.form.wrap(encoded);
+        if (payload.length > LogOptions.MAX_RECORD_BYTES) {
+            done.accept(TOO_LARGE);
+            return;
+        }
+        QueuedCell entry = new QueuedCell(cell, queued.get(key), done);
+        CellRecord record = CellRecord.of(key, cell, encoded);
+        cells.log.append(
+                payload,
+                !cell.hasValue(),
+                (position, frameBytes) -> {
+                    cells.index.put(record, position, frameBytes);
+                    takeOff(key, entry, payload.length);
+                    entry.answer(new Reply.Written(), new Reply.Superseded(cell.version()));
+                },
+                (diskFull, why) -> {
+                    Reply refusal =
+                            new Reply.Refused(diskFull ? Reason.DISK_FULL : Reason.OVERLOADED, why);
+                    takeOff(key, entry, payload.length);
+                    entry.answer(refusal, refusal);
+                });
+        // Only now, because a key stays busy until the log has answered.
+        queued.put(key, entry);
+        queuedBytes += payload.length;
+    }
+
+    /**
+     * Removes a written or refused cell from the queue. If an earlier cell of the key is still
+     * being written, the earlier cell becomes the newest queued cell again.
+     */
+    private void takeOff(Key key, QueuedCell entry, int bytes) {
+        queuedBytes -= bytes;
+        entry.ended = true;
+        while (entry.before != null && entry.before.ended) {
+            entry.before = entry.before.before;
+        }
+        queued.computeIfPresent(key, (_, newest) -> newest == entry ? entry.before : newest);
+    }
+
+    /**
+     * Removes the cell of a key; see {@link CellLog#giveUp(Key, Version, Consumer)}. If another
+     * cell is merged with it meanwhile, the result stays, even if it has the same version.
+     *
+     * @param hash the hash that the record must have, or 0 if the version is enough to identify it
+     */
+    void giveUp(Key key, Version version, long hash, Consumer<Boolean> done) {
+        Slot held = held(key, version, hash);
+        if (held == null || isBusy(key)) {
+            done.accept(false);
+            return;
+        }
+        long content = held.hash();
+        cells.log.append(
+                cells.form.wrap(CellRecord.encodeGivenUp(key, version)),
+                true, // urgent, because it frees space
+                (position, frameBytes) ->
+                        cells.log.whenSynced(() -> {
+                            leaving.remove(key);
+                            Slot slot = held(key, version, content);
+                            if (slot != null) {
+                                cells.index.remove(slot);
+                            }
+                            done.accept(slot != null);
+                        }),
+                (diskFull, why) -> {
+                    leaving.remove(key);
+                    done.accept(false);
+                });
+        leaving.add(key);
+    }
+
+    private @Nullable Slot held(Key key, Version version, long hash) {
+        Slot slot = cells.index.find(key);
+        boolean same =
+                slot != null
+                        && cells.index.version(slot).equals(version)
+                        && (hash == 0 || hash == slot.hash());
+        return same ? slot : null;
+    }
+}

@@ -1,0 +1,66 @@
+package dev.minidynamo.store.storage;
+
+import dev.minidynamo.store.ports.Disk;
+import dev.minidynamo.store.storage.wal.ChecksummedFile;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.BitSet;
+
+/**
+ * The file that lists the complete partitions: those that the node owned and had compared with
+ * their other owners.
+ */
+public final class CompletePartitionsFile {
+
+    private static final int MAGIC = 0x4d444350; // MDCP
+
+    private final StateFileWriter keeper;
+    private BitSet partitions;
+
+    CompletePartitionsFile(CellLog.Ports ports, StoreOptions options, BitSet atStart) {
+        this.partitions = atStart;
+        this.keeper =
+                new StateFileWriter(
+                        ports,
+                        file(ports.node().disk(), options)::write,
+                        () -> partitions.toByteArray());
+    }
+
+    static ChecksummedFile file(Disk disk, StoreOptions options) {
+        return new ChecksummedFile(disk, options.log().directory(), "complete", MAGIC);
+    }
+
+    public BitSet known() {
+        return (BitSet) partitions.clone();
+    }
+
+    /** Replaces the set of complete partitions, and writes it unless nothing changed. */
+    public void replace(BitSet others, Runnable durable) {
+        if (others.equals(partitions)) {
+            durable.run();
+        } else {
+            partitions = (BitSet) others.clone();
+            keeper.write(durable);
+        }
+    }
+
+    public void write(Runnable durable) {
+        keeper.write(durable);
+    }
+
+    /**
+     * Adds partitions, and writes the file within about a second. If the node crashes before that,
+     * it compares these partitions again.
+     */
+    public void add(BitSet more) {
+        if (!more.isEmpty()) {
+            partitions.or(more);
+            keeper.writeSoon();
+        }
+    }
+
+    static @Nullable BitSet decode(byte[] body) {
+        return body.length > KeyIndex.LEAVES / Byte.SIZE ? null : BitSet.valueOf(body);
+    }
+}

@@ -1,0 +1,89 @@
+package dev.minidynamo.store.storage;
+
+import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.storage.wal.SpaceReserve;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Keeps a small file up to date. Only one write is under way at a time; changes in the meantime are
+ * written together afterwards. A failed write is repeated. If the disk is full, a write may use the
+ * {@link SpaceReserve}.
+ */
+final class StateFileWriter {
+
+    private static final long SOON_MILLIS = 1000;
+
+    private final NodePorts ports;
+    private final SpaceReserve space;
+    private final Writing file;
+
+    /** The function that returns the latest content for the file. */
+    private final Supplier<byte[]> contents;
+
+    private List<Runnable> waiting = new ArrayList<>();
+    private boolean writing;
+    private long sinceNanos;
+    private boolean soon;
+
+    /** Writes the file; called on the worker. */
+    interface Writing {
+        void write(byte[] contents) throws IOException;
+    }
+
+    StateFileWriter(CellLog.Ports ports, Writing file, Supplier<byte[]> contents) {
+        this.ports = ports.node();
+        this.space = ports.space();
+        this.file = file;
+        this.contents = contents;
+    }
+
+    /** Writes the file; {@code durable} runs when the current content is on the device. */
+    void write(Runnable durable) {
+        waiting.add(durable);
+        if (!writing) {
+            write();
+        }
+    }
+
+    void writeSoon() {
+        if (!soon) {
+            soon = true;
+            ports.scheduler().after(SOON_MILLIS, () -> write(() -> {}));
+        }
+    }
+
+    /** Returns how long the current write has taken so far; 0 if there is none. */
+    long writingNanos() {
+        return writing ? ports.clock().monotonicNanos() - sinceNanos : 0;
+    }
+
+    private void write() {
+        writing = true;
+        soon = false;
+        sinceNanos = ports.clock().monotonicNanos();
+        List<Runnable> told = waiting;
+        waiting = new ArrayList<>();
+        byte[] now = contents.get();
+        space.writeUrgently(
+                ports.backgroundWorker(),
+                () -> {
+                    file.write(now);
+                    return true;
+                },
+                written -> {
+                    writing = false;
+                    if (!waiting.isEmpty()) {
+                        write();
+                    }
+                    told.forEach(Runnable::run);
+                },
+                failure -> {
+                    waiting.addAll(0, told);
+                    ports.scheduler().after(SOON_MILLIS, this::write);
+                });
+    }
+}

@@ -1,0 +1,83 @@
+package dev.minidynamo.store.tombstones;
+
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Reply.KeyCell;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.version.CellMerge;
+import dev.minidynamo.store.storage.IndexEntry;
+
+import java.util.List;
+import dev.minidynamo.store.merkle.ClusterSurvey;
+import dev.minidynamo.store.merkle.RepairContext;
+
+/**
+ * Shortens the stored version vectors of keys that keep siblings, even while clients write them.
+ * (Dynamo §4.4 just removes the oldest entries, which may bring back replaced values.)
+ *
+ * <p>The first owner of a key merges the copies and hints of all nodes. The result has seen every
+ * write that is too old to be still under way. So one version, the floor, can replace the entries
+ * of all these writes.
+ *
+ * @param beforeMillis the time before which entries are replaced
+ */
+record VectorPruner(RepairContext node, long beforeMillis) {
+
+    /** Longer than a write can be under way, and than clocks can differ. */
+    static final long MIN_AGE_MILLIS = 600_000;
+
+    /** Shortens the version vector of a key, if it has old entries and all nodes answer. */
+    void prune(IndexEntry meta, Runnable done) {
+        Key key = meta.key();
+        if (!node.owners(key).getFirst().equals(node.self())
+                || !(node.store().read(key) instanceof Reply.Found(Siblings held))) {
+            done.run();
+            return;
+        }
+        Version floor =
+                held.seen().stream()
+                        .filter(entry -> entry.wallMillis() < beforeMillis)
+                        .max(Version::compareTo)
+                        .orElse(null);
+        if (floor == null) {
+            done.run();
+            return;
+        }
+        new ClusterSurvey(
+                        node,
+                        node.ring().nodes(),
+                        new Request.Read(key, null, true),
+                        this::tellsAll)
+                .run((replies, complete) -> {
+                    if (complete) {
+                        store(key, merged(held, replies).prunedUpTo(floor), done);
+                    } else {
+                        done.run();
+                    }
+                });
+    }
+
+    /** A node that has to catch up may answer with only a part of what it holds. */
+    private boolean tellsAll(NodeId member, Reply reply) {
+        return (reply instanceof Reply.Found || reply instanceof Reply.Missing)
+                && node.failureDetector().mayAnswer(member);
+    }
+
+    private static Siblings merged(Cell held, List<Reply> replies) {
+        Cell all = held;
+        for (Reply reply : replies) {
+            all = reply instanceof Reply.Found(Cell copy) ? CellMerge.join(all, copy) : all;
+        }
+        return Siblings.of(all);
+    }
+
+    /** Writes to all owners, because anti-entropy leaves out a key that was just written. */
+    private void store(Key key, Siblings pruned, Runnable done) {
+        node.askAll(
+                node.owners(key), _ -> RepairContext.write(new KeyCell(key, pruned)), _ -> done.run());
+    }
+}

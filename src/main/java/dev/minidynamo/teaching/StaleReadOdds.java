@@ -1,0 +1,156 @@
+package dev.minidynamo.teaching;
+
+import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.ClientValue;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.teaching.simulator.NodeFactory;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNetwork;
+import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimRandom;
+import dev.minidynamo.store.storage.IndexEntry;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import dev.minidynamo.teaching.lessons.LessonSetup;
+import dev.minidynamo.teaching.lessons.LessonScript;
+
+/**
+ * The number of stale reads, by the time between a write and the read. They are counted in a
+ * simulated cluster, in which one client writes and another one reads, again and again.
+ */
+public record StaleReadOdds(List<Moment> moments) {
+
+    private static final int MOMENTS = 16;
+    private static final int LIVES = 15;
+    private static final long WARM_UP_MILLIS = 1_000;
+    private static final long TIMEOUT_MILLIS = 2_000;
+
+    /**
+     * The reads that began {@code micros} microseconds after the acknowledgement of a write.
+     *
+     * @param old how many of them returned an old value
+     * @param expected how many stale reads the formula of PBS predicts. It assumes that a read asks
+     *     R random copies of the N, all at this moment (Bailis and others, "Probabilistically
+     *     Bounded Staleness for Practical Partial Quorums", VLDB 2012, §3)
+     */
+    public record Moment(long micros, int reads, int old, double expected) {}
+
+    /**
+     * Counts the stale reads in one part of the experiment, which has its own cluster. The page
+     * requests the parts one after the other, so that it can show a result after each of them.
+     *
+     * @param query the parameters: nodes, n, r and w; millis, the latency of the slowest message;
+     *     and part, the number of the part
+     * @throws IllegalArgumentException if a parameter is invalid
+     */
+    public static StaleReadOdds of(Map<String, List<String>> query) {
+        int nodes = number(query, "nodes", LessonSetup.MOST_NODES);
+        int n = number(query, "n", nodes);
+        long micros = 1_000L * number(query, "millis", 100);
+        Map<String, Integer> knobs = new HashMap<>(Map.of("n", n));
+        List.of("r", "w").forEach(knob -> knobs.put(knob, number(query, knob, n)));
+        SimNetwork.Rates network = new SimNetwork.Rates(0, 0, 0, 100, micros);
+        ClusterSpec shape = LessonSetup.of(nodes).with(knobs).shape(network);
+        Pair pair = new Pair(shape, number(query, "part", 1_000));
+        List<Moment> moments = new ArrayList<>();
+        for (int i = 0; i < MOMENTS; i++) {
+            moments.add(pair.at(i * micros / (MOMENTS - 1)));
+        }
+        return new StaleReadOdds(moments);
+    }
+
+    private static int number(Map<String, List<String>> query, String name, int most) {
+        String value = String.join("", query.getOrDefault(name, List.of()));
+        return LessonSetup.within(name, RecordingFactory.count(name, value), most);
+    }
+
+    /** A client that writes and a client that reads, each through random nodes of their cluster. */
+    private static final class Pair {
+
+        private final SimCluster cluster;
+        private final SimRandom random;
+        private final Key key = Key.utf8(LessonScript.KEY);
+        private @Nullable WriteOutcome written;
+        private @Nullable ReadOutcome read;
+
+        Pair(ClusterSpec shape, int seed) {
+            cluster = new SimCluster(new SimulationPlan(seed, shape, List.of()), NodeFactory.PRODUCTION);
+            random = new SimRandom(seed);
+            cluster.nodes.forEach(SimNode::boot);
+            cluster.loop.runFor(WARM_UP_MILLIS);
+        }
+
+        Moment at(long micros) {
+            int old = 0;
+            double expected = 0;
+            for (int i = 0; i < LIVES; i++) {
+                Version newest = write();
+                run(micros);
+                expected += chanceToMiss(newest);
+                old += isOld(newest) ? 1 : 0;
+                run(4 * cluster.shape.rates().maxMicros()); // so that all copies are the same again
+            }
+            return new Moment(micros, LIVES, old, expected);
+        }
+
+        private Version write() {
+            written = null;
+            ClientValue value = new ClientValue(new byte[1], Cell.DEFAULT_CONTENT_TYPE, 0);
+            any().put(key, value, how(cluster.shape.w()), outcome -> written = outcome);
+            cluster.loop.runUntil(() -> written != null, TIMEOUT_MILLIS);
+            return ((WriteOutcome.Written) Objects.requireNonNull(written)).version();
+        }
+
+        private boolean isOld(Version newest) {
+            read = null;
+            any().get(key, how(cluster.shape.r()), outcome -> read = outcome);
+            cluster.loop.runUntil(() -> read != null, TIMEOUT_MILLIS);
+            return !(read instanceof ReadOutcome.Value found)
+                    || newest.isNewerThan(found.cell().version());
+        }
+
+        private QuorumCoordinator any() {
+            SimNode node = cluster.nodes.get(random.nextInt(cluster.nodes.size()));
+            return Objects.requireNonNull(node.node()).coordinator();
+        }
+
+        private static OperationOptions how(int quorum) {
+            return new OperationOptions(quorum, QuorumMode.SLOPPY, TIMEOUT_MILLIS);
+        }
+
+        private void run(long micros) {
+            long end = cluster.loop.nowNanos() + micros * 1_000;
+            while (cluster.loop.runNextUntil(end)) {}
+        }
+
+        /** Returns the probability that none of R randomly chosen copies has the write. */
+        private double chanceToMiss(Version newest) {
+            List<SimNode> owners = cluster.owners(0, key);
+            long without = owners.stream().filter(owner -> !holds(owner, newest)).count();
+            double chance = 1;
+            for (int i = 0; i < cluster.shape.r(); i++) {
+                chance *= (double) Math.max(0, without - i) / (cluster.shape.n() - i);
+            }
+            return chance;
+        }
+
+        private boolean holds(SimNode owner, Version version) {
+            IndexEntry held = Objects.requireNonNull(owner.node()).store().meta(key);
+            return held != null && held.version().equals(version);
+        }
+    }
+}

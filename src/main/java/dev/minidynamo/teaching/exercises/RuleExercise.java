@@ -1,0 +1,108 @@
+package dev.minidynamo.teaching.exercises;
+
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.teaching.recording.RunVerdict;
+import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import dev.minidynamo.teaching.lessons.RunOverrides;
+import dev.minidynamo.teaching.lessons.PlanRecorder;
+import dev.minidynamo.teaching.lessons.LessonScript;
+
+/**
+ * A rule of the store that visitors can program themselves, and the simulated runs that test it.
+ */
+@SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
+public enum RuleExercise {
+    WINNER(
+            "winner",
+            "Which version stays?",
+            "Nodes hold different versions of a key. In the end, all must hold the same one.",
+            List.of(7L, 28L, 50L),
+            RulePlanGenerator::writes,
+            PromiseChecks::latestWriteIsKept),
+    COPIES(
+            "copies",
+            "Who counts toward W?",
+            "A write succeeds once W copies are on disk. Some nodes keep a copy for another one.",
+            List.of(1L, 2L, 4L),
+            RulePlanGenerator::slowOwners,
+            PromiseChecks::copiesAreOnDisk),
+    FORGET(
+            "forget",
+            "When may a delete be forgotten?",
+            "A deleted key still takes space. If it is freed too early, the old value comes back.",
+            List.of(3L, 2L, 4L),
+            RulePlanGenerator::longAbsence,
+            PromiseChecks::deleteIsForgotten),
+    MERGE(
+            "merge",
+            "What remains of two carts?",
+            "Two clients changed a shopping cart at the same time. Which values stay?",
+            List.of(2L, 3L, 4L),
+            RulePlanGenerator::carts,
+            PromiseChecks::cartIsRight);
+
+    private final String address;
+    private final String title;
+    private final String about;
+
+    /** The seeds of the first runs. These runs reveal the usual mistakes. */
+    private final List<Long> telling;
+
+    private final LongFunction<SimulationPlan> scenario;
+    private final Function<RecordingQueries, RunVerdict> judge;
+
+    RuleExercise(
+            String address,
+            String title,
+            String about,
+            List<Long> telling,
+            LongFunction<SimulationPlan> scenario,
+            Function<RecordingQueries, RunVerdict> judge) {
+        this.address = address;
+        this.title = title;
+        this.about = about;
+        this.telling = telling;
+        this.scenario = scenario;
+        this.judge = judge;
+    }
+
+    /** Returns the name of the rule in URLs. */
+    public String address() {
+        return address;
+    }
+
+    public String title() {
+        return title;
+    }
+
+    public String about() {
+        return about;
+    }
+
+    public static RuleExercise of(String address) {
+        return Arrays.stream(values())
+                .filter(rule -> rule.address.equals(address))
+                .findFirst()
+                .orElseThrow(
+                        () -> new NoSuchElementException("There is no rule \"" + address + "\"."));
+    }
+
+    /**
+     * Records the run with this number, which starts at 1. If the run breaks a promise of the
+     * store, the recording says how.
+     */
+    public Recording run(int number, RunOverrides change) {
+        long seed = number <= telling.size() ? telling.get(number - 1) : number;
+        Key key = Key.utf8(this == MERGE ? ClusterSpec.SIBLINGS + "ann" : LessonScript.KEY);
+        Recording played = new PlanRecorder(scenario.apply(seed), key, change).record();
+        return played.with(judge.apply(new RecordingQueries(played)));
+    }
+}

@@ -1,0 +1,153 @@
+package dev.minidynamo.teaching.lessons;
+
+import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNetwork.Links;
+import dev.minidynamo.teaching.simulator.SimNode;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import dev.minidynamo.teaching.recording.ClusterRecorder;
+
+/** Carries out the {@link Intervention}s of a visitor on a cluster, each at its time. */
+final class InterventionRunner {
+
+    private static final long FOR_EVER = 100_000_000;
+    private static final long NEW_DISK_MILLIS = 400;
+    private static final long HOUR_MILLIS = 3_600_000;
+    private static final long SLOW_MILLIS = 100;
+    private static final Set<String> REQUESTS = Set.of("put", "get", "delete");
+
+    private final SimCluster cluster;
+    private final ClusterRecorder recorder;
+    private final RunOverrides change;
+
+    InterventionRunner(SimCluster cluster, ClusterRecorder recorder, RunOverrides change) {
+        this.cluster = cluster;
+        this.recorder = recorder;
+        this.change = change;
+    }
+
+    /** Returns the keys that the page shows: the given ones, and those in the acts. */
+    static List<Key> keys(List<Key> first, List<Intervention> acts) {
+        List<Key> keys = new ArrayList<>(first);
+        for (Intervention act : acts) {
+            String verb = act.word(0);
+            if (verb.equals("key") || REQUESTS.contains(verb)) {
+                Key key = Key.utf8(act.word(verb.equals("key") ? 1 : 2));
+                if (!keys.contains(key)) {
+                    keys.add(key);
+                }
+            }
+        }
+        return keys;
+    }
+
+    /** Schedules all acts. Each one runs after all other tasks of the same microsecond. */
+    void plan() {
+        long began = cluster.loop.nowNanos();
+        for (Intervention act : change.acts()) {
+            cluster.loop.at(began + act.micros() * 1_000 + 999, deed(act));
+        }
+    }
+
+    private Runnable deed(Intervention act) {
+        return switch (act.word(0)) {
+            case "kill" -> to(act, "is killed", n -> n.endFor(SimNode.End.KILL, FOR_EVER));
+            case "start" -> to(act, "is restarted", SimNode::boot);
+            case "pause" -> to(act, "is paused", node -> node.pause(FOR_EVER));
+            case "resume" -> to(act, "is resumed", SimNode::resume);
+            case "wipe" -> to(act, "gets a new, empty disk", InterventionRunner::wipe);
+            case "ahead" -> to(act, "has a wrong clock", node -> node.clock.jump(HOUR_MILLIS));
+            case "behind" -> to(act, "has a wrong clock", node -> node.clock.jump(-1_000));
+            case "correct" -> to(act, "gets the correct time", node -> node.clock.correct());
+            case "leave" -> leave(act);
+            case "join" -> this::join;
+            case "cut" -> between(act, "is cut", (a, b) -> links().cut(a, b, 1));
+            case "slow" -> between(act, "is slow", (a, b) -> links().slow(a, b, SLOW_MILLIS));
+            case "mend" -> between(act, "is healed", (a, b) -> links().mend(a, b));
+            case "put", "get", "delete" -> request(act);
+            case "key" -> () -> {};
+            default -> throw act.wrong("there is no such change");
+        };
+    }
+
+    private Runnable to(Intervention act, String what, Consumer<SimNode> deed) {
+        SimNode node = node(act, 1);
+        return () -> {
+            recorder.tell(node.id + " " + what);
+            deed.accept(node);
+        };
+    }
+
+    private static void wipe(SimNode node) {
+        node.endFor(SimNode.End.KILL, NEW_DISK_MILLIS);
+        node.disk().lose();
+    }
+
+    private Runnable between(Intervention act, String what, BiConsumer<Integer, Integer> deed) {
+        SimNode a = node(act, 1);
+        SimNode b = node(act, 2);
+        return () -> {
+            recorder.tell("the link between " + a.id + " and " + b.id + " " + what);
+            deed.accept(a.index, b.index);
+            deed.accept(b.index, a.index);
+        };
+    }
+
+    private Links links() {
+        return cluster.network.links();
+    }
+
+    private SimNode node(Intervention act, int place) {
+        return cluster.nodes.stream()
+                .filter(node -> node.id.value().equals(act.word(place)))
+                .findFirst()
+                .orElseThrow(() -> act.wrong("there is no node " + act.word(place)));
+    }
+
+    private Runnable leave(Intervention act) {
+        return to(
+                act,
+                "is asked to leave the ring",
+                node -> {
+                    if (cluster.members().size() > cluster.shape.n()) {
+                        cluster.operator.wishOther(node);
+                    } else {
+                        recorder.tell("it cannot leave, because N copies need N nodes");
+                    }
+                });
+    }
+
+    private void join() {
+        for (SimNode node : cluster.nodes) {
+            if (node.last() == null && !node.isNamed()) {
+                recorder.tell(node.id + " asks to join the ring");
+                cluster.operator.wishOther(node);
+                return;
+            }
+        }
+        recorder.tell("there is no other node to join");
+    }
+
+    private Runnable request(Intervention act) {
+        SimNode node = node(act, 1);
+        LessonClient client = new LessonClient(cluster, recorder, Key.utf8(act.word(2)));
+        boolean puts = act.word(0).equals("put");
+        String value = puts ? act.word(3) : "";
+        boolean strict =
+                act.words().getLast().equals("strict") && act.words().size() > (puts ? 4 : 3);
+        QuorumMode mode = change.mode(strict, !act.word(0).equals("get"));
+        return () -> {
+            switch (act.word(0)) {
+                case "put" -> client.put(node, value, mode, _ -> {});
+                case "delete" -> client.delete(node, mode, _ -> {});
+                default -> client.get(node, mode, _ -> {});
+            }
+        };
+    }
+}

@@ -1,0 +1,125 @@
+package dev.minidynamo.teaching.lessons;
+
+import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.ClientValue;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.teaching.recording.ClientResult;
+import dev.minidynamo.teaching.recording.ClientHistory;
+import dev.minidynamo.teaching.recording.VersionTable;
+import dev.minidynamo.teaching.recording.MessageLabel;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNode;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import dev.minidynamo.teaching.recording.ClusterRecorder;
+
+/** A simulated client that reads and writes one key. The recording shows its requests. */
+final class LessonClient {
+
+    private static final long TIMEOUT_MILLIS = 2_000;
+    private static final long PATIENCE_MILLIS = 2_500;
+
+    private final SimCluster cluster;
+    private final ClusterRecorder recorder;
+    private final Key key;
+    private @Nullable Siblings seen;
+
+    LessonClient(SimCluster cluster, ClusterRecorder recorder, Key key) {
+        this.cluster = cluster;
+        this.recorder = recorder;
+        this.key = key;
+    }
+
+    void put(SimNode at, String value, QuorumMode mode, Consumer<MessageLabel> answered) {
+        put(at, value, options(cluster.shape.w(), mode, null), answered);
+    }
+
+    /** Writes a value that replaces all siblings that the last read has found. */
+    void merge(SimNode at, String value, Consumer<MessageLabel> answered) {
+        put(at, value, options(cluster.shape.w(), QuorumMode.SLOPPY, seen), answered);
+    }
+
+    private void put(SimNode at, String value, OperationOptions how, Consumer<MessageLabel> answered) {
+        byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
+        ClientValue what = new ClientValue(bytes, Cell.DEFAULT_CONTENT_TYPE, 0);
+        String note = how.context() == null ? "" : ", in place of what I have read";
+        ask(
+                at,
+                new MessageLabel(
+                        MessageLabel.WRITE,
+                        VersionTable.label(value),
+                        key + " = " + VersionTable.text(value) + note),
+                answered,
+                (node, told) ->
+                        node.put(key, what, how, outcome -> told.accept(ClientResult.of(outcome))));
+    }
+
+    void delete(SimNode at, QuorumMode mode, Consumer<MessageLabel> answered) {
+        OperationOptions how = options(cluster.shape.w(), mode, null);
+        recorder.book.mayForget(key);
+        ask(
+                at,
+                new MessageLabel(MessageLabel.WRITE, "delete", "delete " + key),
+                answered,
+                (node, told) -> node.delete(key, how, outcome -> told.accept(ClientResult.of(outcome))));
+    }
+
+    void get(SimNode at, QuorumMode mode, Consumer<MessageLabel> answered) {
+        OperationOptions how = options(cluster.shape.r(), mode, null);
+        ask(
+                at,
+                new MessageLabel(MessageLabel.ASK, "?", "what is " + key + "?"),
+                answered,
+                (node, told) ->
+                        node.get(
+                                key,
+                                how,
+                                outcome -> {
+                                    if (outcome instanceof ReadOutcome.Several found) {
+                                        seen = found.held().context();
+                                    }
+                                    told.accept(ClientResult.of(key, outcome));
+                                }));
+    }
+
+    private static OperationOptions options(int quorum, QuorumMode mode, @Nullable Siblings context) {
+        return new OperationOptions(quorum, mode, TIMEOUT_MILLIS, context);
+    }
+
+    /**
+     * Sends a request to a node. The client gives up immediately if the node is down, and after
+     * {@link #PATIENCE_MILLIS} if it does not answer.
+     */
+    private void ask(
+            SimNode at,
+            MessageLabel question,
+            Consumer<MessageLabel> answered,
+            BiConsumer<QuorumCoordinator, Consumer<ClientResult>> call) {
+        boolean[] ended = {false};
+        ClientHistory.Request request = recorder.clientAsks(at.index, key, question);
+        Consumer<ClientResult> hear =
+                answer -> {
+                    if (!ended[0]) {
+                        ended[0] = true;
+                        recorder.clientHears(request, answer);
+                        answered.accept(answer.words());
+                    }
+                };
+        Node node = at.node();
+        if (node != null) {
+            Runnable task = () -> call.accept(node.coordinator(), hear);
+            cluster.loop.at(cluster.loop.nowNanos(), at.life(), task);
+        }
+        cluster.after(node == null ? 0 : PATIENCE_MILLIS, () -> hear.accept(ClientResult.SILENCE));
+    }
+}

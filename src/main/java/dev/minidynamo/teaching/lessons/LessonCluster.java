@@ -1,0 +1,352 @@
+package dev.minidynamo.teaching.lessons;
+
+import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.ClientValue;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.teaching.recording.RecordedNodeState;
+import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.recording.MessageLabel;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNode;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import dev.minidynamo.teaching.recording.ClusterRecorder;
+
+/**
+ * The cluster and the client of a lesson. Methods identify a node by its position in the preference
+ * list of the lesson's key. Positions 1 to N are the owners, followed by the fallbacks and then by
+ * the nodes that have not joined yet.
+ */
+public class LessonCluster {
+
+    /**
+     * The number of keys besides the lesson's key. They give the nodes data to compare and to move.
+     */
+    private static final int OTHER_KEYS = 12;
+
+    private static final long SEED = 1;
+    private static final long FOR_EVER = 100_000_000;
+    private static final long WARM_UP_MILLIS = 6_000;
+    private static final long PATIENCE_MILLIS = 90_000;
+    private static final long TIMEOUT_MILLIS = 2_000;
+    private static final long BREATH_MILLIS = 3;
+    private static final long LOOK_MILLIS = 100;
+    private static final long REST_NANOS = 5_000_000_000L;
+
+    final SimCluster cluster;
+    final List<Integer> order;
+    final ClusterRecorder recorder;
+    private final LessonClient client;
+    private final QuorumMode mode;
+    private final long beganNanos;
+    private String answer = "";
+
+    /**
+     * The maximum time to wait for an event that may not happen, because a visitor has changed the
+     * lesson. Null if the event must happen.
+     */
+    @Nullable Long patienceMillis;
+
+    /**
+     * Starts the nodes, waits until they have exchanged heartbeats, and writes some keys besides
+     * the lesson's key.
+     */
+    LessonCluster(LessonSetup stage, RunOverrides change) {
+        ClusterSpec shape = stage.shape();
+        Key key = Key.utf8(stage.key());
+        cluster =
+                new SimCluster(
+                        new SimulationPlan(SEED, shape, List.of()), new LongGraceNodeFactory(change.blueprint()));
+        order = new ArrayList<>(ClusterSpec.order(SimCluster.ring(shape.config()), key));
+        // The nodes that have not joined the ring yet come last.
+        IntStream.range(order.size(), shape.nodes()).forEach(order::add);
+        cluster.nodes.forEach(SimNode::boot);
+        cluster.loop.runFor(WARM_UP_MILLIS);
+        for (int i = 1; i <= OTHER_KEYS; i++) {
+            ClientValue value = new ClientValue(new byte[1], Cell.DEFAULT_CONTENT_TYPE, 0);
+            Key other = Key.utf8("dish-" + i);
+            OperationOptions how = new OperationOptions(shape.n(), QuorumMode.SLOPPY, TIMEOUT_MILLIS);
+            Objects.requireNonNull(node(1).node()).coordinator().put(other, value, how, _ -> {});
+            cluster.loop.runFor(BREATH_MILLIS);
+        }
+        recorder = new ClusterRecorder(cluster, InterventionRunner.keys(List.of(key), change.acts()), stage.topics());
+        mode = change.mode(true, true);
+        client = new LessonClient(cluster, recorder, key);
+        beganNanos = cluster.loop.nowNanos();
+        cluster.observe(recorder);
+        recorder.look();
+        new InterventionRunner(cluster, recorder, change).plan();
+    }
+
+    /**
+     * Enables hint delivery and anti-entropy, which the lesson may have paused, and runs until
+     * {@code endMillis} after the start of the lesson, but for at least five more seconds.
+     */
+    void leaveAlone(long endMillis) {
+        long end =
+                Math.max(beganNanos + endMillis * 1_000_000, cluster.loop.nowNanos() + REST_NANOS);
+        long latest = end + REST_NANOS;
+        deliverHints(true);
+        do {
+            running().forEach(node -> node.antiEntropy().setEnabled(true));
+            run(LOOK_MILLIS);
+        } while (cluster.loop.nowNanos() < end
+                || (!cluster.hasWishedRing() && cluster.loop.nowNanos() < latest));
+        showTime();
+    }
+
+    private void showTime() {
+        recorder.tell("a few seconds have passed");
+        recorder.look();
+    }
+
+    /** Runs for three seconds, in which the nodes notice failures. */
+    public void wait3Seconds() {
+        run(3_000);
+        showTime();
+    }
+
+    String name(int place) {
+        return node(place).id.value();
+    }
+
+    private SimNode node(int place) {
+        return cluster.nodes.get(order.get(place - 1));
+    }
+
+    private Stream<Node> running() {
+        return cluster.nodes.stream().map(SimNode::node).filter(Objects::nonNull);
+    }
+
+    int owns() {
+        return cluster.shape.n();
+    }
+
+    boolean mustMeet() {
+        return cluster.shape.r() + cluster.shape.w() > cluster.shape.n();
+    }
+
+    String answer() {
+        return answer;
+    }
+
+    // ---- time
+
+    void run(long millis) {
+        runUntil(cluster.loop.nowNanos() + millis * 1_000_000);
+    }
+
+    final void runUntil(long nanos) {
+        while (cluster.loop.runNextUntil(nanos)) {
+            recorder.look();
+        }
+        recorder.look();
+    }
+
+    /**
+     * Runs until the condition holds. If this takes too long, returns if {@link #patienceMillis} is
+     * set, and throws an exception otherwise.
+     */
+    void await(BooleanSupplier reached) {
+        long end = cluster.loop.nowNanos() + patienceMillis() * 1_000_000;
+        while (!reached.getAsBoolean()) {
+            if (!cluster.loop.runNextUntil(end)) {
+                if (patienceMillis != null) {
+                    return;
+                }
+                throw new IllegalStateException("This does not happen: " + recorder.lastEvent());
+            }
+            recorder.look();
+        }
+    }
+
+    private long patienceMillis() {
+        return patienceMillis == null ? PATIENCE_MILLIS : patienceMillis;
+    }
+
+    /**
+     * Runs until all recorded messages have arrived and no client waits, or until the maximum time
+     * is over.
+     */
+    void settle() {
+        long end = cluster.loop.nowNanos() + patienceMillis() * 1_000_000;
+        do {
+            run(BREATH_MILLIS);
+        } while (!recorder.isQuiet() && cluster.loop.nowNanos() < end);
+    }
+
+    // ---- clients
+
+    /** Writes a value, and waits until all messages about it have arrived. */
+    public void put(int at, String value) {
+        tell(at, value);
+        settle();
+    }
+
+    /** Writes a value that replaces all siblings that the last read has found. */
+    void merge(int at, String value) {
+        ask(told -> client.merge(door(at), value, told));
+        settle();
+    }
+
+    /** Writes a value, and waits only until the coordinator sends its answer. */
+    void tell(int at, String value) {
+        ask(told -> client.put(door(at), value, QuorumMode.SLOPPY, told));
+    }
+
+    /**
+     * Writes a value in strict mode: its version is higher than all earlier ones, even if clocks
+     * are wrong.
+     */
+    void putStrictly(int at, String value) {
+        ask(told -> client.put(door(at), value, mode, told));
+        settle();
+    }
+
+    void delete(int at) {
+        ask(told -> client.delete(door(at), QuorumMode.SLOPPY, told));
+        settle();
+    }
+
+    /** Reads the key, and waits only until the coordinator sends its answer. */
+    void get(int at) {
+        ask(told -> client.get(door(at), QuorumMode.SLOPPY, told));
+    }
+
+    /**
+     * Returns the node at this position. If it is down, returns the next running node, as a client
+     * would choose another one.
+     */
+    private SimNode door(int place) {
+        return IntStream.range(0, order.size())
+                .mapToObj(i -> node(1 + (place - 1 + i) % order.size()))
+                .filter(node -> node.node() != null)
+                .findFirst()
+                .orElse(node(place));
+    }
+
+    private void ask(Consumer<Consumer<MessageLabel>> question) {
+        boolean[] waiting = {true};
+        question.accept(words -> {
+            waiting[0] = false;
+            answer = words.label();
+        });
+        await(() -> !waiting[0]);
+    }
+
+    // ---- faults and changes of the ring
+
+    public void kill(int place) {
+        recorder.tell(name(place) + " is killed");
+        node(place).endFor(SimNode.End.KILL, FOR_EVER);
+        recorder.look();
+    }
+
+    void start(int place) {
+        node(place).boot();
+        await(() -> node(place).node() != null);
+    }
+
+    void pause(int place, long millis) {
+        recorder.tell(name(place) + " is paused");
+        node(place).pause(millis);
+        recorder.look();
+    }
+
+    boolean isPaused(int place) {
+        return node(place).life().paused();
+    }
+
+    void cut(int place, boolean cut) {
+        for (SimNode other : cluster.nodes) {
+            if (other != node(place)) {
+                cutLink(node(place), other, cut);
+            }
+        }
+    }
+
+    public void cut(int place, int other, boolean cut) {
+        cutLink(node(place), node(other), cut);
+    }
+
+    private void cutLink(SimNode a, SimNode b, boolean cut) {
+        String can = cut ? " cannot reach each other" : " can reach each other again";
+        recorder.tell(a.id + " and " + b.id + can);
+        cluster.network.links().cut(a.index, b.index, cut ? 1 : -1);
+        cluster.network.links().cut(b.index, a.index, cut ? 1 : -1);
+    }
+
+    void slow(int from, int to, long millis) {
+        cluster.network.links().slow(node(from).index, node(to).index, millis);
+    }
+
+    void jump(int place, long millis) {
+        node(place).clock.jump(millis);
+    }
+
+    /** Makes all nodes members of the ring, including those that have not joined yet. */
+    void join() {
+        cluster.operator.wish((1L << cluster.nodes.size()) - 1);
+    }
+
+    // ---- background tasks that lessons pause, to show them in a later step
+
+    void deliverHints(boolean on) {
+        running().forEach(node -> node.hints().setPaused(!on));
+    }
+
+    void dropHints(int target) {
+        running().forEach(node -> node.hints().dropAll(node(target).id));
+    }
+
+    void compare(int place) {
+        Node node = node(place).node();
+        if (node != null) {
+            node.antiEntropy().setEnabled(true);
+        }
+    }
+
+    // ---- conditions for await
+
+    boolean believes(int place, int other, String word) {
+        RecordedNodeState state = recorder.stateOf(node(place).index);
+        return !state.beliefs().isEmpty()
+                && state.beliefs().get(node(other).index).word().equals(word);
+    }
+
+    boolean holds(int place, String value) {
+        return recorder.holds(node(place).index, value);
+    }
+
+    boolean holdAll(String value) {
+        return IntStream.rangeClosed(1, owns()).allMatch(place -> holds(place, value));
+    }
+
+    boolean hasHints() {
+        return cluster.nodes.stream()
+                .anyMatch(node -> !recorder.stateOf(node.index).hints().isEmpty());
+    }
+
+    boolean comparedUpTo(int level) {
+        List<Recording.Comparison> compared = recorder.comparisons();
+        return !compared.isEmpty() && compared.getLast().level() == level;
+    }
+
+    /** Whether all nodes have become members of the ring. */
+    boolean hasGrown() {
+        return cluster.members().size() == cluster.nodes.size();
+    }
+}

@@ -1,0 +1,316 @@
+package dev.minidynamo.teaching.lessons;
+
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimCluster;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import dev.minidynamo.teaching.recording.ClusterRecorder;
+import dev.minidynamo.teaching.recording.MessageTopic;
+
+/**
+ * Runs the script of a lesson and records it as steps. Each step has a text, and shows the events
+ * that happen during the step.
+ *
+ * <p>With a {@link RunOverrides} of a visitor, the events can differ from those that the texts describe.
+ * So the lesson is also run without the change. If something that happens there is missing in a
+ * step of the changed run, the text of the step is replaced by a description of the difference.
+ */
+public final class LessonScript extends LessonCluster {
+
+    public static final String KEY = "lunch";
+
+    private static final long PATIENCE_MILLIS = 1_500;
+    private static final int MOST_SENTENCES = 3;
+    private static final String OWN =
+            "Click a node, a link between two nodes, or the ring, and choose what happens.";
+
+    private static final String OVER = "The lesson is over, and the nodes continue on their own. ";
+
+    /** The verbs in the sentences of {@link ClusterRecorder#picture}, and their negations. */
+    private static final Map<String, String> NEGATED =
+            Map.of(
+                    " is ", " is not ",
+                    " has ", " does not have ",
+                    " holds ", " does not hold ",
+                    " keeps ", " does not keep ",
+                    " thinks ", " does not think ");
+
+    private final @Nullable LessonScript usual;
+    private final int allMarks;
+    private final List<Recording.Step> steps = new ArrayList<>();
+
+    /** The visible state after each step, in sentences. */
+    private final List<Set<String>> pictures = new ArrayList<>();
+
+    /** The current step, whose text still contains placeholders. */
+    private Recording.@Nullable Step open;
+
+    private String question = "";
+    private List<String> choices = List.of();
+
+    private LessonScript(Lesson lesson, LessonSetup stage, RunOverrides change, @Nullable LessonScript usual) {
+        super(stage, change);
+        this.usual = usual;
+        allMarks = stage.topics().contains(MessageTopic.DATA) ? Recording.Step.ALL_MARKS : 0;
+        lesson.script().accept(this);
+        end();
+        if (lesson.equals(LessonCatalog.OWN)) {
+            goOn(change, OWN);
+        } else if (usual != null) {
+            goOn(change, "");
+            for (int step = 0; step < pictures.size(); step++) {
+                steps.set(step, compared(step, usual));
+            }
+        }
+    }
+
+    public static Recording tell(Lesson lesson, LessonSetup stage, RunOverrides change) {
+        boolean asUsual = change.isNothing() || lesson.equals(LessonCatalog.OWN);
+        LessonScript usual = asUsual ? null : new LessonScript(lesson, stage, RunOverrides.NOTHING, null);
+        LessonScript story = new LessonScript(lesson, stage, change, usual);
+        return story.recorder.recording(story.steps);
+    }
+
+    /**
+     * Records a run that a visitor continues after the end of the script. The recording has one
+     * step, and one more for each act.
+     */
+    public static Recording tellOpen(Lesson lesson, RunOverrides change, String text) {
+        LessonScript story = new LessonScript(lesson, lesson.stage(), change, null);
+        ClusterRecorder recorder = story.recorder;
+        List<Integer> ends = new ArrayList<>(List.of(recorder.lastEvent()));
+        if (!change.acts().isEmpty()) {
+            story.leaveAlone(change.endMillis());
+            ends.clear();
+            change.acts().forEach(act -> ends.add(recorder.eventBefore(act.micros())));
+            ends.add(recorder.lastEvent());
+        }
+        int from = 0;
+        for (int end : ends) {
+            story.steps.add(new Recording.Step(text, from, Math.max(from, end)));
+            from = Math.max(from, end);
+        }
+        return recorder.recording(story.steps);
+    }
+
+    // ---- methods for scripts
+
+    /** Begins a step with this text, in which {@link #fill} replaces placeholders. */
+    void step(String words) {
+        begin(words, allMarks, false);
+    }
+
+    /**
+     * Begins a step, and sets how many of the key's owners are marked on the ring; see {@code
+     * marks} in {@link Recording.Step}.
+     */
+    void marks(int marks, String words) {
+        begin(words, marks, false);
+    }
+
+    void trees(String words) {
+        begin(words, allMarks, true);
+    }
+
+    /** Adds a question to the current step. The page asks it before it shows the step. */
+    void guess(String what, String... answers) {
+        question = fill(what);
+        choices = Stream.of(answers).map(this::fill).toList();
+    }
+
+    private void begin(String words, int marks, boolean trees) {
+        end();
+        patienceMillis = usual == null ? null : usual.millisOf(steps.size()) + PATIENCE_MILLIS;
+        int from = beginEvent();
+        open = new Recording.Step(words, from, from, marks, trees, "", List.of(), "");
+    }
+
+    private int beginEvent() {
+        int from = recorder.lastEvent();
+        runUntil(cluster.loop.nowNanos() + 1_000); // so that the step begins with a new event
+        return from;
+    }
+
+    private void end() {
+        if (open != null) {
+            int to = recorder.lastEvent();
+            steps.add(
+                    new Recording.Step(
+                            fill(open.text()),
+                            open.from(),
+                            to,
+                            open.marks(),
+                            open.trees(),
+                            question,
+                            choices,
+                            ""));
+            pictures.add(picture());
+            guess("");
+        }
+    }
+
+    /**
+     * Replaces the placeholders in a text. {1} is the first node in the key's preference list,
+     * {last} the last owner, and {owners} all owners. {n}, {r}, {w} and {r+w} are numbers. {shares}
+     * is the share of the copies on each node, {answer} the last answer to a client, and {peer} the
+     * node whose tree was compared last.
+     */
+    private String fill(String words) {
+        ClusterSpec shape = cluster.shape;
+        String filled =
+                words.replace("{owners}", owners())
+                        .replace("{last}", name(shape.n()))
+                        .replace("{n}", Integer.toString(shape.n()))
+                        .replace("{r}", Integer.toString(shape.r()))
+                        .replace("{w}", Integer.toString(shape.w()))
+                        .replace("{r+w}", Integer.toString(shape.r() + shape.w()))
+                        .replace("{shares}", shares())
+                        .replace("{answer}", answer());
+        for (int place = 1; place <= order.size(); place++) {
+            filled = filled.replace("{" + place + "}", name(place));
+        }
+        List<Recording.Comparison> compared = recorder.comparisons();
+        return compared.isEmpty()
+                ? filled
+                : filled.replace("{peer}", ClusterSpec.id(compared.getLast().peer()).value());
+    }
+
+    private String owners() {
+        List<String> names = order.stream().limit(owns()).map(i -> ClusterSpec.id(i).value()).toList();
+        String before = String.join(", ", names.subList(0, names.size() - 1));
+        return before.isEmpty() ? names.getLast() : before + " and " + names.getLast();
+    }
+
+    private String shares() {
+        Ring ring = SimCluster.ring(cluster.shape.config());
+        return ring.nodes().stream()
+                .map(node -> node + "\u00a0" + Math.round(100 * ring.ownership(node)) + "\u00a0%")
+                .collect(Collectors.joining(", "));
+    }
+
+    // ---- comparison with the unchanged lesson
+
+    private Set<String> picture() {
+        Set<String> picture = new LinkedHashSet<>();
+        if (!answer().isEmpty()) {
+            picture.add("the client has the answer “" + answer() + "”");
+        }
+        picture.addAll(recorder.picture());
+        return picture;
+    }
+
+    private long millisOf(int step) {
+        Recording.Step told = steps.get(step);
+        return (recorder.microsOf(told.to()) - recorder.microsOf(told.from())) / 1_000;
+    }
+
+    /**
+     * Returns a step as it is or, if its text is no longer true, with a text about the difference
+     * from the unchanged lesson.
+     */
+    private Recording.Step compared(int number, LessonScript usual) {
+        Recording.Step step = steps.get(number);
+        Recording.Step same = usual.steps.get(number);
+        String text =
+                difference("After this step, ", usual.pictures.get(number), pictures.get(number));
+        if (text.isEmpty()) {
+            Set<String> told = recorder.told(step.from() + 1, recorder.lastEvent());
+            List<String> untold = without(usual.recorder.told(same.from() + 1, same.to()), told);
+            if (untold.isEmpty()) {
+                return step;
+            }
+            text = "This no longer happens: “" + untold.getFirst() + "”.";
+        }
+        return new Recording.Step(
+                text,
+                step.from(),
+                step.to(),
+                step.marks(),
+                step.trees(),
+                "",
+                List.of(),
+                same.text());
+    }
+
+    /**
+     * Describes how the state {@code now} differs from that of the unchanged lesson, {@code
+     * usually}. Returns an empty text if everything in {@code usually} is also in {@code now}.
+     */
+    private static String difference(String when, Set<String> usually, Set<String> now) {
+        List<String> missing = without(usually, now);
+        missing.removeIf(sentence -> sentence.endsWith(" is absent")); // the node has joined
+        missing.removeIf(sentence -> sentence.startsWith("the ring cannot change"));
+        if (missing.isEmpty()) {
+            return "";
+        }
+        List<String> others = without(now, usually);
+        Set<String> retold = others.stream().map(LessonScript::subject).collect(Collectors.toSet());
+        missing.removeIf(sentence -> retold.contains(subject(sentence)));
+        missing.stream().map(LessonScript::not).forEach(others::add);
+        return when + some(others);
+    }
+
+    /** Negates a sentence about a node or the client. */
+    private static String not(String sentence) {
+        String verb =
+                NEGATED.keySet().stream()
+                        .filter(sentence::contains)
+                        .min(Comparator.comparingInt(sentence::indexOf))
+                        .orElseThrow();
+        int at = sentence.indexOf(verb);
+        return sentence.substring(0, at)
+                + NEGATED.get(verb)
+                + sentence.substring(at + verb.length());
+    }
+
+    /** Returns the subject of a sentence, such as "n3" or "the client". */
+    private static String subject(String sentence) {
+        return sentence.substring(0, sentence.indexOf(' ', sentence.startsWith("the ") ? 4 : 0));
+    }
+
+    private static List<String> without(Set<String> all, Set<String> some) {
+        List<String> others = new ArrayList<>(all);
+        others.removeAll(some);
+        return others;
+    }
+
+    private static String some(Collection<String> sentences) {
+        return sentences.stream().limit(MOST_SENTENCES).collect(Collectors.joining("; ", "", "."));
+    }
+
+    private String inTheEnd(Set<String> usually) {
+        String difference = difference("In the end, ", usually, picture());
+        List<String> others = without(picture(), usually);
+        if (!difference.isEmpty()) {
+            return difference;
+        }
+        return "In the end, "
+                + (others.isEmpty() ? "your change makes no difference." : some(others));
+    }
+
+    /**
+     * Adds a step after the end of the lesson. If a visitor has changed something, the nodes
+     * continue in this step, and hint delivery and anti-entropy are enabled again.
+     */
+    private void goOn(RunOverrides change, String text) {
+        patienceMillis = null;
+        int from = beginEvent();
+        if (!change.isNothing()) {
+            leaveAlone(change.endMillis());
+        }
+        String all = usual == null ? text : OVER + inTheEnd(usual.pictures.getLast());
+        steps.add(new Recording.Step(all, from, recorder.lastEvent()));
+    }
+}

@@ -1,0 +1,86 @@
+package dev.minidynamo.teaching.lessons;
+
+import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimNetwork;
+import dev.minidynamo.store.storage.wal.SyncMode;
+
+import java.util.Map;
+import java.util.Set;
+import dev.minidynamo.teaching.recording.MessageTopic;
+
+/**
+ * The settings of the simulated cluster in a lesson, and the topics of the messages that are shown.
+ *
+ * @param spares how many of the nodes are not members at the start, and join later
+ */
+public record LessonSetup(
+        int nodes, int spares, int vnodes, int n, int r, int w, Set<MessageTopic> topics, String key) {
+
+    private static final int MOST_VNODES = 32;
+    public static final int MOST_NODES = 8;
+
+    /** Returns a cluster with N = 3, R = 2 and W = 2. */
+    public static LessonSetup of(int nodes) {
+        return new LessonSetup(nodes, 0, 3, 3, 2, 2, Set.of(MessageTopic.DATA), LessonScript.KEY);
+    }
+
+    public LessonSetup withSpares(int more) {
+        if (nodes + more > MOST_NODES) {
+            throw new IllegalArgumentException("This page shows at most " + MOST_NODES + " nodes.");
+        }
+        return new LessonSetup(nodes + more, spares + more, vnodes, n, r, w, topics, key);
+    }
+
+    /** Returns this stage with a key that keeps both of two concurrent writes. */
+    public LessonSetup ofCart() {
+        return new LessonSetup(nodes, spares, vnodes, n, r, w, topics, ClusterSpec.SIBLINGS + "ann");
+    }
+
+    LessonSetup showing(MessageTopic... some) {
+        return new LessonSetup(nodes, spares, vnodes, n, r, w, Set.of(some), key);
+    }
+
+    /**
+     * Returns this stage with other settings. If N becomes lower than R or W, these are lowered
+     * too.
+     *
+     * @param knobs the new values by name: n, r, w and vnodes
+     * @throws IllegalArgumentException if a value is out of range
+     */
+    public LessonSetup with(Map<String, Integer> knobs) {
+        int newN = within("n", knobs.getOrDefault("n", n), nodes - spares);
+        int newR = within("r", knobs.getOrDefault("r", Math.min(r, newN)), newN);
+        int newW = within("w", knobs.getOrDefault("w", Math.min(w, newN)), newN);
+        int places = within("vnodes", knobs.getOrDefault("vnodes", vnodes), MOST_VNODES);
+        return new LessonSetup(nodes, spares, places, newN, newR, newW, topics, key);
+    }
+
+    public static int within(String name, int value, int most) {
+        if (value < 1 || value > most) {
+            throw new IllegalArgumentException(
+                    name + " is " + value + "; it must be 1 to " + most + ".");
+        }
+        return value;
+    }
+
+    ClusterSpec shape() {
+        return shape(new SimNetwork.Rates(0, 0, 0, 100, 300));
+    }
+
+    public ClusterSpec shape(SimNetwork.Rates network) {
+        return new ClusterSpec(
+                nodes,
+                spares,
+                n,
+                r,
+                w,
+                ClusterSpec.Traffic.SLOPPY,
+                1,
+                1_000,
+                network,
+                ClusterSpec.Comparison.AFTER_HEAL,
+                SyncMode.ALWAYS,
+                vnodes,
+                false);
+    }
+}

@@ -1,0 +1,273 @@
+package dev.minidynamo.teaching.lessons;
+
+import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.ClientValue;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.teaching.recording.ClientResult;
+import dev.minidynamo.teaching.recording.ClientHistory;
+import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.recording.VersionTable;
+import dev.minidynamo.teaching.recording.MessageLabel;
+import dev.minidynamo.teaching.simulator.SimClients;
+import dev.minidynamo.teaching.simulator.FaultInjector;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.PlanStep;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.IntStream;
+import dev.minidynamo.teaching.recording.ClusterRecorder;
+import dev.minidynamo.teaching.recording.MessageTopic;
+
+/**
+ * Records a scenario as the test suite runs it: clients send requests during faults; then all
+ * faults end, and the copies must become equal.
+ */
+public final class PlanRecorder implements SimClients.Invoker {
+
+    private static final long TIMEOUT_MILLIS = 1_000;
+    private static final long BOOT_MILLIS = 200;
+    private static final long LOOK_MILLIS = 500;
+    private static final long LONGEST_AFTERMATH_MILLIS = 90_000;
+
+    private final SimulationPlan scenario;
+    private final SimCluster cluster;
+    private final ClusterRecorder recorder;
+    private final SimClients clients;
+    private final FaultInjector injector;
+    private final Set<Integer> unanswered = new HashSet<>();
+    private final List<Recording.Step> steps = new ArrayList<>();
+    private final long leastMillis;
+
+    /**
+     * The siblings that the client of each node has read last. They are the context of its next
+     * write.
+     */
+    private final Map<Integer, Siblings> read = new HashMap<>();
+
+    private @Nullable String chapter;
+
+    public PlanRecorder(SimulationPlan scenario, RunOverrides change) {
+        this(scenario, ClusterSpec.key(0), change);
+    }
+
+    /**
+     * @param first the scenario's first key
+     */
+    public PlanRecorder(SimulationPlan scenario, Key first, RunOverrides change) {
+        this.scenario = scenario;
+        cluster = new SimCluster(scenario, change.blueprint());
+        cluster.keys.set(0, first);
+        recorder =
+                new ClusterRecorder(
+                        cluster, InterventionRunner.keys(cluster.keys, change.acts()), Set.of(MessageTopic.DATA)) {
+                    @Override
+                    public void ready(SimNode node) {
+                        clients.nodeReady(node);
+                    }
+
+                    @Override
+                    public void ended(SimNode node) {
+                        clients.nodeEnded(node);
+                    }
+                };
+        clients = new SimClients(cluster, this);
+        injector = new FaultInjector(cluster);
+        cluster.observe(recorder);
+        leastMillis = change.isNothing() ? 0 : change.endMillis();
+        new InterventionRunner(cluster, recorder, change).plan();
+    }
+
+    public Recording record() {
+        ClusterSpec shape = scenario.shape();
+        chapter =
+                shape.nodes()
+                        + " nodes, N = "
+                        + shape.n()
+                        + ", R = "
+                        + shape.r()
+                        + " and W = "
+                        + shape.w()
+                        + ". Clients write and read.";
+        cluster.nodes.forEach(SimNode::boot);
+        run(BOOT_MILLIS);
+        for (PlanStep step : scenario.steps()) {
+            cluster.after(step.atMillis(), () -> take(step));
+        }
+        run(scenario.activeMillis() + 1);
+        clients.giveUp();
+        chapter = "All faults have ended. Now all copies must become the same.";
+        injector.heal();
+        long end = cluster.loop.nowMillis() + LONGEST_AFTERMATH_MILLIS;
+        do {
+            run(LOOK_MILLIS);
+        } while (cluster.loop.nowMillis() < leastMillis
+                || (!isWhole() && cluster.loop.nowMillis() < end));
+        chapter = isWhole() ? "All copies are the same again." : "Some copies still differ.";
+        run(1);
+        endStep();
+        return recorder.recording(steps);
+    }
+
+    /**
+     * Whether the ring has the intended members, all of them are up, all owners of each key hold
+     * the same version, and no member keeps a hint.
+     */
+    private boolean isWhole() {
+        return cluster.hasWishedRing()
+                && cluster.members().stream()
+                        .map(member -> recorder.stateOf(member.index))
+                        .allMatch(
+                                state -> state.condition().equals("up") && state.hints().isEmpty())
+                && IntStream.range(0, cluster.keys.size()).allMatch(this::isTheSameEverywhere);
+    }
+
+    private boolean isTheSameEverywhere(int key) {
+        return cluster.owners(cluster.newestRing(), cluster.keys.get(key)).stream()
+                        .map(owner -> recorder.stateOf(owner.index).copies().get(key))
+                        .distinct()
+                        .count()
+                == 1;
+    }
+
+    private void run(long millis) {
+        long end = cluster.loop.nowNanos() + millis * 1_000_000;
+        do {
+            recorder.look();
+            if (chapter != null) {
+                endStep();
+                int from = Math.max(0, recorder.lastEvent() - 1);
+                steps.add(new Recording.Step(chapter, from, from));
+                chapter = null;
+            }
+        } while (cluster.loop.runNextUntil(end));
+    }
+
+    private void endStep() {
+        if (!steps.isEmpty()) {
+            Recording.Step last = steps.removeLast();
+            int to = Math.max(last.from(), recorder.lastEvent() - (chapter == null ? 0 : 1));
+            steps.add(new Recording.Step(last.text(), last.from(), to));
+        }
+    }
+
+    private void take(PlanStep step) {
+        switch (step) {
+            case PlanStep.Request request -> clients.take(request);
+            case PlanStep.Fault fault -> {
+                chapter = describe(fault);
+                recorder.tell(chapter);
+                injector.inject(fault);
+            }
+            case PlanStep.NewRing change -> {
+                chapter = "All nodes restart with a different nodes.json.";
+                cluster.restartWith(change);
+            }
+            case PlanStep.Members wish -> {
+                chapter = "Nodes join and leave.";
+                cluster.operator.wish(wish.members());
+            }
+        }
+    }
+
+    private static String describe(PlanStep.Fault fault) {
+        NodeId node = ClusterSpec.id(fault.node());
+        NodeId other = ClusterSpec.id(fault.other());
+        long tenths = (fault.millis() + 50) / 100;
+        String time = " for " + tenths / 10 + "." + tenths % 10 + " s";
+        return switch (fault.kind()) {
+            case KILL -> node + " is killed, and stays down" + time + ".";
+            case PAUSE -> node + " is paused" + time + ".";
+            case ISOLATE -> node + " cannot reach any other node" + time + ".";
+            case CUT -> node + " and " + other + " cannot reach each other" + time + ".";
+            case SLOW_LINK -> "Messages from " + node + " to " + other + " are slow" + time + ".";
+            case LOSS -> "Some messages get lost" + time + ".";
+            case DUPLICATE -> "Some messages arrive twice" + time + ".";
+            case SPLIT -> "The network is split" + time + ".";
+            case RESTART_STORM -> "All nodes lose power, and start again.";
+            default -> {
+                String kind = fault.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+                yield "A fault at " + node + time + ": " + kind + ".";
+            }
+        };
+    }
+
+    // ---- clients
+
+    @Override
+    public void invoke(PlanStep.Request request) {
+        SimNode node = cluster.nodes.get(request.node());
+        Node running = Objects.requireNonNull(node.node());
+        unanswered.add(request.id());
+        cluster.loop.at(cluster.loop.nowNanos(), node.life(), () -> ask(running, request));
+    }
+
+    @Override
+    public boolean isUnanswered(int id) {
+        return unanswered.contains(id);
+    }
+
+    private void ask(Node node, PlanStep.Request request) {
+        QuorumCoordinator coordinator = node.coordinator();
+        Key key = cluster.keys.get(request.key());
+        QuorumMode mode = request.strict() ? QuorumMode.STRICT : QuorumMode.SLOPPY;
+        int quorum = request.quorum(node.ring().members().config());
+        OperationOptions how =
+                new OperationOptions(quorum, mode, TIMEOUT_MILLIS, read.get(request.node()));
+        if (request.verb() == PlanStep.Verb.DELETE || request.ttlMillis() > 0) {
+            recorder.book.mayForget(key);
+        }
+        ClientHistory.Request asked = recorder.clientAsks(request.node(), key, words(request, key));
+        switch (request.verb()) {
+            case PUT -> {
+                ClientValue value =
+                        new ClientValue(request.value(), Cell.DEFAULT_CONTENT_TYPE, request.ttlMillis());
+                coordinator.put(key, value, how, o -> ended(request, asked, ClientResult.of(o)));
+            }
+            case DELETE -> coordinator.delete(key, how, o -> ended(request, asked, ClientResult.of(o)));
+            case GET ->
+                    coordinator.get(
+                            key,
+                            how,
+                            found -> {
+                                if (found instanceof ReadOutcome.Several several) {
+                                    read.put(request.node(), several.held().context());
+                                }
+                                ended(request, asked, ClientResult.of(key, found));
+                            });
+        }
+    }
+
+    private static MessageLabel words(PlanStep.Request request, Key key) {
+        String label = VersionTable.numbered(request.id());
+        return switch (request.verb()) {
+            case PUT -> new MessageLabel(MessageLabel.WRITE, label, key + " = " + label);
+            case DELETE -> new MessageLabel(MessageLabel.WRITE, "delete", "delete " + key);
+            case GET -> new MessageLabel(MessageLabel.ASK, "?", "what is " + key + "?");
+        };
+    }
+
+    private void ended(PlanStep.Request request, ClientHistory.Request asked, ClientResult answer) {
+        unanswered.remove(request.id());
+        recorder.clientHears(asked, answer);
+        cluster.loop.at(cluster.loop.nowNanos(), () -> clients.ended(request.id()));
+    }
+}

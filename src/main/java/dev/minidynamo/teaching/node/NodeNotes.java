@@ -1,0 +1,51 @@
+package dev.minidynamo.teaching.node;
+
+import dev.minidynamo.store.NodeAssembly;
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.ports.Clock;
+import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.protocol.LinkFaults;
+import dev.minidynamo.teaching.replay.capture.Note;
+import dev.minidynamo.teaching.replay.capture.NoteBuffer;
+import dev.minidynamo.teaching.replay.capture.NoteTakingAssembly;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** The notes of this node. Only nodes with fault injection take notes. */
+public final class NodeNotes {
+
+    private final LinkFaults faults;
+    private final @Nullable NoteBuffer notebook;
+
+    NodeNotes(LinkFaults faults, Clock clock) {
+        long process = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+        this.faults = faults;
+        this.notebook = faults.enabled() ? new NoteBuffer(clock, process) : null;
+    }
+
+    /** Returns the notebook, or null if the node takes no notes. */
+    @Nullable NoteBuffer notebook() {
+        return notebook;
+    }
+
+    /** Returns the assembly of a node that takes notes or, if they are off, of an ordinary one. */
+    public NodeAssembly assembly(NodeOptions options, NodePorts ports) {
+        return notebook == null
+                ? new NodeAssembly(options, ports)
+                : new NoteTakingAssembly(options, ports, notebook, this::linkFaults);
+    }
+
+    private List<Note.Fault> linkFaults() {
+        return faults.inForce().entrySet().stream()
+                .map(link ->
+                        new Note.Fault(
+                                link.getKey(),
+                                link.getValue().drop(),
+                                link.getValue().delayMillis(),
+                                link.getValue().lossPercent()))
+                .toList();
+    }
+}

@@ -1,0 +1,165 @@
+package dev.minidynamo.teaching.recording;
+
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.teaching.simulator.LinearizabilityChecker;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.store.storage.wal.SyncMode;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Records the requests of clients and their answers, and finds answers that contradict earlier
+ * ones.
+ */
+public final class ClientHistory {
+
+    private final List<String> nodes;
+    private final Recording.Quorums quorums;
+    private final boolean synced;
+    private final List<Request> requests = new ArrayList<>();
+    private final LinearizabilityChecker all = new LinearizabilityChecker();
+    private final LinearizabilityChecker strict = new LinearizabilityChecker();
+    private final Set<Key> mayBeForgotten = new HashSet<>();
+    private long moment;
+
+    /**
+     * A client's request. {@code question} and {@code answer} are the indexes of its messages in
+     * the recording.
+     */
+    public final class Request implements LinearizabilityChecker.Timed {
+
+        public final int node;
+        private final int place = requests.size();
+        private final Key key;
+        private final MessageLabel asked;
+        private final int question;
+        private final long began = ++moment;
+        private int answer = Recording.NEVER;
+        private MessageLabel heard = MessageLabel.SILENCE;
+        private long ended;
+
+        private Request(int node, Key key, MessageLabel asked, int question) {
+            this.node = node;
+            this.key = key;
+            this.asked = asked;
+            this.question = question;
+        }
+
+        @Override
+        public long began() {
+            return began;
+        }
+
+        @Override
+        public long ended() {
+            return ended;
+        }
+
+        /** Returns a short text for the value that the request wrote or read. */
+        private String value() {
+            String written = asked.label().equals("delete") ? "deleted" : asked.label();
+            return asked.kind().equals(MessageLabel.ASK) ? heard.label() : written;
+        }
+    }
+
+    /**
+     * Creates an empty book.
+     *
+     * @param nodes the names of all nodes
+     * @param synced whether nodes sync each write before they acknowledge it. Otherwise, even
+     *     strict requests can contradict each other
+     */
+    public ClientHistory(List<String> nodes, Recording.Quorums quorums, boolean synced) {
+        this.nodes = nodes;
+        this.quorums = quorums;
+        this.synced = synced;
+    }
+
+    public ClientHistory(ClusterSpec shape) {
+        this(
+                IntStream.range(0, shape.nodes()).mapToObj(i -> ClusterSpec.id(i).value()).toList(),
+                new Recording.Quorums(shape.n(), shape.r(), shape.w(), shape.vnodes()),
+                shape.sync() instanceof SyncMode.Always);
+    }
+
+    public Request asked(int node, Key key, MessageLabel words, int question) {
+        Request request = new Request(node, key, words, question);
+        requests.add(request);
+        return request;
+    }
+
+    /**
+     * Records that a key may be deleted or expire. Once the nodes have removed its tombstone, a
+     * read correctly finds nothing. So reads of this key that find no version are not checked.
+     */
+    public void mayForget(Key key) {
+        mayBeForgotten.add(key);
+    }
+
+    public void answered(Request request, ClientResult answer, int message) {
+        request.ended = ++moment;
+        request.answer = message;
+        request.heard = answer.words();
+        if (answer.known() && !request.key.toString().startsWith(ClusterSpec.SIBLINGS)) {
+            tell(all, request, answer);
+            if (answer.strict() && synced) {
+                tell(strict, request, answer);
+            }
+        }
+    }
+
+    private void tell(LinearizabilityChecker copy, Request request, ClientResult answer) {
+        if (answer.version() != null) {
+            copy.ended(request.key, request, answer.version(), request);
+        } else if (!mayBeForgotten.contains(request.key)) {
+            copy.readNothing(request.key, request);
+        }
+    }
+
+    public ClientView told() {
+        Map<LinearizabilityChecker.Timed, LinearizabilityChecker.Contradiction> found = new LinkedHashMap<>();
+        all.contradictions().forEach(one -> found.put(one.answered(), one));
+        strict.contradictions().forEach(one -> found.put(one.answered(), one));
+        return new ClientView(
+                requests.stream().map(one -> new ClientView.Request(one.question, one.answer)).toList(),
+                found.values().stream().map(this::describe).toList());
+    }
+
+    private ClientView.Contradiction describe(LinearizabilityChecker.Contradiction found) {
+        Request before = (Request) found.before();
+        Request answered = (Request) found.answered();
+        boolean broken = strict.contradictions().contains(found);
+        String what =
+                nodes.get(answered.node)
+                        + " answered “"
+                        + answered.value()
+                        + "”, although "
+                        + before.key
+                        + " was already “"
+                        + before.value()
+                        + "”. ";
+        return new ClientView.Contradiction(before.place, answered.place, broken, what + why(broken));
+    }
+
+    private String why(boolean broken) {
+        if (broken) {
+            return "Both requests were strict, so this breaks promise P5: strict requests behave as"
+                    + " if there were one copy.";
+        }
+        int together = quorums.r() + quorums.w();
+        return together <= quorums.n()
+                ? "This is allowed: R + W = "
+                        + together
+                        + " is not more than N = "
+                        + quorums.n()
+                        + ", so a read can miss the last write."
+                : "This is allowed: a key behaves as if there were one copy only if all its"
+                        + " requests are strict.";
+    }
+}

@@ -1,0 +1,118 @@
+package dev.minidynamo.teaching.recording;
+
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+
+import java.util.List;
+
+/**
+ * The description of a message.
+ *
+ * @param kind ask, write, yes or no; determines the colour of the message
+ * @param text the content of the message, worded to follow "n1 to n2: "
+ */
+public record MessageLabel(String kind, String label, String text) {
+
+    public static final String ASK = "ask";
+    public static final String WRITE = "write";
+    public static final String YES = "yes";
+    public static final String NO = "no";
+
+    /** Stands for the answer to a client's request if there is none. */
+    public static final MessageLabel SILENCE = new MessageLabel(NO, "silence", "there is no answer");
+
+    private static final List<String> LEVELS =
+            List.of("the root", "the groups", "the partitions", "the leaves");
+
+    public Recording.Message message(int from, int to, int sent, int arrived) {
+        return new Recording.Message(from, to, sent, arrived, kind, label, text);
+    }
+
+    public static MessageLabel of(Request request) {
+        return switch (request) {
+            case Request.Write write -> ofWrite(write);
+            case Request.Update update ->
+                    new MessageLabel(WRITE, "change", "change " + update.key() + " and assign a version");
+            case Request.Read read -> new MessageLabel(ASK, "?", "what is " + read.key() + "?");
+            case Request.Ping _ -> new MessageLabel(ASK, "♥", "are you there?");
+            case Request.TreeHashes hashes ->
+                    new MessageLabel(ASK, "#?", "the hashes of " + LEVELS.get(hashes.level()) + "?");
+            case Request.LeafList _ -> new MessageLabel(ASK, "keys?", "which keys are in this leaf?");
+            case Request.Fetch fetch ->
+                    new MessageLabel(ASK, "fetch", "send " + count(fetch.tokens().size(), "key"));
+            case Request.ConfirmTombstones _ ->
+                    new MessageLabel(ASK, "forget?", "do you have these tombstones too?");
+            case Request.ReapTombstones _ -> new MessageLabel(WRITE, "forget", "remove these tombstones");
+            case Request.ShareRing _ -> new MessageLabel(ASK, "ring", "this is my ring");
+            case Request.PrepareChange _ -> new MessageLabel(ASK, "ring?", "what is in your nodes.json?");
+            case Request.ChangeRing _ -> new MessageLabel(ASK, "ring?", "change the ring");
+            case Request.Scan _, Request.Inspect _ ->
+                    new MessageLabel(ASK, "list", "which keys do you have?");
+        };
+    }
+
+    private static MessageLabel ofWrite(Request.Write write) {
+        String what = assignment(write.key(), write.cell());
+        String text =
+                write.hintFor() != null
+                        ? "keep " + what + " as a hint for " + write.hintFor()
+                        : switch (write.cause()) {
+                            case CLIENT -> "store " + what;
+                            case HINT -> "you missed this: " + what;
+                            case READ_REPAIR -> "yours is old: " + what;
+                            case ANTI_ENTROPY -> "copy " + what;
+                        };
+        return new MessageLabel(WRITE, VersionTable.label(write.cell()), text);
+    }
+
+    public static MessageLabel of(Reply reply) {
+        return switch (reply) {
+            case Reply.Written _ -> new MessageLabel(YES, "✓", "it is on my disk");
+            case Reply.Superseded _ -> new MessageLabel(YES, "✓", "I already have a newer version");
+            case Reply.Found found -> {
+                String label = VersionTable.label(found.cell());
+                yield new MessageLabel(YES, label, "I have " + VersionTable.text(found.cell()));
+            }
+            case Reply.Same _ -> new MessageLabel(YES, "same", "I have the same version");
+            case Reply.Missing _ -> new MessageLabel(YES, "–", "I have nothing");
+            case Reply.Refused refused -> new MessageLabel(NO, "✕", "no: " + refused.detail());
+            case Reply.Failed failed -> new MessageLabel(NO, "✕", failed.detail());
+            case Reply.Pong _ -> new MessageLabel(YES, "♥", "I am here");
+            case Reply.Hashes hashes ->
+                    new MessageLabel(YES, "#", count(hashes.hashes().size(), "hash", "hashes"));
+            case Reply.LeafEntries leaf ->
+                    new MessageLabel(YES, "keys", count(leaf.entries().size(), "key"));
+            case Reply.Cells cells -> ofCells(cells.cells());
+            case Reply.Confirmed _ -> new MessageLabel(YES, "✓", "here is an answer for each");
+            case Reply.Done _ -> new MessageLabel(YES, "✓", "done");
+            case Reply.SharedRing _ -> new MessageLabel(YES, "ring", "this is my ring");
+            case Reply.Prepared _ -> new MessageLabel(YES, "ring", "this is in my nodes.json");
+            case Reply.Page _, Reply.Inspected _ -> new MessageLabel(YES, "list", "these are my keys");
+        };
+    }
+
+    private static MessageLabel ofCells(List<Reply.KeyCell> cells) {
+        if (cells.size() == 1) {
+            Reply.KeyCell only = cells.getFirst();
+            return new MessageLabel(
+                    WRITE, VersionTable.label(only.cell()), assignment(only.key(), only.cell()));
+        }
+        String keys = count(cells.size(), "key");
+        return new MessageLabel(WRITE, keys, keys);
+    }
+
+    /** Returns what a write stores, such as "lunch = pizza". */
+    public static String assignment(Key key, Cell cell) {
+        return cell.hasValue() ? key + " = " + VersionTable.text(cell) : "the delete of " + key;
+    }
+
+    private static String count(int number, String one) {
+        return count(number, one, one + "s");
+    }
+
+    private static String count(int number, String one, String many) {
+        return number + " " + (number == 1 ? one : many);
+    }
+}

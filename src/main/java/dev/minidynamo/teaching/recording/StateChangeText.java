@@ -1,0 +1,77 @@
+package dev.minidynamo.teaching.recording;
+
+import dev.minidynamo.teaching.recording.RecordedNodeState.PeerView;
+import dev.minidynamo.teaching.recording.RecordedNodeState.Hint;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Describes in sentences how the state of a node has changed. */
+public record StateChangeText(List<String> nodes, List<String> keys, VersionTable versions) {
+
+    public List<String> between(int node, RecordedNodeState before, RecordedNodeState now) {
+        List<String> told = new ArrayList<>();
+        String name = nodes.get(node);
+        if (!before.condition().equals(now.condition())) {
+            told.add(name + " is " + now.condition());
+        }
+        if (before.clockMillis() != now.clockMillis()) {
+            told.add("the clock of " + name + " is " + ahead(now.clockMillis()));
+        }
+        if (now.condition().equals("down") || now.condition().equals("absent")) {
+            return told;
+        }
+        for (int key = 0; key < keys.size(); key++) {
+            int held = now.copies().get(key);
+            if (before.copies().isEmpty() ? held >= 0 : held != before.copies().get(key)) {
+                told.add(name + " " + holds(keys.get(key), held));
+            }
+        }
+        for (Hint hint : now.hints()) {
+            if (!before.hints().contains(hint)) {
+                told.add(name + " keeps a hint for " + nodes.get(hint.target()));
+            }
+        }
+        for (Hint hint : before.hints()) {
+            if (now.hints().stream()
+                    .noneMatch(h -> h.target() == hint.target() && h.key() == hint.key())) {
+                told.add(name + " no longer has a hint for " + nodes.get(hint.target()));
+            }
+        }
+        addBeliefs(name, before.beliefs(), now.beliefs(), told);
+        return told;
+    }
+
+    private String holds(String key, int version) {
+        if (version < 0) {
+            return "holds nothing for " + key;
+        }
+        String value = versions.labelOf(version);
+        return value.equals("deleted")
+                ? "holds a tombstone for " + key + ", on its disk"
+                : "holds " + key + " = " + value + ", on its disk";
+    }
+
+    private void addBeliefs(String name, List<PeerView> before, List<PeerView> now, List<String> told) {
+        for (int peer = 0; peer < Math.min(before.size(), now.size()); peer++) {
+            String word = now.get(peer).word();
+            if (!word.isEmpty() && !word.equals(before.get(peer).word())) {
+                told.add(name + " thinks that " + nodes.get(peer) + " is " + word);
+            }
+        }
+    }
+
+    private static String ahead(long millis) {
+        if (millis == 0) {
+            return "right again";
+        }
+        long size = Math.abs(millis);
+        String much =
+                size >= 3_600_000
+                        ? Math.round(size / 3_600_000.0) + " h"
+                        : size >= 60_000
+                                ? Math.round(size / 60_000.0) + " min"
+                                : size / 1_000.0 + " s";
+        return much + (millis > 0 ? " ahead" : " behind");
+    }
+}

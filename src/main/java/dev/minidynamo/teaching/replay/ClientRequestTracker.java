@@ -1,0 +1,133 @@
+package dev.minidynamo.teaching.replay;
+
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.teaching.replay.capture.Note;
+import dev.minidynamo.teaching.replay.merge.MergedHistory;
+import dev.minidynamo.teaching.recording.ClientResult;
+import dev.minidynamo.teaching.recording.ClientHistory;
+import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.recording.ClientView;
+import dev.minidynamo.teaching.recording.VersionTable;
+import dev.minidynamo.teaching.recording.MessageLabel;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The requests of clients in a replay, their answers, and which answers contradict each other. */
+final class ClientRequestTracker {
+
+    /** The assumed time that an answer takes to the client. */
+    static final long FLIGHT_MICROS = 200;
+
+    /**
+     * A node sees a request as shorter than its client does. So two requests count as one after the
+     * other only if there is so much time between them.
+     */
+    private static final long MARGIN_MICROS = 10_000;
+
+    private final Ring ring;
+    private final RecordingBuilder reel;
+    private final ClientHistory book;
+    private final Map<List<Long>, Request> open = new HashMap<>();
+    private final List<Request> requests = new ArrayList<>();
+
+    private static final class Request {
+        private final int node;
+        private final Note.Asked asked;
+        private final MessageLabel words;
+        private final int question;
+        private final long began;
+        private long ended;
+        private int flight = Recording.NEVER;
+        private @Nullable ClientResult answer;
+        private ClientHistory.@Nullable Request noted;
+
+        Request(int node, Note.Asked asked, MessageLabel words, int question, long began) {
+            this.node = node;
+            this.asked = asked;
+            this.words = words;
+            this.question = question;
+            this.began = began;
+        }
+    }
+
+    ClientRequestTracker(List<String> names, Membership members, RecordingBuilder reel) {
+        this.ring = new Ring(members);
+        this.reel = reel;
+        this.book = new ClientHistory(names, quorums(members), true);
+    }
+
+    static Recording.Quorums quorums(Membership members) {
+        ClusterConfig config = members.config();
+        return new Recording.Quorums(config.n(), config.r(), config.w(), config.vnodes());
+    }
+
+    private static MessageLabel words(Note.Asked asked) {
+        return switch (asked.wish()) {
+            case READ -> new MessageLabel(MessageLabel.ASK, "?", "what is " + asked.key() + "?");
+            case DELETE -> new MessageLabel(MessageLabel.WRITE, "delete", "delete " + asked.key());
+            case WRITE ->
+                    new MessageLabel(
+                            MessageLabel.WRITE,
+                            VersionTable.label(asked.value()),
+                            asked.key() + " = " + VersionTable.text(asked.value()));
+        };
+    }
+
+    void asks(MergedHistory.TimedNote dated, int node, Note.Asked asked) {
+        if (reel.showsMessages()) {
+            MessageLabel words = words(asked);
+            int question = reel.fly(Recording.CLIENT, node, words);
+            Request request = new Request(node, asked, words, question, dated.micros());
+            open.put(List.of((long) dated.process(), asked.call()), request);
+            requests.add(request);
+        }
+    }
+
+    /** Returns the number of the message with the answer. */
+    int hears(MergedHistory.TimedNote dated, Note.Told told) {
+        Request request = open.get(List.of((long) dated.process(), told.call()));
+        if (request == null) {
+            return RecordingBuilder.UNSEEN;
+        }
+        request.ended = dated.micros();
+        request.answer = told.answer();
+        request.flight = reel.fly(request.node, Recording.CLIENT, told.answer().words());
+        return request.flight;
+    }
+
+    private record TimedChange(long micros, Runnable change) {}
+
+    ClientView told() {
+        List<TimedChange> turns = new ArrayList<>();
+        for (Request one : requests) {
+            turns.add(new TimedChange(one.began - MARGIN_MICROS, () -> ask(one)));
+            if (one.answer != null) {
+                turns.add(new TimedChange(one.ended + MARGIN_MICROS, () -> answer(one)));
+            }
+        }
+        turns.sort(Comparator.comparingLong(TimedChange::micros));
+        turns.forEach(turn -> turn.change().run());
+        return book.told();
+    }
+
+    private void ask(Request one) {
+        one.noted = book.asked(one.node, one.asked.key(), one.words, one.question);
+    }
+
+    private void answer(Request one) {
+        ClientResult answer = one.answer;
+        if (answer != null && one.noted != null) {
+            boolean known = answer.known() && !ring.keepsSiblings(one.asked.key());
+            ClientResult judged = new ClientResult(answer.words(), known, answer.version(), answer.strict());
+            book.answered(one.noted, judged, one.flight);
+        }
+    }
+}

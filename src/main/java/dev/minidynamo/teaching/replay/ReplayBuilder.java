@@ -1,0 +1,286 @@
+package dev.minidynamo.teaching.replay;
+
+import static dev.minidynamo.teaching.replay.merge.MessageExchange.NEVER;
+
+import dev.minidynamo.store.ring.PreferenceList;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.teaching.replay.capture.Note;
+import dev.minidynamo.teaching.replay.merge.MessageExchange;
+import dev.minidynamo.teaching.replay.merge.MergedHistory;
+import dev.minidynamo.teaching.replay.merge.CollectedNotes;
+import dev.minidynamo.teaching.recording.StateChangeText;
+import dev.minidynamo.teaching.recording.RunVerdict;
+import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.recording.VersionTable;
+import dev.minidynamo.teaching.recording.MessageLabel;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Makes a replay from the past of a cluster. */
+public final class ReplayBuilder {
+
+    /** The maximum number of moments. If there are more, the replay begins later. */
+    private static final int MOST_CUES = 6_000;
+
+    /** The key of a replay in which no client has used a key. */
+    private static final Key NO_KEY = Key.utf8("-");
+
+    private final MergedHistory history;
+    private final List<CollectedNotes.Event> lives;
+    private final List<RingHistory.TimedRing> rings;
+    private final List<NodeId> nodes;
+    private final List<String> names;
+    private final List<Key> keys;
+    private final VersionTable versions = new VersionTable();
+    private final ReplayState stage;
+    private final RecordingBuilder reel;
+    private final ClientRequestTracker clients;
+    private final ValueTimeline copies;
+    private final List<TimedChange> cues = new ArrayList<>();
+
+    /** Something that changes the picture at a moment. */
+    private record TimedChange(long micros, Runnable change) {}
+
+    /**
+     * What a replay shows.
+     *
+     * @param key the key, or null for those that {@link ShownKeys} chooses
+     * @param requestMicros the last request by this time has its own step, even if its key is busy
+     */
+    public record Choice(@Nullable Key key, long fromMicros, long toMicros, long requestMicros) {}
+
+    private ReplayBuilder(MergedHistory history, List<Key> keys, Membership usual) {
+        this.history = history;
+        this.keys = keys;
+        this.lives = ProcessEventAligner.corrected(history);
+        List<RingHistory.TimedRing> known = RingHistory.of(history);
+        this.rings = known.isEmpty() ? List.of(new RingHistory.TimedRing(0, usual)) : known;
+        this.nodes = nodes(rings, history);
+        this.copies = new ValueTimeline(history);
+        copies.cells().forEach(one -> versions.learn(one.key(), one.cell()));
+        this.stage = new ReplayState(nodes, keys, versions);
+        this.names = nodes.stream().map(NodeId::value).toList();
+        List<String> keyNames = keys.stream().map(Key::toString).toList();
+        this.reel = new RecordingBuilder(names, keys, new StateChangeText(names, keyNames, versions));
+        this.clients = new ClientRequestTracker(names, rings.getLast().members(), reel);
+    }
+
+    private static List<NodeId> nodes(List<RingHistory.TimedRing> rings, MergedHistory history) {
+        Set<NodeId> nodes = new LinkedHashSet<>();
+        rings.forEach(ring -> nodes.addAll(ring.members().config().ids()));
+        history.runs().forEach(run -> nodes.add(run.node()));
+        history.events().forEach(event -> nodes.add(event.node()));
+        history.exchanges().forEach(one -> nodes.addAll(List.of(one.from(), one.to())));
+        return nodes.stream().sorted().toList();
+    }
+
+    /**
+     * Makes a replay.
+     *
+     * @param usual the ring, in case that no node has noted one
+     */
+    public static Replay of(CollectedNotes past, Choice choice, Membership usual) {
+        MergedHistory all = MergedHistory.of(past, _ -> true);
+        ShownKeys shown = ShownKeys.of(all, choice);
+        Set<Key> keys = new HashSet<>(shown.keys());
+        ReplayBuilder replay = new ReplayBuilder(MergedHistory.of(past, keys::contains), shown.keys(), usual);
+        return replay.make(shown.fromMicros(), choice);
+    }
+
+    // ---- what changes the picture
+
+    private void at(long micros, Runnable change) {
+        if (micros != NEVER) {
+            cues.add(new TimedChange(micros, change));
+        }
+    }
+
+    private void plan() {
+        for (int i = 0; i < rings.size(); i++) {
+            int ring = i;
+            at(
+                    i == 0 ? Long.MIN_VALUE : rings.get(i).micros(),
+                    () -> {
+                        stage.uses(rings.get(ring).members());
+                        reel.use(ring);
+                    });
+        }
+        lives.forEach(event -> at(event.micros(), () -> stage.changes(event)));
+        history.runs().forEach(run -> at(run.firstMicros(), () -> stage.beginsProcess(run.node())));
+        NetworkChangeFinder.of(history.notes(), lives)
+                .forEach(one -> at(one.micros(), () -> stage.cuts(one)));
+        keys.forEach(this::planUnknownCopies);
+        copies.changes().forEach(change -> at(change.micros(), () -> stage.holds(change)));
+        history.exchanges().forEach(this::plan);
+        planNotes();
+    }
+
+    /** An owner without notes about a key may have a copy, if the key is older than the history. */
+    private void planUnknownCopies(Key key) {
+        if (nodes.stream().anyMatch(node -> copies.at(node, key, ValueTimeline.ALWAYS) != null)) {
+            new Ring(rings.getFirst().members())
+                    .preferenceList(key)
+                    .primaries()
+                    .forEach(owner -> at(ValueTimeline.ALWAYS, () -> stage.holdsUnknown(owner, key)));
+        }
+    }
+
+    private void planNotes() {
+        Set<List<Object>> seen = new HashSet<>();
+        for (MergedHistory.TimedNote dated : history.notes()) {
+            switch (dated.note()) {
+                case Note.Holds holds -> {
+                    if (seen.add(List.of(dated.node(), holds.key()))) {
+                        // What a node has at the first look, it has had for longer.
+                        List<Note.Hint> earlier = copies.earlierHints(holds);
+                        at(ValueTimeline.ALWAYS, () -> stage.keeps(dated.node(), holds.key(), earlier));
+                    }
+                    at(dated.micros(), () -> stage.keeps(dated.node(), holds.key(), holds.hints()));
+                }
+                case Note.Copied(var key, var to, var cell) -> {
+                    int from = nodes.indexOf(dated.node());
+                    MessageLabel words = MessageLabel.of(new Reply.Cells(List.of(new Reply.KeyCell(key, cell))));
+                    fly(from, nodes.indexOf(to), words, dated.micros(), dated.micros() + 1);
+                }
+                case Note.Asked asked ->
+                        at(
+                                dated.micros(),
+                                () -> clients.asks(dated, nodes.indexOf(dated.node()), asked));
+                case Note.Told told -> {
+                    int[] flight = {RecordingBuilder.UNSEEN};
+                    at(dated.micros(), () -> flight[0] = clients.hears(dated, told));
+                    at(dated.micros() + ClientRequestTracker.FLIGHT_MICROS, () -> reel.land(flight[0]));
+                }
+                case Note.Believes belief ->
+                        at(dated.micros(), () -> stage.believes(dated.node(), belief));
+                default -> {}
+            }
+        }
+    }
+
+    private void plan(MessageExchange one) {
+        int from = nodes.indexOf(one.from());
+        int to = nodes.indexOf(one.to());
+        fly(from, to, MessageLabel.of(one.request()), one.sent(), one.received());
+        Reply reply = one.reply();
+        if (reply instanceof Reply.Failed failed) {
+            String why = one.from() + " gets no answer from " + one.to() + ": " + failed.detail();
+            at(one.heard(), () -> reel.tell(why));
+        } else if (reply != null) {
+            fly(to, from, MessageLabel.of(reply), one.replied(), one.heard());
+        }
+        if (one.isStored()
+                && one.request() instanceof Request.Write(var key, Cell cell, var cause, _)
+                && cause == Request.Cause.HINT) {
+            at(one.heard(), () -> stage.dropsHint(one.from(), key, one.to(), cell));
+        }
+    }
+
+    private void fly(int from, int to, MessageLabel words, long sent, long arrived) {
+        int[] flight = {RecordingBuilder.UNSEEN};
+        at(sent, () -> flight[0] = reel.fly(from, to, words));
+        at(arrived, () -> reel.land(flight[0]));
+    }
+
+    // ---- the recording
+
+    private Replay make(long fromMicros, Choice choice) {
+        long toMicros = choice.toMicros();
+        List<ReplayChapter> story = EventExtractor.of(history, lives, copies);
+        plan();
+        cues.sort(Comparator.comparingLong(TimedChange::micros));
+        long earliest = cues.get(Math.max(0, cues.size() - MOST_CUES)).micros();
+        ReplayExcerpt excerpt =
+                ReplayExcerpt.of(story, Math.max(fromMicros, earliest), toMicros, choice.requestMicros());
+        cues.addFirst(new TimedChange(excerpt.fromMicros(), reel::showMessages));
+        LatestFault fault = LatestFault.of(story, toMicros);
+        excerpt.all()
+                .forEach(one -> {
+                    boolean opens = fault != null && one.micros() == fault.micros();
+                    at(one.micros(), () -> reel.begin(one, opens));
+                });
+        cues.sort(Comparator.comparingLong(TimedChange::micros));
+        play(excerpt, toMicros);
+        long begin = excerpt.beginMicros();
+        return new Replay(Replay.FORMAT, begin / 1_000, List.copyOf(reel.scenes), recording());
+    }
+
+    private void play(ReplayExcerpt excerpt, long to) {
+        boolean empty = excerpt.chapters().isEmpty();
+        long begin = excerpt.beginMicros();
+        int next = 0;
+        while (next < cues.size() && cues.get(next).micros() < begin) {
+            cues.get(next++).change().run();
+        }
+        reel.next(0, stage.look());
+        reel.step(
+                empty
+                        ? "The nodes have noted nothing about this in the last minutes."
+                        : BoundaryText.opening(names, stage.look()),
+                0,
+                null,
+                false);
+        while (next < cues.size() && cues.get(next).micros() <= to) {
+            long micros = cues.get(next).micros();
+            while (next < cues.size() && cues.get(next).micros() == micros) {
+                cues.get(next++).change().run();
+            }
+            if (excerpt.shows(micros)) {
+                reel.next(micros - begin, stage.look());
+            }
+        }
+        reel.end(reel.events.size() - 1, empty ? "" : BoundaryText.rest(names, stage.look()));
+    }
+
+    private Recording recording() {
+        Recording.Quorums quorums = ClientRequestTracker.quorums(rings.getLast().members());
+        List<Key> places = keys.isEmpty() ? List.of(NO_KEY) : keys;
+        return new Recording(
+                names,
+                quorums,
+                rings.stream().map(ring -> picture(new Ring(ring.members()), places)).toList(),
+                places.stream()
+                        .map(key ->
+                                new Recording.Place(key.toString(), Recording.angle(key.token())))
+                        .toList(),
+                versions.list(),
+                List.copyOf(reel.states.keySet()),
+                List.copyOf(reel.events),
+                List.copyOf(reel.messages),
+                List.of(),
+                List.copyOf(reel.steps),
+                clients.told(),
+                RunVerdict.NONE);
+    }
+
+    private Recording.Ring picture(Ring ring, List<Key> places) {
+        return new Recording.Ring(
+                ring.vnodes().stream()
+                        .map(vnode ->
+                                new Recording.Arc(
+                                        Recording.angle(vnode.token()),
+                                        nodes.indexOf(vnode.node())))
+                        .toList(),
+                places.stream().map(key -> order(ring.preferenceList(key))).toList());
+    }
+
+    private List<Integer> order(PreferenceList list) {
+        return Stream.concat(list.primaries().stream(), list.fallbacks().stream())
+                .map(nodes::indexOf)
+                .toList();
+    }
+}

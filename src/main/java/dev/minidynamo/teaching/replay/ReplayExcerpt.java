@@ -1,0 +1,61 @@
+package dev.minidynamo.teaching.replay;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The part of a story that a replay shows.
+ *
+ * @param background the beginnings of earlier faults that are still in force at {@code fromMicros}
+ * @param chapters what happened from then on
+ */
+record ReplayExcerpt(List<ReplayChapter> background, List<ReplayChapter> chapters, long fromMicros) {
+
+    private static final long LEAD_IN_MICROS = 300_000;
+
+    /** The time in which the other nodes notice a fault. */
+    private static final long NOTICED_MICROS = 4_000_000;
+
+    /** The maximum number of chapters. If there are more, the replay begins later. */
+    private static final int MOST_CHAPTERS = 200;
+
+    /**
+     * Returns the folded chapters of a time.
+     *
+     * @param requestMicros the last request by this time is not folded
+     */
+    static ReplayExcerpt of(List<ReplayChapter> story, long fromMicros, long toMicros, long requestMicros) {
+        boolean calm = EarlierFaults.of(story, fromMicros).isEmpty();
+        List<ReplayChapter> within =
+                RepetitionCollapser.fold(
+                        story.stream()
+                                .filter(one ->
+                                        one.micros() >= fromMicros && one.micros() <= toMicros)
+                                .dropWhile(one -> calm && EarlierFaults.isOpening(one))
+                                .toList(),
+                        requestMicros);
+        int omitted = Math.max(0, within.size() - MOST_CHAPTERS);
+        List<ReplayChapter> shown = within.subList(omitted, within.size());
+        long limit = omitted == 0 ? fromMicros : shown.getFirst().micros();
+        List<ReplayChapter> background = shown.isEmpty() ? List.of() : EarlierFaults.of(story, limit);
+        long first = shown.isEmpty() ? toMicros : shown.getFirst().micros();
+        return new ReplayExcerpt(background, shown, Math.max(first - LEAD_IN_MICROS, limit));
+    }
+
+    Stream<ReplayChapter> all() {
+        return Stream.concat(background.stream(), chapters.stream());
+    }
+
+    /** Returns the time of the first picture. */
+    long beginMicros() {
+        return background.isEmpty() ? fromMicros : background.getFirst().micros() - LEAD_IN_MICROS;
+    }
+
+    /** Whether changes at a time are shown. Between two old faults, only their effects are. */
+    boolean shows(long micros) {
+        return micros >= fromMicros
+                || background.stream()
+                        .anyMatch(one ->
+                                micros >= one.micros() && micros < one.micros() + NOTICED_MICROS);
+    }
+}

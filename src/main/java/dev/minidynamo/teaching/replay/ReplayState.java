@@ -1,0 +1,170 @@
+package dev.minidynamo.teaching.replay;
+
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.teaching.replay.capture.Note;
+import dev.minidynamo.teaching.replay.merge.CollectedNotes;
+import dev.minidynamo.teaching.recording.RecordedNodeState;
+import dev.minidynamo.teaching.recording.RecordedNodeState.PeerView;
+import dev.minidynamo.teaching.recording.RecordedNodeState.Hint;
+import dev.minidynamo.teaching.recording.VersionTable;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** The visible state of all nodes at the present moment of a replay. */
+final class ReplayState {
+
+    private static final Map<String, Double> SUSPICIONS = Map.of("suspect", 1.0, "down", 4.0);
+
+    private final List<NodeId> nodes;
+    private final List<Key> keys;
+    private final VersionTable versions;
+    private final List<ReplayedNode> actors = new ArrayList<>();
+
+    private final class ReplayedNode {
+
+        private boolean member;
+        private CollectedNotes.@Nullable State process;
+        private final Integer[] copies = new Integer[keys.size()];
+        private final Map<Integer, List<Note.Hint>> hints = new TreeMap<>();
+        private List<Integer> cutOff = List.of();
+        private final PeerView[] beliefs = new PeerView[nodes.size()];
+
+        ReplayedNode() {
+            Arrays.fill(copies, RecordedNodeState.NOTHING);
+            Arrays.fill(beliefs, new PeerView("", 0));
+        }
+
+        private String condition() {
+            return switch (process) {
+                case null -> member ? "up" : "absent";
+                case STARTING -> "starting";
+                case UP -> "up";
+                case PAUSED -> "paused";
+                case KILLED, CRASHED, STOPPED, SILENT -> member ? "down" : "absent";
+            };
+        }
+
+        private List<Hint> hints() {
+            List<Hint> all = new ArrayList<>();
+            hints.forEach((key, kept) -> kept.forEach(hint -> all.add(hint(key, hint))));
+            return all;
+        }
+
+        private RecordedNodeState state() {
+            String condition = condition();
+            if (condition.equals("absent")) {
+                return RecordedNodeState.ABSENT;
+            }
+            RecordedNodeState state =
+                    new RecordedNodeState(
+                            condition, List.of(copies), hints(), "", 0, cutOff, List.of(beliefs));
+            boolean running = condition.equals("up") || condition.equals("paused");
+            return running ? state : state.without(condition);
+        }
+    }
+
+    ReplayState(List<NodeId> nodes, List<Key> keys, VersionTable versions) {
+        this.nodes = nodes;
+        this.keys = keys;
+        this.versions = versions;
+        nodes.forEach(_ -> actors.add(new ReplayedNode()));
+    }
+
+    List<RecordedNodeState> look() {
+        return actors.stream().map(ReplayedNode::state).toList();
+    }
+
+    private ReplayedNode actor(NodeId node) {
+        return actors.get(nodes.indexOf(node));
+    }
+
+    void changes(CollectedNotes.Event event) {
+        actor(event.node()).process = event.state();
+    }
+
+    /** Forgets what the earlier process of a node thought of the others. */
+    void beginsProcess(NodeId node) {
+        Arrays.fill(actor(node).beliefs, new PeerView("", 0));
+    }
+
+    void uses(Membership members) {
+        for (NodeId node : nodes) {
+            actor(node).member = members.contains(node);
+        }
+    }
+
+    void believes(NodeId node, Note.Believes belief) {
+        if (nodes.contains(belief.peer())) {
+            double suspicion = SUSPICIONS.getOrDefault(belief.word(), 0.0);
+            actor(node).beliefs[nodes.indexOf(belief.peer())] =
+                    new PeerView(belief.word(), suspicion);
+        }
+    }
+
+    void cuts(NetworkChangeFinder.Report report) {
+        actor(report.node()).cutOff =
+                report.faults().stream()
+                        .filter(fault -> fault.cut() && nodes.contains(fault.peer()))
+                        .map(fault -> nodes.indexOf(fault.peer()))
+                        .toList();
+    }
+
+    void holds(ValueTimeline.Change change) {
+        Cell copy = change.copy();
+        actor(change.node()).copies[keys.indexOf(change.key())] =
+                copy == null ? RecordedNodeState.NOTHING : numberOf(copy);
+    }
+
+    /** Shows "?" for a copy that no note describes. */
+    void holdsUnknown(NodeId node, Key key) {
+        actor(node).copies[keys.indexOf(key)] = versions.numberOf(Siblings.NOTHING);
+    }
+
+    void keeps(NodeId node, Key key, List<Note.Hint> hints) {
+        actor(node)
+                .hints
+                .put(
+                        keys.indexOf(key),
+                        hints.stream().filter(hint -> nodes.contains(hint.target())).toList());
+    }
+
+    /** Removes a delivered hint, unless the keeper's own notes say so already. */
+    void dropsHint(NodeId keeper, Key key, NodeId target, Cell delivered) {
+        Predicate<Note.Hint> isDelivered =
+                hint ->
+                        hint.target().equals(target)
+                                && hint.version().equals(delivered.version())
+                                && (hint.siblings() == null
+                                        || ValueTimeline.includes(delivered, hint.siblings()));
+        actor(keeper)
+                .hints
+                .computeIfPresent(
+                        keys.indexOf(key),
+                        (_, hints) -> hints.stream().filter(isDelivered.negate()).toList());
+    }
+
+    private Hint hint(int key, Note.Hint hint) {
+        int version =
+                hint.siblings() == null
+                        ? versions.numberOf(hint.version())
+                        : numberOf(hint.siblings());
+        return new Hint(key, nodes.indexOf(hint.target()), version);
+    }
+
+    private int numberOf(Cell cell) {
+        return cell instanceof Siblings siblings
+                ? versions.numberOf(siblings)
+                : versions.numberOf(cell.version());
+    }
+}

@@ -1,0 +1,151 @@
+package dev.minidynamo.teaching.replay.capture;
+
+import dev.minidynamo.store.hints.HintManager;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.version.CellMerge;
+import dev.minidynamo.store.storage.CellLog;
+import dev.minidynamo.store.storage.EntryPage;
+import dev.minidynamo.store.storage.IndexEntry;
+import dev.minidynamo.store.storage.WalStore;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * Notes what the node stores for the keys that it was last asked about. It looks at a key before
+ * and after each request, and at intervals. A look needs only the index, unless the key has changed
+ * in a way that the last write does not explain.
+ */
+final class CopyNoteTaker {
+
+    private static final int MOST_KEYS = 64;
+
+    /** Stands for the value of a damaged record. */
+    private static final byte[] UNREADABLE = "(damaged)".getBytes(StandardCharsets.UTF_8);
+
+    private final NoteBuffer notebook;
+    private final WalStore store;
+    private final HintManager hints;
+    private final Map<Key, LastSeen> keys =
+            new LinkedHashMap<>(MOST_KEYS, 0.75f, true) {
+                @Override
+                protected boolean removeEldestEntry(Map.Entry<Key, LastSeen> eldest) {
+                    return size() > MOST_KEYS;
+                }
+            };
+
+    /** The entry of a key in the index of a log, and its cell with shortened values. */
+    private record Stored(IndexEntry meta, Cell cell) {}
+
+    /** The result of the last look at a key. */
+    private static final class LastSeen {
+        private @Nullable Stored copy;
+        private final Map<NodeId, Stored> hints = new TreeMap<>();
+        private Note.@Nullable Holds noted;
+    }
+
+    CopyNoteTaker(NoteBuffer notebook, WalStore store, HintManager hints) {
+        this.notebook = notebook;
+        this.store = store;
+        this.hints = hints;
+    }
+
+    /** Begins with the keys of the hints that an earlier process has left. */
+    void lookAtHints() {
+        for (CellLog log : hints.logs().values()) {
+            int leaf = 0;
+            while (leaf != EntryPage.END && keys.size() < MOST_KEYS) {
+                EntryPage page = log.page(Long.MAX_VALUE, leaf, MOST_KEYS - keys.size());
+                page.entries().forEach(hint -> look(hint.key(), null));
+                leaf = page.nextLeaf();
+            }
+        }
+    }
+
+    /** Whether the node was asked about this key lately. */
+    boolean isKnown(Key key) {
+        return keys.containsKey(key);
+    }
+
+    /**
+     * Looks at a key now, and at intervals from now on.
+     *
+     * @param written the write that the node has just stored, or null
+     */
+    void look(Key key, Request.@Nullable Write written) {
+        look(key, keys.computeIfAbsent(key, _ -> new LastSeen()), written);
+    }
+
+    /** Finds the changes without a request, such as a deleted hint or a removed tombstone. */
+    void lookAgain() {
+        keys.forEach((key, seen) -> {
+            if (notebook.isNoted(key)) {
+                look(key, seen, null);
+            }
+        });
+    }
+
+    private void look(Key key, LastSeen seen, Request.@Nullable Write written) {
+        seen.copy = stored(store.cells(), key, seen.copy, cellFor(null, written));
+        Map<NodeId, CellLog> logs = hints.logs();
+        seen.hints.keySet().retainAll(logs.keySet());
+        logs.forEach((target, log) ->
+                seen.hints.compute(
+                        target, (_, last) -> stored(log, key, last, cellFor(target, written))));
+        List<Note.Hint> kept = new ArrayList<>();
+        seen.hints.forEach((target, hint) -> {
+            Siblings siblings = hint.cell instanceof Siblings all ? all : null;
+            kept.add(new Note.Hint(target, hint.meta.version(), siblings));
+        });
+        Note.Holds now = new Note.Holds(key, seen.copy == null ? null : seen.copy.cell, kept);
+        if (!now.equals(seen.noted)) {
+            seen.noted = now;
+            notebook.add(now);
+        }
+    }
+
+    /** Returns the cell of a write if it went to the hints for a target or, for null, the store. */
+    private static @Nullable Cell cellFor(@Nullable NodeId target, Request.@Nullable Write write) {
+        return write != null && Objects.equals(write.hintFor(), target) ? write.cell() : null;
+    }
+
+    /** Returns what a log has for a key, or null if it has nothing. */
+    private static @Nullable Stored stored(
+            CellLog log, Key key, @Nullable Stored last, @Nullable Cell written) {
+        IndexEntry meta = log.meta(key);
+        if (meta == null) {
+            return null;
+        }
+        if (written != null && isAllThatIsStored(written, meta, last)) {
+            return new Stored(meta, ValueTruncator.of(written));
+        }
+        // A write can change siblings and leave their version and size as they were.
+        if (last != null && last.meta.equals(meta) && (written == null || !meta.siblings())) {
+            return last;
+        }
+        Cell cell = log.read(key);
+        return new Stored(
+                meta,
+                cell == null
+                        ? new Cell.Live(meta.version(), UNREADABLE, "", Cell.NEVER)
+                        : ValueTruncator.of(cell));
+    }
+
+    /** Whether a write has replaced the last cell, and was not merged with other values. */
+    private static boolean isAllThatIsStored(Cell written, IndexEntry meta, @Nullable Stored last) {
+        return written.version().equals(meta.version())
+                && written.valueBytes() == meta.valueBytes()
+                && (last == null || CellMerge.includes(ValueTruncator.of(written), last.cell));
+    }
+}

@@ -1,0 +1,93 @@
+package dev.minidynamo.teaching.replay.capture;
+
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.RequestHandler;
+import dev.minidynamo.store.protocol.Transport;
+
+import java.util.function.Consumer;
+
+/** Passes the messages of a node on without a change, and notes those about single keys. */
+record MessageNoteTaker(NoteBuffer notebook) {
+
+    /** If anti-entropy fetches more copies at once, only those of recently used keys are noted. */
+    private static final int FEW_COPIES = 16;
+
+    /** Returns a transport that notes what the node sends to others, and their replies. */
+    Transport sending(Transport real) {
+        return (to, request, priority, timeoutMillis, onReply) -> {
+            Key key = ValueTruncator.keyOf(request);
+            if (key == null || !notebook.isNoted(key)) {
+                real.send(to, request, priority, timeoutMillis, onReply);
+                return;
+            }
+            long call = notebook.newCall();
+            notebook.add(new Note.Sent(call, key, to, ValueTruncator.of(request)));
+            real.send(
+                    to,
+                    request,
+                    priority,
+                    timeoutMillis,
+                    reply -> {
+                        notebook.add(new Note.Heard(call, key, ValueTruncator.of(reply)));
+                        onReply.accept(reply);
+                    });
+        };
+    }
+
+    /**
+     * Returns a handler that notes what others send to the node {@code self}, its replies, and what
+     * it stores then.
+     */
+    RequestHandler handling(NodeId self, RequestHandler real, CopyNoteTaker copies) {
+        return (from, request, onReply) -> {
+            Key key = ValueTruncator.keyOf(request);
+            if (request instanceof Request.Fetch) {
+                real.handle(from, request, noteCopies(from, copies, onReply));
+            } else if (key == null || !notebook.isNoted(key)) {
+                real.handle(from, request, onReply);
+            } else if (from.equals(self)) {
+                copies.look(key, null);
+                real.handle(from, request, looking(copies, key, request, onReply));
+            } else {
+                copies.look(key, null);
+                long call = notebook.newCall();
+                notebook.add(new Note.Received(call, key, from, ValueTruncator.of(request)));
+                Consumer<Reply> noted =
+                        reply -> {
+                            notebook.add(new Note.Replied(call, key, ValueTruncator.of(reply)));
+                            onReply.accept(reply);
+                        };
+                real.handle(from, request, looking(copies, key, request, noted));
+            }
+        };
+    }
+
+    private static Consumer<Reply> looking(
+            CopyNoteTaker copies, Key key, Request request, Consumer<Reply> onReply) {
+        return reply -> {
+            copies.look(
+                    key,
+                    reply instanceof Reply.Written && request instanceof Request.Write write
+                            ? write
+                            : null);
+            onReply.accept(reply);
+        };
+    }
+
+    private Consumer<Reply> noteCopies(NodeId peer, CopyNoteTaker copies, Consumer<Reply> onReply) {
+        return reply -> {
+            if (reply instanceof Reply.Cells cells) {
+                boolean few = cells.cells().size() <= FEW_COPIES;
+                for (Reply.KeyCell one : cells.cells()) {
+                    if ((few || copies.isKnown(one.key())) && notebook.isNoted(one.key())) {
+                        notebook.add(new Note.Copied(one.key(), peer, ValueTruncator.of(one.cell())));
+                    }
+                }
+            }
+            onReply.accept(reply);
+        };
+    }
+}

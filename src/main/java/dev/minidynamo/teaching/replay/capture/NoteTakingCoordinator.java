@@ -1,0 +1,90 @@
+package dev.minidynamo.teaching.replay.capture;
+
+import dev.minidynamo.store.merkle.RepairContext;
+import dev.minidynamo.store.coordinator.CoordinatorOptions;
+import dev.minidynamo.store.coordinator.CoordinatorPorts;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.ClientValue;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.teaching.replay.capture.Note.Wish;
+import dev.minidynamo.teaching.recording.ClientResult;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** A coordinator that notes the requests of clients and their answers. */
+final class NoteTakingCoordinator extends QuorumCoordinator {
+
+    private final NoteBuffer notebook;
+
+    /** Notes what has changed around the node, so that a fault precedes the requests it affects. */
+    private final Runnable lookAround;
+
+    NoteTakingCoordinator(
+            RepairContext node,
+            CoordinatorPorts ports,
+            CoordinatorOptions options,
+            NoteBuffer notebook,
+            Runnable lookAround) {
+        super(node.self(), node.ring(), ports, options);
+        this.notebook = notebook;
+        this.lookAround = lookAround;
+    }
+
+    @Override
+    public void put(Key key, ClientValue value, OperationOptions how, Consumer<WriteOutcome> done) {
+        if (notebook.isNoted(key)) {
+            String text = ValueTruncator.text(value.bytes(), value.contentType());
+            super.put(key, value, how, noted(key, Wish.WRITE, text, ClientResult::of, done));
+        } else {
+            super.put(key, value, how, done);
+        }
+    }
+
+    @Override
+    public void delete(Key key, OperationOptions how, Consumer<WriteOutcome> done) {
+        super.delete(
+                key,
+                how,
+                notebook.isNoted(key) ? noted(key, Wish.DELETE, "", ClientResult::of, done) : done);
+    }
+
+    @Override
+    public void get(Key key, OperationOptions how, Consumer<ReadOutcome> done) {
+        super.get(
+                key,
+                how,
+                notebook.isNoted(key)
+                        ? noted(key, Wish.READ, "", outcome -> answer(key, outcome), done)
+                        : done);
+    }
+
+    /** Returns the answer with shortened values. */
+    private static ClientResult answer(Key key, ReadOutcome outcome) {
+        return switch (outcome) {
+            case ReadOutcome.Value(var cell, var rounds) ->
+                    ClientResult.of(key, new ReadOutcome.Value(ValueTruncator.of(cell), rounds));
+            case ReadOutcome.Several(var held, var alive, var rounds) -> {
+                List<Cell.Live> values = alive.stream().map(ValueTruncator::of).toList();
+                yield ClientResult.of(key, new ReadOutcome.Several(held.context(), values, rounds));
+            }
+            default -> ClientResult.of(key, outcome);
+        };
+    }
+
+    private <T> Consumer<T> noted(
+            Key key, Wish wish, String value, Function<T, ClientResult> answer, Consumer<T> done) {
+        lookAround.run();
+        long call = notebook.newCall();
+        notebook.add(new Note.Asked(call, key, wish, value));
+        return outcome -> {
+            notebook.add(new Note.Told(call, key, answer.apply(outcome)));
+            done.accept(outcome);
+        };
+    }
+}

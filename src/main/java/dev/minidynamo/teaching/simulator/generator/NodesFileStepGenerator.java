@@ -1,0 +1,66 @@
+package dev.minidynamo.teaching.simulator.generator;
+
+import dev.minidynamo.teaching.simulator.FaultKind;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimRandom;
+import dev.minidynamo.teaching.simulator.PlanStep;
+
+import java.util.List;
+
+/** Adds steps that restart all nodes with another {@code nodes.json}. */
+record NodesFileStepGenerator(SimRandom random, ClusterSpec shape, List<PlanStep> steps, RequestGenerator workload) {
+
+    /**
+     * Changes the {@code nodes.json} of all nodes once or twice, and sometimes adds all spare nodes
+     * at once. W always stays higher than the number of destroyed disks.
+     */
+    void add(int destroyed) {
+        long members = shape.firstMembers();
+        PlanStep.Copies copies = shape.copies();
+        long at = 1_000;
+        for (int change = 1 + random.nextInt(2); change > 0; change--) {
+            at += random.nextInt((int) shape.activeMillis() / 3);
+            members |= random.nextInt(2) == 0 ? (1L << shape.nodes()) - 1 : 0;
+            copies = otherCopies(copies, destroyed, Long.bitCount(members));
+            long millis = random.nextInt(2) == 0 ? 0 : random.nextInt(6_000);
+            steps.add(new PlanStep.NewRing(at, members, copies, millis));
+            long changed = at + millis + 1_000; // about when the ring changes
+            workload.addReads(changed, 3_000);
+            long left = shape.activeMillis() - changed;
+            if (left > 0) {
+                slowDown(random.nextInt(shape.nodes()), changed - 500, Math.min(3_000, left));
+            }
+        }
+    }
+
+    /** Delays all messages that a node sends, so that new owners get its copies late. */
+    private void slowDown(int late, long at, long millis) {
+        for (int node = 0; node < shape.nodes(); node++) {
+            if (node != late) {
+                long amount = random.nextInt(500);
+                steps.add(new PlanStep.Fault(at, FaultKind.SLOW_LINK, late, node, millis, amount));
+            }
+        }
+    }
+
+    private PlanStep.Copies otherCopies(PlanStep.Copies before, int destroyed, int nodes) {
+        int vnodes = random.nextInt(3) == 0 ? 13 - before.vnodes() : before.vnodes();
+        int spare = Math.min(nodes, 5) - destroyed;
+        int n = random.nextInt(3) == 0 ? destroyed + 1 + random.nextInt(spare) : before.n();
+        PlanStep.Copies next;
+        do {
+            int w = destroyed + 1 + random.nextInt(n - destroyed);
+            next = new PlanStep.Copies(vnodes, n, 1 + random.nextInt(n), w);
+        } while (!overlap(next, next) || !overlap(next, before) || !overlap(before, next));
+        return next;
+    }
+
+    /**
+     * Whether the read quorums of one {@code nodes.json} overlap with the write quorums of another.
+     * Strict requests need this while some nodes have the old file and some the new one.
+     */
+    private boolean overlap(PlanStep.Copies reads, PlanStep.Copies writes) {
+        return shape.traffic() == ClusterSpec.Traffic.SLOPPY
+                || reads.r() + writes.w() > Math.min(reads.n(), writes.n());
+    }
+}

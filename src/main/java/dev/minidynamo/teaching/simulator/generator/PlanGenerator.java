@@ -1,0 +1,396 @@
+package dev.minidynamo.teaching.simulator.generator;
+
+import static dev.minidynamo.teaching.simulator.FaultKind.*;
+import static dev.minidynamo.teaching.simulator.generator.PlanTheme.*;
+
+import dev.minidynamo.teaching.simulator.FaultKind;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.ClusterSpec.Comparison;
+import dev.minidynamo.teaching.simulator.ClusterSpec.Traffic;
+import dev.minidynamo.teaching.simulator.SimNetwork;
+import dev.minidynamo.teaching.simulator.SimOptions;
+import dev.minidynamo.teaching.simulator.SimRandom;
+import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.store.storage.wal.SyncMode;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Generates a scenario from a seed: a theme and a shape, a random subset of all faults at random
+ * rates (Groce et al., "Swarm testing", ISSTA 2012), and the requests of the clients.
+ *
+ * <p>At most W−1 disks are destroyed, so that all promises in {@code docs/promises.md} hold in
+ * every scenario. Disks with read errors count as destroyed, because the store replaces unreadable
+ * records by other replicas' data. Disks of nodes that are removed from the ring count as destroyed
+ * too.
+ */
+public final class PlanGenerator {
+
+    private static final Set<FaultKind> DESTROYS =
+            EnumSet.of(
+                    READ_ERROR,
+                    BIT_FLIP,
+                    UNREADABLE_SECTOR,
+                    LOST_FILE,
+                    MISPLACED_BLOCK,
+                    MISDIRECTED_WRITE,
+                    WIPE,
+                    OLD_BACKUP);
+
+    /** Faults that are never drawn at random, but only added on purpose. */
+    private static final Set<FaultKind> ADDED = EnumSet.of(FILLED_BY_HINTS, LATE_MESSAGE, LATE_JOB);
+
+    private static final Set<FaultKind> ENDS_PROCESS = EnumSet.of(KILL, POWER_LOSS);
+
+    /** The first seed of the scenarios in which members join and leave while the nodes run. */
+    public static final long MEMBERS = 1_000_000_000;
+
+    /**
+     * The first seed of the scenarios in which nodes restart with a new {@code nodes.json}, or
+     * restart while they are cut off.
+     */
+    public static final long FILES = 2_000_000_000;
+
+    /**
+     * The first seed of the scenarios in which a node is restored from a backup that is older than
+     * the grace period.
+     */
+    public static final long BACKUPS = 3_000_000_000L;
+
+    /**
+     * The first seed of the scenarios in which disks and links have different speeds. In half of
+     * them, members join and leave.
+     */
+    public static final long SPEEDS = 4_000_000_000L;
+
+    private final long seed;
+    private final SimRandom random;
+    private final SimRandom late; // separate, so that the numbers from "random" stay the same
+    private final List<PlanStep> steps = new ArrayList<>();
+    private int destructionsLeft;
+    private int removalsLeft;
+
+    @SuppressWarnings("NullAway.Init") // set in generate() before its first use
+    private RequestGenerator workload;
+
+    private PlanGenerator(long seed) {
+        this.seed = seed;
+        this.random = new SimRandom(seed);
+        this.late = new SimRandom(~seed);
+    }
+
+    public static SimulationPlan of(long seed) {
+        return of(seed, EnumSet.allOf(FaultKind.class));
+    }
+
+    /**
+     * Generates a scenario whose random faults are all in {@code menu}. If {@code menu} also
+     * contains all random faults of the scenario's theme, the faults that belong to the theme are
+     * added. They can be of any kind.
+     */
+    public static SimulationPlan of(long seed, Set<FaultKind> menu) {
+        return seed >= TightPlanGenerator.FIRST_SEED
+                ? TightPlanGenerator.of(seed, menu)
+                : new PlanGenerator(seed).generate(menu);
+    }
+
+    private SimulationPlan generate(Set<FaultKind> all) {
+        PlanTheme theme = theme();
+        ClusterSpec shape = shape(theme);
+        Set<FaultKind> menu = EnumSet.copyOf(theme.menu);
+        menu.retainAll(all);
+        destructionsLeft = shape.w() - 1;
+        if (theme == NEW_RING) {
+            removalsLeft = random.nextInt(destructionsLeft + 1);
+            destructionsLeft -= removalsLeft;
+        } else if (theme == LAST_HOLDER) {
+            destructionsLeft = 0;
+        }
+        Set<FaultKind> chosen = EnumSet.noneOf(FaultKind.class);
+        int inclusion = 5 + random.nextInt(30);
+        for (FaultKind kind : FaultKind.values()) {
+            if (!ADDED.contains(kind) && random.nextInt(100) < inclusion && menu.contains(kind)) {
+                chosen.add(kind);
+            }
+        }
+        workload = new RequestGenerator(random, theme, shape, steps);
+        workload.addAll();
+        if (!chosen.isEmpty()) {
+            List<FaultKind> kinds = List.copyOf(chosen);
+            int faults = 1 + random.nextInt(10);
+            for (int i = 0; i < faults; i++) {
+                fault(theme, shape, kinds.get(random.nextInt(kinds.size())));
+            }
+        }
+        if (theme == MISLED) {
+            fault(theme, shape, READ_ERROR);
+        }
+        if (all.containsAll(theme.menu)) {
+            if (theme == NEW_FILE) {
+                new NodesFileStepGenerator(random, shape, steps, workload)
+                        .add(shape.w() - 1 - destructionsLeft);
+            } else {
+                new ThemeFaults(random, shape, steps, workload).stage(theme, removalsLeft);
+            }
+            losePower(shape);
+        }
+        if (seed >= SPEEDS) {
+            SpeedGenerator speeds = new SpeedGenerator(late, shape, steps);
+            speeds.add();
+            if (theme != SOME_DOWN && theme != FULL_DISK) { // there, some nodes must be healthy
+                speeds.addLateOperations();
+            }
+        }
+        if ((seed >= MEMBERS && seed < FILES) || seed >= SPEEDS) {
+            steps.replaceAll(step ->
+                    step instanceof PlanStep.NewRing change
+                            ? new PlanStep.Members(change.atMillis(), change.members())
+                            : step);
+        }
+        steps.sort(Comparator.comparingLong(PlanStep::atMillis));
+        return new SimulationPlan(seed, shape, steps);
+    }
+
+    /**
+     * Adds power losses if nodes sync at intervals. Scenarios with an old backup get none, because
+     * a node recognises that its data is old only with the help of a peer that has not restarted.
+     */
+    private void losePower(ClusterSpec shape) {
+        boolean backup =
+                steps.stream().anyMatch(s -> s instanceof PlanStep.Fault f && f.kind() == OLD_BACKUP);
+        if (shape.sync() instanceof SyncMode.Interval interval && !backup) {
+            new ThemeFaults(late, shape, steps, workload).losePower(interval);
+        }
+    }
+
+    private PlanTheme theme() {
+        if (seed >= SPEEDS) {
+            return switch (random.nextInt(4)) {
+                case 0, 1 -> NEW_RING;
+                case 2 -> MISLED;
+                default -> anyTheme();
+            };
+        } else if (seed >= BACKUPS) {
+            return RESTORED;
+        } else if (seed >= FILES) {
+            return random.nextInt(4) == 0 ? CUT_OFF_START : NEW_FILE;
+        }
+        return seed >= MEMBERS ? NEW_RING : anyTheme();
+    }
+
+    private PlanTheme anyTheme() {
+        return switch (random.nextInt(24)) {
+            case 0, 1 -> HINTS_ALONE;
+            case 2, 3 -> FORGETTING;
+            case 4 -> SKEWED_CLOCKS;
+            case 5, 6 -> LATE_WRITES;
+            case 7, 8 -> LOST_DISK;
+            case 9, 10 -> NEW_RING;
+            case 11 -> BLANK_RESTARTS;
+            case 12 -> AWAY;
+            case 13 -> LAST_HOLDER;
+            case 14, 15 -> SOME_DOWN;
+            case 16 -> OVERLOAD;
+            case 17 -> EXPIRING;
+            case 18 -> FULL_DISK;
+            default -> ANYTHING;
+        };
+    }
+
+    private ClusterSpec shape(PlanTheme theme) {
+        int[] sizes = {3, 3, 3, 4, 5, 5, 6, 7};
+        int[][] quorums = {
+            {3, 2, 2}, {3, 2, 2}, {3, 2, 2}, {3, 2, 2}, {3, 1, 3}, {3, 3, 1}, {2, 1, 2}, {3, 1, 1},
+            {3, 3, 3}
+        };
+        Traffic[] traffics = {Traffic.STRICT, Traffic.SLOPPY, Traffic.SLOPPY, Traffic.MIXED};
+        int nodes = sizes[random.nextInt(sizes.length)];
+        int[] quorum = quorums[random.nextInt(quorums.length)];
+        Traffic traffic = traffics[random.nextInt(traffics.length)];
+        int keys = 1 + random.nextInt(8);
+        long millis = 4_000L + random.nextInt(26_000);
+        boolean patient = random.nextInt(2) == 0;
+        SimNetwork.Rates rates = rates();
+        Comparison comparison = Comparison.ALWAYS;
+        int spares = 0;
+        switch (theme) {
+            case ANYTHING -> {}
+            case HINTS_ALONE -> {
+                millis = random.nextInt(2) == 0 ? 5_000 : HOLDERS_RESTART_MILLIS + 3_000;
+                patient = false;
+                comparison = Comparison.NEVER;
+            }
+            case FORGETTING -> {
+                millis = 24_000L + random.nextInt(6_000);
+                comparison = Comparison.AFTER_HEAL;
+                rates = new SimNetwork.Rates(0, 5, 0, 100, rates.maxMicros());
+            }
+            case MISLED -> millis = ThemeFaults.MISLED_MILLIS + 3_000;
+            case EXPIRING -> millis = 8_000L + random.nextInt(6_000);
+            case FULL_DISK -> {
+                nodes = Math.min(nodes, 5);
+                quorum = quorums[0];
+                keys = 60 + random.nextInt(30);
+                millis = 12_000;
+                rates = new SimNetwork.Rates(0, 5, 0, 100, rates.maxMicros());
+            }
+            case OVERLOAD -> {
+                nodes = Math.min(nodes, 4);
+                millis = 6_000L + random.nextInt(4_000);
+            }
+            case SOME_DOWN -> {
+                millis = 8_000L + random.nextInt(6_000);
+                rates = new SimNetwork.Rates(0, 5, 0, 100, rates.maxMicros());
+            }
+            case NEW_RING -> {
+                nodes = 4 + random.nextInt(4);
+                spares = random.nextInt(Math.min(3, nodes - 2));
+                millis = 8_000L + random.nextInt(12_000);
+            }
+            case NEW_FILE -> {
+                nodes = 3 + random.nextInt(5);
+                spares = nodes - 3 - random.nextInt(nodes - 2);
+                traffic = random.nextInt(2) == 0 ? Traffic.STRICT : traffic;
+                comparison = Comparison.SELDOM;
+                millis = 8_000L + random.nextInt(12_000);
+            }
+            case AWAY -> {
+                traffic = Traffic.SLOPPY;
+                keys = 1 + random.nextInt(3);
+                millis = TURN_MILLIS + SimOptions.GRACE_MILLIS + 8_000;
+            }
+            case RESTORED -> {
+                nodes = 4 + random.nextInt(3);
+                spares = random.nextInt(2);
+                quorum = quorums[0];
+                traffic = Traffic.SLOPPY;
+                millis = 2 * TURN_MILLIS + SimOptions.GRACE_MILLIS + 12_000;
+            }
+            case LAST_HOLDER -> {
+                nodes = 4 + random.nextInt(2);
+                quorum = quorums[0];
+                traffic = Traffic.STRICT;
+                keys = 1 + random.nextInt(2);
+                millis = TURN_MILLIS + SimOptions.GRACE_MILLIS + 8_000;
+            }
+            case SKEWED_CLOCKS, LATE_WRITES, LOST_DISK, BLANK_RESTARTS, CUT_OFF_START -> {
+                quorum = quorums[0];
+                traffic = Traffic.STRICT;
+                keys = 1 + random.nextInt(2);
+                millis = 3_000L + random.nextInt(5_000);
+                patient = true;
+                if (theme == LATE_WRITES) {
+                    nodes = 4 + random.nextInt(4);
+                    keys = 1;
+                } else if (theme.losesDisk()) {
+                    nodes = 3;
+                    keys = 1 + random.nextInt(4);
+                    millis = (theme == CUT_OFF_START ? 4L : 2L) * TURN_MILLIS;
+                }
+            }
+        }
+        return new ClusterSpec(
+                nodes,
+                spares,
+                quorum[0],
+                quorum[1],
+                quorum[2],
+                traffic,
+                keys,
+                millis,
+                seed >= SPEEDS ? rates.withSweeps() : rates,
+                comparison,
+                theme == SOME_DOWN || theme == FULL_DISK ? SyncMode.ALWAYS : sync(comparison),
+                ClusterSpec.USUAL_VNODES,
+                patient);
+    }
+
+    /**
+     * Returns the sync mode. For every eighth seed, nodes acknowledge a write before they sync it.
+     * This is not done if replicas are never compared, because a power loss could then delete the
+     * only hint for a write that a replica has missed.
+     */
+    private SyncMode sync(Comparison comparison) {
+        if (seed % 8 != 0 || comparison == Comparison.NEVER) {
+            return SyncMode.ALWAYS;
+        }
+        int[] intervals = {20, 50, 100, 200, 500};
+        return new SyncMode.Interval(intervals[late.nextInt(intervals.length)]);
+    }
+
+    private SimNetwork.Rates rates() {
+        int[] rates = {0, 0, 0, 5, 20, 100};
+        return new SimNetwork.Rates(
+                rates[random.nextInt(rates.length)],
+                rates[random.nextInt(rates.length)],
+                rates[random.nextInt(rates.length)],
+                100,
+                300 + random.nextInt(3) * 4_000);
+    }
+
+    // ---- faults
+
+    private void fault(PlanTheme theme, ClusterSpec shape, FaultKind kind) {
+        if (DESTROYS.contains(kind)) {
+            if (destructionsLeft == 0) {
+                return;
+            }
+            destructionsLeft--;
+        }
+        int node = random.nextInt(shape.nodes());
+        if (theme == HINTS_ALONE && ENDS_PROCESS.contains(kind)) {
+            node = shape.nodes() - 1; // this node coordinates no requests
+        }
+        int other = (node + 1 + random.nextInt(shape.nodes() - 1)) % shape.nodes();
+        long at = random.nextInt((int) shape.activeMillis());
+        long millis = 100L + random.nextInt(random.nextInt(2) == 0 ? 1_500 : 12_000);
+        if (theme == HINTS_ALONE) {
+            at = random.nextInt(5_000);
+            millis = Math.min(millis, 3_000);
+        } else if (theme == FORGETTING) {
+            at = random.nextInt(8_000);
+        }
+        if (kind == LONG_ABSENCE) {
+            millis = SimOptions.GRACE_MILLIS + 1_000 + random.nextInt(5_000);
+        } else if (kind == FULL_RESTART) {
+            millis = 2_000L + random.nextInt(12_000);
+        } else if (kind == LONG_PAUSE) {
+            millis = SimOptions.GRACE_MILLIS + 1_000 + random.nextInt(120_000);
+            workload.addAfterPause(at + millis, node);
+        }
+        steps.add(new PlanStep.Fault(at, kind, node, other, millis, amount(shape, kind)));
+    }
+
+    private long amount(ClusterSpec shape, FaultKind kind) {
+        return switch (kind) {
+            case CRASH_AT_DISK_OPERATION -> 1L + random.nextInt(200);
+            case SPLIT -> 1L + random.nextInt((1 << shape.nodes()) - 2);
+            case FLAP -> 50L + random.nextInt(1_000);
+            case LOSS -> 5L + random.nextInt(60);
+            case DUPLICATE -> 5L + random.nextInt(60);
+            case SLOW_LINK -> 20L + random.nextInt(1_500);
+            case HOLD -> SimOptions.GRACE_MILLIS + 3_000 + random.nextInt(9_000);
+            case CLOCK_JUMP -> jump();
+            case CLOCK_STEP -> jump() / 2;
+            case CLOCK_BACK_AT_RESTART -> 20L + random.nextInt(480);
+            case CLOCK_DRIFT -> random.nextInt(200_000) - 100_000L;
+            case DISK_FULL, FULL_RESTART -> random.nextInt(random.nextInt(2) == 0 ? 500 : 3_000);
+            case READ_ERROR -> 1L + random.nextInt(5);
+            case WRITE_ERROR, SYNC_ERROR, MISDIRECTED_WRITE -> 1L + random.nextInt(15);
+            case SLOW_DISK -> 5L + random.nextInt(1_500);
+            case BIT_FLIP, UNREADABLE_SECTOR, LOST_FILE, MISPLACED_BLOCK -> random.nextLong() >>> 1;
+            default -> 0;
+        };
+    }
+
+    private long jump() {
+        long[] sizes = {1, 100, 1_000, 60_000, 3_600_000, 86_400_000};
+        long size = 1L + random.nextInt((int) sizes[random.nextInt(sizes.length)]);
+        return random.nextInt(2) == 0 ? size : -size;
+    }
+}

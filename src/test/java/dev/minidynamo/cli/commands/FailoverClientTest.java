@@ -1,0 +1,50 @@
+package dev.minidynamo.cli.commands;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.minidynamo.server.config.CommandException;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class FailoverClientTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "23011, http://localhost:23011",
+        ":9001, http://localhost:9001",
+        "localhost:9001, http://localhost:9001",
+        "10.0.0.7:9001, http://10.0.0.7:9001",
+        "node1.example, http://node1.example",
+        "[::1]:9001, http://[::1]:9001",
+        "https://store.example/a/, https://store.example/a",
+    })
+    void anAddressIsReadAsItIsMeant(String given, String url) {
+        assertThat(FailoverClient.url(given)).hasToString(url);
+    }
+
+    /** Each of these numbers would be looked for somewhere on the network. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "99999",
+                "http://23011",
+                "23011:9001",
+                "10.1:9001",
+                "0x7f000001",
+                "localhost.9001",
+                "localhost:99999",
+                "ftp://localhost",
+                "http://user@localhost:9001",
+                "http://localhost:9001?a=b",
+                "",
+                "a b",
+            })
+    void whatIsNoWholeAddressIsRefused(String given) {
+        assertThatThrownBy(() -> FailoverClient.url(given))
+                .isInstanceOf(CommandException.class)
+                .hasMessageStartingWith("url is \"" + given + "\"");
+    }
+}

@@ -1,0 +1,47 @@
+package dev.minidynamo.cli.launch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+class NodeCommandLineTest {
+
+    @Test
+    void aProgramThatCannotBeUnpackedLeavesTheOneThatRuns(@TempDir Path folder) throws IOException {
+        String halfCopied = Files.write(folder.resolve("x.jar"), new byte[100]).toString();
+        assertThat(NodeCommandLine.program(halfCopied, "own.jar")).containsExactly("-jar", "own.jar");
+        assertThat(NodeCommandLine.program(halfCopied, "classes"))
+                .containsExactly("-cp", "classes", ServerLoader.class.getName());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"96m, 32", "2G, 48", "300000k, 48"})
+    void newObjectsTakeAtMostAThirdOfTheHeapAnd48Mebibytes(String heap, long mebibytes) {
+        assertThat(NodeCommandLine.jvmFlags(heap, 2)).contains("-XX:MaxNewSize=" + (mebibytes << 20));
+    }
+
+    @Test
+    void fewProcessorsGetTheSerialCollector() {
+        assertThat(NodeCommandLine.jvmFlags("256m", 2)).contains("-Xmx256m", "-XX:+UseSerialGC");
+        assertThat(NodeCommandLine.jvmFlags("1g", 16)).contains("-Xmx1g", "-XX:+UseG1GC");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 256m", "8, 682m", "16, 1365m", "128, 2048m"})
+    void aNodeHasMoreHeapWhereTheMachineHasMoreMemory(long gibibytes, String heap) {
+        assertThat(NodeCommandLine.heapOn(gibibytes << 30)).isEqualTo(heap);
+    }
+
+    /** P12, with {@code HeapIT}, which shows what the flag does. */
+    @Test
+    void aNodeWhoseHeapIsExhaustedEnds() {
+        assertThat(NodeCommandLine.jvmFlags("256m", 2)).contains("-XX:+ExitOnOutOfMemoryError");
+    }
+}

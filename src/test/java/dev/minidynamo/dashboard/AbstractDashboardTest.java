@@ -1,0 +1,87 @@
+package dev.minidynamo.dashboard;
+
+import static org.awaitility.Awaitility.await;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
+
+import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.dashboard.process.ControlAccessFilter;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.ComponentScan;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
+
+/** Tests of the dashboard over HTTP, with fallbacks for the nodes. */
+@SpringBootTest(
+        classes = AbstractDashboardTest.Beans.class,
+        properties = "dynamo.published=n1=localhost:9001,n3=localhost:9003")
+@AutoConfigureMockMvc
+abstract class AbstractDashboardTest {
+
+    /** Three nodes that belong to nobody. */
+    @EnableAutoConfiguration
+    @ComponentScan("dev.minidynamo.dashboard")
+    static class Beans {
+
+        @Bean(destroyMethod = "close")
+        FakeNodes nodes() throws IOException {
+            return new FakeNodes();
+        }
+
+        @Bean
+        ClusterConfig config(FakeNodes nodes) {
+            List<ClusterConfig.Member> members = new ArrayList<>();
+            for (FakeNode node : nodes.all()) {
+                members.add(
+                        new ClusterConfig.Member(new NodeId(node.id()), node.address(), "", null));
+            }
+            return new ClusterConfig("demo", members, 64, 3, 2, 2);
+        }
+
+        @Bean
+        NodeClient http() {
+            return new NodeClient(null, null, null);
+        }
+
+        @Bean(initMethod = "start", destroyMethod = "close")
+        ProcessSupervisor fleet(ClusterConfig config, NodeClient http) {
+            return ProcessSupervisor.ofAgents(config, http);
+        }
+
+        @Bean
+        ControlAccessFilter guard() {
+            return new ControlAccessFilter(ControlAccessFilter.Guarded.OPEN_DASHBOARD, List.of(), Set.of());
+        }
+    }
+
+    @Autowired MockMvc mvc;
+    @Autowired ClusterPoller watch;
+    @Autowired FakeNodes nodes;
+
+    @BeforeEach
+    void theNodesHaveAnswered() {
+        await().until(() -> watch.snapshot().up() == 3);
+    }
+
+    final String body(MockHttpServletRequestBuilder request) throws Exception {
+        return mvc.perform(request)
+                .andExpect(status().isOk())
+                .andReturn()
+                .getResponse()
+                .getContentAsString();
+    }
+}

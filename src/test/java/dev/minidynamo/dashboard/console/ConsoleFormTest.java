@@ -1,0 +1,137 @@
+package dev.minidynamo.dashboard.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** What a person types into the console, and how it becomes keys, values and a command. */
+class ConsoleFormTest {
+
+    private static final ClusterConfig CONFIG =
+            new ClusterConfig(
+                    "demo",
+                    List.of(new ClusterConfig.Member(new NodeId("n1"), "127.0.0.1:9001", "", null)),
+                    64,
+                    1,
+                    1,
+                    1);
+
+    private static ConsoleForm put(String value, String format) {
+        return ConsoleForm.of(
+                Map.of("operation", "put", "key", "k", "value", value, "format", format), CONFIG);
+    }
+
+    @Test
+    void curlStoresWhatTheConsoleStores() {
+        assertThat(put("@it's", "text").curl("http://127.0.0.1:9001", false))
+                .isEqualTo(
+                        "curl -X PUT -H 'Content-Type: text/plain; charset=utf-8' --data-raw"
+                                + " '@it'\\''s' 'http://127.0.0.1:9001/kv?key=k&w=1&mode=sloppy'");
+        assertThat(put("00 ff", "hex").curl("http://127.0.0.1:9001", false))
+                .startsWith("printf %s '00 ff' | xxd -r -p | curl -X PUT")
+                .contains("-H 'Content-Type: application/octet-stream' --data-binary @- ");
+    }
+
+    @Test
+    void aPutReplacesWhatTheGetBeforeItHasShownOfTheSameKey() {
+        Map<String, String> put =
+                Map.of(
+                        "operation",
+                        "put",
+                        "key",
+                        "cart/é",
+                        "context",
+                        "seen",
+                        "contextOf",
+                        "cart%2F%C3%A9");
+        assertThat(ConsoleForm.of(put, CONFIG).context()).isEqualTo("seen");
+        Map<String, String> other = new HashMap<>(put);
+        other.put("key", "cart/bob");
+        assertThat(ConsoleForm.of(other, CONFIG).context()).isEmpty();
+    }
+
+    @Test
+    void curlTakesALongValueFromItsInput() {
+        String value = "it's long".repeat(20_000);
+        assertThat(put(value, "text").curl("http://127.0.0.1:9001", false))
+                .startsWith("printf %s 'it'\\''s long")
+                .contains(" | curl -X PUT ")
+                .endsWith("--data-binary @- 'http://127.0.0.1:9001/kv?key=k&w=1&mode=sloppy'");
+        assertThat(put("é".repeat(70_000), "text").curl("http://127.0.0.1:9001", false))
+                .startsWith("printf ");
+    }
+
+    @Test
+    void curlNamesTheTokenAndDoesNotHoldIt() {
+        ConsoleForm read = ConsoleForm.of(Map.of("operation", "get", "key", "k"), CONFIG);
+
+        assertThat(read.curl("https://127.0.0.1:9001", true))
+                .isEqualTo(
+                        "curl -H \"Authorization: Bearer $DYNAMO_API_TOKEN\""
+                                + " 'https://127.0.0.1:9001/kv?key=k&r=1&mode=sloppy'");
+    }
+
+    @Test
+    void aFormOfABrowserWithoutJavaScriptEndsItsLinesAsTheOthers() {
+        assertThat(put("one\r\ntwo\r\n", "text").value()).isEqualTo("one\ntwo\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "cat,            cat",
+        "'\\x00\\xff', %00%FF",
+        "é,              %C3%A9",
+        "a b,            a%20b"
+    })
+    void aKeyThatALinkCarriesKeepsItsBytes(String shown, String encoded) {
+        assertThat(KeyText.of(Map.of("key", shown, "keyEncoded", encoded)).encoded())
+                .isEqualTo(encoded);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "%00%FF", "dog", "%4", "k&w=9", "%"})
+    void aKeyThatIsTypedCountsWhateverWasCarriedBefore(String carried) {
+        KeyText key = KeyText.of(Map.of("key", "a&b", "keyEncoded", carried));
+
+        assertThat(key.encoded()).isEqualTo("a%26b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"1.10", "12345678901234567890123.5", "1e2", "", "{\"half\":", "no json"})
+    void whatAParserWouldChangeIsShownAsItIsStored(String stored) {
+        byte[] bytes = stored.getBytes(StandardCharsets.UTF_8);
+        assertThat(ValueFormat.JSON.show(bytes, null)).isEqualTo(stored);
+    }
+
+    @Test
+    void jsonIsShownWithLineBreaks() {
+        byte[] bytes =
+                "{\"a\":[1, 2.50],\"b c\":\"\\\"d e\\\"\",\"a\":{}}"
+                        .getBytes(StandardCharsets.UTF_8);
+        assertThat(ValueFormat.JSON.show(bytes, null).lines().map(String::strip))
+                .startsWith("{")
+                .anyMatch(line -> line.contains("2.50"))
+                .anyMatch(line -> line.startsWith("\"b c\""))
+                .endsWith("}");
+    }
+
+    @Test
+    void noTextIsNoJson() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> ValueFormat.JSON.parse(" "))
+                .withMessage("The value is not valid JSON: it is empty.");
+    }
+}

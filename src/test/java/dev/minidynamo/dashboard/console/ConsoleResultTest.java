@@ -1,0 +1,266 @@
+package dev.minidynamo.dashboard.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.dashboard.process.NodeProcessView;
+import dev.minidynamo.dashboard.process.ProcessState;
+
+import org.junit.jupiter.api.Test;
+
+import tools.jackson.databind.json.JsonMapper;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.NodeCondition;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.cluster.SampleReports;
+import dev.minidynamo.dashboard.cluster.SampleSnapshots;
+
+/** What is told of a request: its outcome, what each replica said, and its way step by step. */
+class ConsoleResultTest {
+
+    private static final ClusterConfig CONFIG = SampleSnapshots.cluster(3);
+
+    /** What the page tells of a request through n1, while n2 is seen to run. */
+    private static ConsoleResult result(String operation, Map<String, Object> told) {
+        NodeSnapshot n2 =
+                new NodeSnapshot(
+                        new NodeProcessView(
+                                new NodeId("n2"), "n2:1", ProcessState.UP, 7L, 0, null, 0, "", true),
+                        NodeCondition.UP,
+                        0,
+                        new NodeSnapshot.LastReport(SampleReports.with(Map.of()), 0, true));
+        return ConsoleResult.of(
+                ConsoleForm.of(Map.of("operation", operation, "key", "k"), CONFIG),
+                new NodeClient.Response(200, JsonMapper.shared().writeValueAsString(told)),
+                "",
+                new ClusterSnapshot(0, new Ring(CONFIG), List.of(n2), List.of()));
+    }
+
+    /**
+     * What the page tells of a read through this node, in a network that is split in the middle.
+     */
+    private static ConsoleResult readInSplit(String node) {
+        ClusterSnapshot all = SampleSnapshots.healthy(4);
+        Map<String, Object> told =
+                answers("found", replica("n1", "newest", 300), replica("n2", "newest", 400));
+        return ConsoleResult.of(
+                ConsoleForm.of(Map.of("key", "k", "node", node), all.config()),
+                new NodeClient.Response(200, JsonMapper.shared().writeValueAsString(told)),
+                "",
+                SampleSnapshots.cut(all, "n1-n3", "n1-n4", "n2-n3", "n2-n4"));
+    }
+
+    private static List<ConsoleResult.Row> rows(ConsoleResult result) {
+        return result.rounds().values().stream().flatMap(List::stream).toList();
+    }
+
+    private static List<String> steps(Map<String, Object> told) {
+        return result("put", told).trace().stream()
+                .map(step -> step.kind() + " " + step.from() + ">" + step.to())
+                .toList();
+    }
+
+    private static Map<String, Object> replica(String node, String answer, long elapsedMicros) {
+        return Map.of("node", node, "answer", answer, "elapsedMicros", elapsedMicros);
+    }
+
+    private static Map<String, Object> answers(String outcome, Object... replicas) {
+        return Map.of(
+                "token", "9f", "outcome", outcome, "required", 1, "replicas", List.of(replicas));
+    }
+
+    @Test
+    void nothingTravelsToOrFromNodesThatWereNotAsked() {
+        assertThat(
+                        steps(
+                                answers(
+                                        "rejected",
+                                        replica("n1", "unasked", 0),
+                                        replica("n2", "down", 0),
+                                        replica("n3", "unasked", 0))))
+                .containsExactly(
+                        "client >n1",
+                        "place n1>n1",
+                        "skip n1>n1",
+                        "skip n1>n2",
+                        "skip n1>n3",
+                        "done n1>");
+    }
+
+    @Test
+    void aNodeForWhichAHintIsStoredAnswersNothing() {
+        assertThat(
+                        steps(
+                                answers(
+                                        "written",
+                                        replica("n1", "ack", 900),
+                                        replica("n2", "hinted", 0),
+                                        replica("n3", "hinted", 700))))
+                .containsExactly(
+                        "client >n1",
+                        "place n1>n1",
+                        "ask n1>n1",
+                        "ask n1>n3",
+                        "hint n3>n3",
+                        "answer n1>n1",
+                        "hint n2>n2",
+                        "done n1>");
+    }
+
+    @Test
+    void anAnswerThatDoesNotSayWhereTheKeyLivesNamesNoPlace() {
+        Map<String, Object> refusal = Map.of("status", 413, "detail", "the value is too large");
+        assertThat(steps(refusal)).containsExactly("client >n1", "done n1>");
+        assertThat(result("put", refusal).headline()).isEqualTo("the value is too large");
+    }
+
+    @Test
+    void aReadThatMayHaveMissedTheLastWriteSaysSo() {
+        Map<String, Object> n1 = replica("n1", "newest", 300);
+        Map<String, Object> n2 = replica("n2", "down", 0);
+        ConsoleResult alone = result("get", answers("found", n1, n2, replica("n3", "down", 0)));
+        assertThat(alone.mayBeOld()).isTrue();
+        assertThat(alone.headline())
+                .isEqualTo(
+                        "Newest value of the one replica that answered. Others could not be"
+                                + " reached, so this may be old.");
+        assertThat(rows(alone).getFirst().meaning()).isEqualTo("is the only replica that answered");
+        assertThat(result("get", answers("not found", n1, replica("n3", "pending", 0))).headline())
+                .isEqualTo(
+                        "No value on the one replica that answered. Others had not answered yet,"
+                                + " and may have one.");
+    }
+
+    @Test
+    void bothSidesOfASplitSayWhomTheyCannotSee() {
+        assertThat(readInSplit("n1").headline())
+                .endsWith("n1 cannot reach n3 and n4, so this may be old.");
+        assertThat(readInSplit("n4").headline())
+                .endsWith("n4 cannot reach n1 and n2, so this may be old.");
+    }
+
+    @Test
+    void aWriteThatKeepsSiblingsIsNotExplainedAsAStrictOne() {
+        Map<String, Object> add =
+                Map.of(
+                        "round",
+                        "ask",
+                        "replicas",
+                        List.of(replica("n1", "ack", 200), replica("n2", "unasked", 0)));
+        Map<String, Object> store =
+                Map.of("round", "store", "replicas", List.of(replica("n2", "ack", 300)));
+        Map<String, Object> told =
+                Map.of(
+                        "token",
+                        "9f",
+                        "outcome",
+                        "written",
+                        "consistency",
+                        "sloppy",
+                        "rounds",
+                        List.of(add, store));
+        ConsoleResult result = result("put", told);
+        assertThat(result.rounds())
+                .containsOnlyKeys(
+                        "First round: one replica adds the change to the values that it has",
+                        "Second round: send the result to all replicas");
+        assertThat(rows(result))
+                .extracting(row -> row.replica().node())
+                .containsExactly("n1", "n2");
+    }
+
+    @Test
+    void aReplicaThatStandsInForAnotherMayNotKnowTheLastWrite() {
+        Map<String, Object> n1 = replica("n1", "newest", 300);
+        Map<String, Object> n4 = new HashMap<>(replica("n4", "missing", 400));
+        assertThat(result("get", answers("found", n1, n4)).mayBeOld()).isFalse();
+        n4.put("standsFor", "n2");
+        assertThat(result("get", answers("found", n1, n4)).mayBeOld()).isTrue();
+    }
+
+    @Test
+    void aReadOfAQuorumIsNotSaidToBeOld() {
+        Map<String, Object> told =
+                new HashMap<>(
+                        answers(
+                                "found",
+                                replica("n1", "newest", 300),
+                                replica("n3", "newest", 400)));
+        assertThat(result("get", told).mayBeOld()).isFalse();
+        assertThat(rows(result("get", told)))
+                .extracting(ConsoleResult.Row::meaning)
+                .containsOnly("has the newest version of the 2 that answered");
+        told.put("consistency", "strict");
+        assertThat(rows(result("get", told)))
+                .extracting(ConsoleResult.Row::meaning)
+                .containsOnly("has the newest version");
+    }
+
+    @Test
+    void aRefusalSaysWhatCouldNotBeReached() {
+        Map<String, Object> n1 = replica("n1", "unasked", 0);
+        Map<String, Object> n2 = replica("n2", "down", 0);
+        assertThat(result("get", answers("unavailable", n1, n2)).headline())
+                .isEqualTo("Refused: too few of the key's replicas can be reached (R=1).");
+        Map<String, Object> write = new HashMap<>(answers("rejected", n1, n2));
+        write.put("why", "too few of the key's replicas can be reached");
+        assertThat(result("put", write).headline())
+                .isEqualTo(
+                        "Refused: too few of the key's replicas can be reached. Nothing was"
+                                + " stored.");
+    }
+
+    @Test
+    void aNodeThatRunsIsUnreachableAndNotDown() {
+        ConsoleResult result =
+                result("get", answers("found", replica("n2", "down", 0), replica("n3", "down", 0)));
+        assertThat(rows(result))
+                .extracting(row -> row.answer() + " " + row.meaning())
+                .containsExactly(
+                        "unreachable from n1, so it was not asked",
+                        "down is down, so it was not asked");
+        assertThat(result.trace())
+                .extracting(RequestTrace.Step::text)
+                .contains("n2 is unreachable from n1, so it was not asked.");
+    }
+
+    @Test
+    void aDeleteIsNotSaidToBeStored() {
+        Map<String, Object> told =
+                answers("written", replica("n1", "ack", 1), replica("n2", "ack", 2));
+        assertThat(result("delete", told).headline()).startsWith("Deleted on 2 replicas (W=1)");
+        assertThat(result("put", told).headline()).startsWith("Stored on 2 replicas (W=1)");
+    }
+
+    @Test
+    void aStrictRequestShowsBothOfItsRounds() {
+        Map<String, Object> ask =
+                Map.of("round", "ask", "replicas", List.of(replica("n1", "newest", 200)));
+        Map<String, Object> store =
+                Map.of("round", "store", "replicas", List.of(replica("n1", "ack", 300)));
+        Map<String, Object> told =
+                Map.of("token", "9f", "outcome", "written", "rounds", List.of(ask, store));
+        assertThat(steps(told))
+                .containsExactly(
+                        "client >n1",
+                        "place n1>n1",
+                        "place n1>n1",
+                        "ask n1>n1",
+                        "answer n1>n1",
+                        "place n1>n1",
+                        "ask n1>n1",
+                        "answer n1>n1",
+                        "done n1>");
+        assertThat(result("put", told).rounds())
+                .containsOnlyKeys(
+                        "First round: ask a quorum for the newest version",
+                        "Second round: store a newer version on a quorum");
+    }
+}

@@ -1,0 +1,130 @@
+package dev.minidynamo.dashboard.live;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.ClusterConfig.Member;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Set;
+import java.util.stream.Collectors;
+import dev.minidynamo.dashboard.FakeNode;
+import dev.minidynamo.dashboard.FakeNodes;
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
+
+/** A run of five turns, which reads and writes each of the five keys once. */
+class TrafficGeneratorTest {
+
+    private final FakeNodes nodes = new FakeNodes();
+    private final NodeClient http = new NodeClient(null, null, null);
+    private ProcessSupervisor fleet;
+    private ClusterPoller watch;
+    private TrafficGenerator traffic;
+
+    TrafficGeneratorTest() throws IOException {}
+
+    @BeforeEach
+    void theNodesHaveAnswered() {
+        ClusterConfig cluster =
+                new ClusterConfig(
+                        "demo",
+                        nodes.all().stream()
+                                .map(node ->
+                                        new Member(new NodeId(node.id()), node.address(), "", null))
+                                .toList(),
+                        64,
+                        3,
+                        2,
+                        2);
+        fleet = ProcessSupervisor.ofAgents(cluster, http);
+        fleet.start();
+        watch = new ClusterPoller(cluster, fleet, http);
+        await().until(() -> {
+            watch.look();
+            return watch.snapshot().up() == 3;
+        });
+        traffic = new TrafficGenerator(watch, http, 5, Duration.ofMillis(1));
+    }
+
+    @AfterEach
+    void end() {
+        fleet.close();
+        nodes.close();
+    }
+
+    private String value(String name) {
+        return traffic.values().get("traffic." + name);
+    }
+
+    private Set<String> keys(String method) {
+        return nodes.all().stream()
+                .flatMap(node -> node.asked.stream())
+                .filter(request -> request.startsWith(method))
+                .map(request -> request.substring(method.length()))
+                .collect(Collectors.toSet());
+    }
+
+    @Test
+    void itEndsByItselfAndRemovesItsKeys() {
+        assertThat(value("on")).isEqualTo("false");
+        traffic.start();
+        await().until(() -> keys("DELETE").size() == 5);
+
+        assertThat(value("on")).isEqualTo("false");
+        assertThat(value("text")).isEqualTo("10 succeeded, 0 failed");
+        assertThat(keys("DELETE")).isEqualTo(keys("PUT")).isEqualTo(keys("GET"));
+        assertThat(nodes.all()).allSatisfy(node -> assertThat(node.asked).hasSizeGreaterThan(3));
+    }
+
+    @Test
+    void aRequestThatGetsNoAnswerGoesToAnotherNode() {
+        nodes.all().get(1).close();
+        traffic.start();
+        await().until(() -> keys("DELETE").size() == 5);
+
+        assertThat(value("text")).isEqualTo("10 succeeded, 0 failed");
+    }
+
+    @Test
+    void aRefusedRequestFailsAndKeysAreRemovedOnceANodeAllowsIt() {
+        FakeNode n1 = nodes.all().getFirst();
+        n1.contentTypes.put("traffic/tea", TrafficGenerator.CONTENT_TYPE);
+        n1.values.put("traffic/tea", new byte[] {'x'});
+        nodes.all().forEach(node -> node.refuses = true);
+        traffic.start();
+        await().until(() -> n1.asked.size() > 3);
+
+        assertThat(value("text")).isEqualTo("0 succeeded, 5 failed");
+        assertThat(value("failure")).matches("Last failure: n\\d says: too few replicas");
+        nodes.all().forEach(node -> node.refuses = false);
+        await().until(n1.values::isEmpty);
+    }
+
+    @Test
+    void itLeavesTheKeyOfAnotherClientAlone() {
+        nodes.all().getFirst().values.put("traffic/tea", new byte[] {'x'});
+        new TrafficGenerator(watch, http, 10, Duration.ofMillis(100)).start();
+        await().until(() -> keys("DELETE").contains(" traffic/color"));
+
+        assertThat(keys("PUT")).contains(" traffic/tea-2").doesNotContain(" traffic/tea");
+        assertThat(keys("DELETE")).isEqualTo(keys("PUT"));
+    }
+
+    @Test
+    void theKeysAreRemovedBeforeTheNodesEnd() {
+        new TrafficGenerator(watch, http, fleet).start();
+        await().until(() -> !keys("PUT").isEmpty());
+        fleet.close();
+
+        assertThat(keys("DELETE")).isEqualTo(keys("PUT"));
+    }
+}

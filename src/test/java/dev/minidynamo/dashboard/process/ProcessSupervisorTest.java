@@ -1,0 +1,117 @@
+package dev.minidynamo.dashboard.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
+
+import dev.minidynamo.ExternalProgram;
+import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+
+/** How the nodes that are watched follow the ring. */
+class ProcessSupervisorTest {
+
+    private static final NodeClient HTTP = new NodeClient(null, null, null);
+
+    /** Plans processes that never answer. */
+    private static final NodePlanner PLANNER =
+            new NodePlanner() {
+                @Override
+                public NodeId nextName(ClusterConfig members) {
+                    return new NodeId("n" + (members.nodes().size() + 1));
+                }
+
+                @Override
+                public LaunchPlan plan(ClusterConfig members, NodeId id) {
+                    return sleeping(id);
+                }
+            };
+
+    private static LaunchPlan sleeping(NodeId id) {
+        return new LaunchPlan(id, "127.0.0.1:1", () -> List.of("sleep", "600"));
+    }
+
+    private static ClusterConfig cluster(String... ids) {
+        List<ClusterConfig.Member> members =
+                Stream.of(ids)
+                        .map(id -> new ClusterConfig.Member(new NodeId(id), id + ":1", "", null))
+                        .toList();
+        return new ClusterConfig("demo", members, 1, 1, 1, 1);
+    }
+
+    private static List<String> names(ProcessSupervisor fleet) {
+        return fleet.views().stream().map(view -> view.id().value()).toList();
+    }
+
+    @BeforeAll
+    static void findTheShell() {
+        ExternalProgram.SHELL.require();
+    }
+
+    @Test
+    void whoJoinsIsSeenAndWhoLeavesIsForgotten() {
+        try (ProcessSupervisor fleet = ProcessSupervisor.ofAgents(cluster("n1", "n2"), HTTP)) {
+            fleet.follow(cluster("n1", "n2", "n3"));
+            assertThat(names(fleet)).containsExactly("n1", "n2", "n3");
+            fleet.follow(cluster("n2", "n3"));
+            assertThat(names(fleet)).containsExactly("n2", "n3");
+        }
+    }
+
+    @Test
+    void aNodeThatHasYetToJoinIsKeptAndOneThatLeftIsEnded() {
+        List<LaunchPlan> plans = List.of(sleeping(new NodeId("n1")));
+        try (ProcessSupervisor fleet =
+                ProcessSupervisor.ofProcesses(cluster("n1"), plans, HTTP, (node, line) -> {}, PLANNER)) {
+            fleet.start();
+            NodeControl n2 = fleet.add(cluster("n1"), fleet.nextName(cluster("n1")));
+            assertThat(names(fleet)).containsExactly("n1", "n2");
+            fleet.follow(cluster("n1"));
+            assertThat(names(fleet)).containsExactly("n1", "n2");
+
+            fleet.follow(cluster("n1", "n2"));
+            fleet.follow(cluster("n1"));
+            assertThat(names(fleet)).containsExactly("n1");
+            await().atMost(Duration.ofSeconds(20))
+                    .until(() -> n2.view().state() == ProcessState.STOPPED);
+        }
+    }
+
+    @Test
+    void anErrorDoesNotEndTheWatchOverANode() {
+        List<String> crash = List.of("sh", "-c", "exit 3");
+        List<LaunchPlan> plans =
+                List.of(new LaunchPlan(new NodeId("n1"), "127.0.0.1:1", () -> crash));
+        try (ProcessSupervisor fleet =
+                ProcessSupervisor.ofProcesses(cluster("n1"), plans, HTTP, (node, line) -> {}, PLANNER)) {
+            AtomicInteger starts = new AtomicInteger();
+            fleet.onEvent(event -> {
+                if (event.text().startsWith("is starting")) {
+                    starts.incrementAndGet();
+                } else if (starts.get() == 1 && event.text().startsWith("ended")) {
+                    throw new NoClassDefFoundError("as if the jar had been replaced");
+                }
+            });
+            fleet.start();
+            await().atMost(Duration.ofSeconds(20)).until(() -> starts.get() > 1);
+        }
+    }
+
+    @Test
+    void whereTheNodesBelongToOthersASentenceSaysThatNoneCanBeStarted() {
+        try (ProcessSupervisor fleet = ProcessSupervisor.ofAgents(cluster("n1"), HTTP)) {
+            assertThatExceptionOfType(ControlException.class)
+                    .isThrownBy(() -> fleet.nextName(cluster("n1")))
+                    .withMessageStartingWith("This dashboard cannot start nodes");
+        }
+    }
+}

@@ -1,0 +1,267 @@
+package dev.minidynamo.dashboard.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.awaitility.Awaitility.await;
+
+import dev.minidynamo.cli.commands.ScenarioCommand;
+
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/** The scenarios' own judgement: they pass on a sound store and fail on one with a bug. */
+@Execution(ExecutionMode.CONCURRENT)
+class ScenarioCatalogTest {
+
+    private final List<ModelCluster> stages = new ArrayList<>();
+
+    private ScenarioService service(ModelCluster.Bug bug, List<Scenario> scenarios) {
+        return new ScenarioService(
+                scenarios,
+                log -> {
+                    ModelCluster cluster = new ModelCluster(bug, log);
+                    stages.add(cluster);
+                    return cluster;
+                },
+                name -> {});
+    }
+
+    private static ScenarioRun finished(ScenarioService service, String name) {
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> !"running".equals(service.find(name).last().state));
+        return service.find(name).last();
+    }
+
+    private ScenarioRun ran(ModelCluster.Bug bug, String name) {
+        ScenarioService service = service(bug, ScenarioCatalog.ALL);
+        service.start(name, false);
+        return finished(service, name);
+    }
+
+    @Test
+    void theCommandLineKnowsThemAll() {
+        assertThat(new ScenarioCommand.Names())
+                .containsExactlyElementsOf(ScenarioCatalog.ALL.stream().map(Scenario::name).toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "handoff",
+                "tombstone",
+                "cold-keys",
+                "read-repair",
+                "durability",
+                "quorum-loss",
+                "gray-failure",
+                "grow-and-shrink",
+                "shopping-cart"
+            })
+    void everyScenarioPassesOnASoundStore(String name) {
+        ScenarioRun view = ran(ModelCluster.Bug.NONE, name);
+
+        assertThat(view.state).as(view.steps.toString()).isEqualTo("passed");
+        assertThat(view.steps).hasSizeGreaterThan(2).allMatch(step -> step.tookMillis >= 0);
+        assertThat(view.steps).anyMatch(step -> !step.evidence.isEmpty());
+        assertThat(stages).singleElement().matches(ModelCluster::whole);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "handoff, HINTS_IN_MEMORY",
+        "tombstone, RESURRECTS",
+        "cold-keys, NO_ANTI_ENTROPY",
+        "read-repair, NO_READ_REPAIR",
+        "durability, LOSES_ACKNOWLEDGED",
+        "quorum-loss, WRITES_WITHOUT_QUORUM",
+        "gray-failure, NEVER_SUSPECTS",
+        "grow-and-shrink, FORGETS_WHO_JOINS",
+        "shopping-cart, KEEPS_ONE"
+    })
+    void everyScenarioFailsOnAStoreThatBreaksItsPromise(String name, ModelCluster.Bug bug) {
+        ScenarioRun view = ran(bug, name);
+
+        assertThat(view.state).as(view.steps.toString()).isEqualTo("failed");
+        assertThat(view.verdict).startsWith("Failed: ");
+        assertThat(stages).singleElement().matches(ModelCluster::whole);
+    }
+
+    private static List<String> evidence(ScenarioRun report) {
+        return report.steps.stream().flatMap(step -> step.evidence.stream()).toList();
+    }
+
+    @Test
+    void aWriteThatWasRefusedUnsentHasNoCountOfAcknowledgements() {
+        assertThat(evidence(ran(ModelCluster.Bug.NONE, "quorum-loss")))
+                .anyMatch(fact -> fact.startsWith("503, nothing was sent, after "));
+    }
+
+    @Test
+    void onThreeNodesAFourthOneStandsInForTheOneThatIsDead() {
+        assertThat(evidence(ran(ModelCluster.Bug.NONE, "handoff")))
+                .contains("n4 has joined and leaves at the end")
+                .anyMatch(fact -> fact.endsWith("is next on the ring and stands in for n2"));
+    }
+
+    @Test
+    void hintsProveNothingWhereAntiEntropyHasBroughtTheKeys() {
+        ScenarioRun report = ran(ModelCluster.Bug.PULLS_ALL_THE_SAME, "handoff");
+        assertThat(report.verdict).startsWith("Failed: Anti-entropy brought it 30 keys");
+    }
+
+    @Test
+    void aScenarioThatIsToWaitGoesOnWhenSomebodySaysSo() {
+        ScenarioService service = service(ModelCluster.Bug.NONE, ScenarioCatalog.ALL);
+        ScenarioRun report = service.start("handoff", true);
+        int steps = 0;
+        while (report.running()) {
+            int begun = steps;
+            await().until(() -> report.waiting && report.steps.size() > begun || !report.running());
+            assertThat(report.steps).allMatch(step -> step.state != ScenarioRun.State.RUNNING);
+            steps = report.steps.size();
+            service.next("handoff");
+        }
+        assertThat(report.state).as(String.valueOf(report.verdict)).isEqualTo("passed");
+        assertThat(steps).isGreaterThan(5);
+    }
+
+    @Test
+    void aScenarioThatWaitsCanBeAborted() {
+        ScenarioService service = service(ModelCluster.Bug.NONE, ScenarioCatalog.ALL);
+        ScenarioRun report = service.start("handoff", true);
+        await().until(() -> report.waiting);
+        service.abort("handoff");
+        assertThat(finished(service, "handoff").state).isEqualTo("aborted");
+        assertThat(report.waiting).isFalse();
+    }
+
+    /** Waits until it is aborted, and then fails or tells the interruption. */
+    private static Scenario endless(CountDownLatch begun, boolean failsThen) {
+        return new Scenario(
+                "endless",
+                "Endless",
+                "nothing",
+                List.of(),
+                cluster -> {
+                    cluster.kill("n2");
+                    begun.countDown();
+                    try {
+                        new CountDownLatch(1).await();
+                    } catch (InterruptedException e) {
+                        if (failsThen) {
+                            throw new ScenarioFailedException("A write was answered with 0.");
+                        }
+                        throw e;
+                    }
+                });
+    }
+
+    @Test
+    void anAbortedScenarioIsHealedToo() throws InterruptedException {
+        CountDownLatch begun = new CountDownLatch(1);
+        ScenarioService service = service(ModelCluster.Bug.NONE, List.of(endless(begun, false)));
+        service.start("endless", false);
+        assertThat(begun.await(1, TimeUnit.MINUTES)).isTrue();
+        assertThat(stages.getFirst().whole()).isFalse();
+
+        service.abort("endless");
+
+        assertThat(finished(service, "endless").state).isEqualTo("aborted");
+        assertThat(stages.getFirst().whole()).isTrue();
+        assertThat(stages.getFirst().healed()).isEqualTo(1);
+    }
+
+    @Test
+    void aScenarioThatMeetsAnErrorHasFailedAndIsHealed() {
+        Scenario broken =
+                new Scenario(
+                        "broken",
+                        "Broken",
+                        "nothing",
+                        List.of(),
+                        cluster -> {
+                            throw new NoClassDefFoundError("as if the jar had been replaced");
+                        });
+        ScenarioService service = service(ModelCluster.Bug.NONE, List.of(broken));
+        service.start("broken", false);
+
+        assertThat(finished(service, "broken").state).isEqualTo("failed");
+        assertThat(stages.getFirst().healed()).isEqualTo(1);
+    }
+
+    @Test
+    void whoWaitsInVainIsToldWhatTheNodesSay() {
+        Scenario refused =
+                new Scenario(
+                        "refused",
+                        "Refused",
+                        "nothing",
+                        List.of(),
+                        cluster ->
+                                cluster.await(
+                                        "n4 to leave",
+                                        () -> {
+                                            throw new ScenarioFailedException("n4 is needed.");
+                                        }));
+        ScenarioService service = service(ModelCluster.Bug.NONE, List.of(refused));
+        service.start("refused", false);
+
+        assertThat(finished(service, "refused").verdict)
+                .contains("still waiting for n4 to leave. n4 is needed.");
+    }
+
+    @Test
+    void aRequestThatAnAbortEndsIsNoFailure() throws InterruptedException {
+        CountDownLatch begun = new CountDownLatch(1);
+        ScenarioService service = service(ModelCluster.Bug.NONE, List.of(endless(begun, true)));
+        service.start("endless", false);
+        assertThat(begun.await(1, TimeUnit.MINUTES)).isTrue();
+
+        service.abort("endless");
+
+        assertThat(finished(service, "endless").state).isEqualTo("aborted");
+        assertThat(service.find("endless").last().verdict).isEqualTo("Aborted.");
+    }
+
+    @Test
+    @DisplayName("Only one scenario runs at a time, and the refusal names the one that does")
+    void onlyOneScenarioRunsAtATime() throws InterruptedException {
+        CountDownLatch begun = new CountDownLatch(1);
+        List<Scenario> all = new ArrayList<>(ScenarioCatalog.ALL);
+        all.add(endless(begun, false));
+        ScenarioService service = service(ModelCluster.Bug.NONE, all);
+        service.start("endless", false);
+        assertThat(begun.await(1, TimeUnit.MINUTES)).isTrue();
+
+        assertThatIllegalStateException()
+                .isThrownBy(() -> service.start("handoff", false))
+                .withMessageContaining("endless");
+
+        service.abort("endless");
+        finished(service, "endless");
+        service.start("handoff", false);
+        assertThat(finished(service, "handoff").state).isEqualTo("passed");
+    }
+
+    @Test
+    void anUnknownScenarioIsRefusedWithTheNamesThatAreAccepted() {
+        assertThatExceptionOfType(NoSuchElementException.class)
+                .isThrownBy(() ->
+                        service(ModelCluster.Bug.NONE, ScenarioCatalog.ALL).start("nonsense", false))
+                .withMessageContaining("nonsense")
+                .withMessageContaining("handoff");
+    }
+}

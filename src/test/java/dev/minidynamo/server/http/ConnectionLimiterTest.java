@@ -1,0 +1,54 @@
+package dev.minidynamo.server.http;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import dev.minidynamo.server.runtime.SystemClock;
+
+import org.eclipse.jetty.io.Connection;
+import org.eclipse.jetty.server.ConnectionMetaData;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import dev.minidynamo.server.TestNode;
+
+/** What is done every second about the connections of a node. */
+class ConnectionLimiterTest {
+
+    /** What a sweep throws ends the node. */
+    @Test
+    void aConnectionThatAnotherThreadIsClosingDisturbsNoSweep() throws IOException {
+        ConnectionLimiter connections = new ConnectionLimiter(new SystemClock(), 1, TestNode.OPTIONS.times());
+        Server server = new Server();
+        LoopConnector connector = new LoopConnector(server, new ServerConnector(server), null);
+        try (Selector selector = Selector.open();
+                SocketChannel channel = SocketChannel.open()) {
+            channel.configureBlocking(false);
+            SelectionKey key = channel.register(selector, 0);
+            LoopConnector.Client endPoint = connector.new Client(channel, key);
+            connections.onOpened(connection(endPoint));
+            connections.sweep(); // sees its first request
+            key.cancel();
+            assertThatCode(connections::sweep).doesNotThrowAnyException();
+        }
+    }
+
+    private static Connection connection(LoopConnector.Client endPoint) {
+        return (Connection)
+                Proxy.newProxyInstance(
+                        ConnectionLimiterTest.class.getClassLoader(),
+                        new Class<?>[] {Connection.class, ConnectionMetaData.class},
+                        (self, method, arguments) ->
+                                switch (method.getName()) {
+                                    case "getMessagesIn" -> 1L;
+                                    case "getEndPoint" -> endPoint;
+                                    case "hashCode" -> System.identityHashCode(self);
+                                    default -> self == arguments[0];
+                                });
+    }
+}

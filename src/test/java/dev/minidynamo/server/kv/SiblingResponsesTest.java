@@ -1,0 +1,49 @@
+package dev.minidynamo.server.kv;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.SiblingsCodec;
+
+import org.eclipse.jetty.http.HttpFields;
+import org.junit.jupiter.api.Test;
+
+import java.util.Base64;
+import java.util.List;
+import dev.minidynamo.server.http.ProblemException;
+
+class SiblingResponsesTest {
+
+    private static final Key ANN = Key.utf8("cart/ann");
+    private static final Siblings SEEN =
+            new Siblings(Siblings.NOTHING, List.of(new Version(7, new NodeId("n1"), 3)), List.of());
+
+    private static HttpFields sent(String context) {
+        return HttpFields.build().add(SiblingResponses.CONTEXT, context);
+    }
+
+    @Test
+    void aContextComesBackAsItWasGiven() {
+        String context = SiblingResponses.context(ANN, SEEN);
+        assertThat(SiblingResponses.contextOf(sent(context), ANN)).isEqualTo(SEEN);
+    }
+
+    @Test
+    void theContextOfAnotherKeyIsRefused() {
+        String context = SiblingResponses.context(ANN, SEEN);
+        assertThatExceptionOfType(ProblemException.class)
+                .isThrownBy(() -> SiblingResponses.contextOf(sent(context), Key.utf8("cart/bob")))
+                .withMessageContaining("another key")
+                .satisfies(problem -> assertThat(problem.status()).isEqualTo(400));
+    }
+
+    @Test
+    void aContextThatNamesNoKeyIsTaken() {
+        String old = Base64.getUrlEncoder().encodeToString(SiblingsCodec.encode(SEEN));
+        assertThat(SiblingResponses.contextOf(sent(old), ANN)).isEqualTo(SEEN);
+    }
+}

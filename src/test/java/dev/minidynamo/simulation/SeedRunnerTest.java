@@ -1,0 +1,111 @@
+package dev.minidynamo.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.teaching.simulator.NodeFactory;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.simulation.mutants.MutantCatalog;
+import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import dev.minidynamo.simulation.invariants.InvariantViolation;
+import dev.minidynamo.simulation.support.SeedRunner;
+import dev.minidynamo.simulation.support.PlanShrinker;
+import dev.minidynamo.simulation.support.Simulation;
+
+/** What a failure tells: shown with planted bugs, since the product has none to show it with. */
+@Execution(ExecutionMode.CONCURRENT)
+class SeedRunnerTest {
+
+    private static final Pattern REPORT =
+            Pattern.compile(
+                    "(?s)(\\w+): .*\n"
+                        + "  replay: \\./mvnw test -Dtest=SimulationTest -Ddynamo\\.seed=(\\d+)\n"
+                        + "  watch: .*/simulate\\?seed=\\2&at=\\d+\n"
+                        + "  shrunk from (\\d+) to (\\d+) steps:\n"
+                        + "seed \\2, .*");
+
+    private static NodeFactory mutant(String name) {
+        return MutantCatalog.all().stream()
+                .filter(mutant -> mutant.name().equals(name))
+                .findFirst()
+                .orElseThrow()
+                .blueprint();
+    }
+
+    private static Matcher reportOf(NodeFactory mutant) {
+        List<Long> seeds = LongStream.rangeClosed(1, 50).boxed().toList();
+        SeedRunner.Result result = new SeedRunner(PlanGenerator::of, mutant, 1).run(seeds);
+        Matcher report = REPORT.matcher(result.failures().getFirst());
+        assertThat(report.matches()).as(result.failures().getFirst()).isTrue();
+        return report;
+    }
+
+    @Tag("thorough")
+    @Test
+    void aFailureTellsOneCommandAndASmallScenario() {
+        Matcher report =
+                reportOf(mutant("a write that failed or was refused counts as acknowledged"));
+        int before = Integer.parseInt(report.group(3));
+        int after = Integer.parseInt(report.group(4));
+        assertThat(before).isGreaterThan(20);
+        assertThat(after).isLessThan(before / 2);
+    }
+
+    @Test
+    void theSeedOfAFailureBreaksTheSamePromiseInTheSameWayAgain() {
+        NodeFactory mutant = mutant("nothing is ever synced");
+        Matcher report = reportOf(mutant);
+        SimulationPlan scenario = PlanGenerator.of(Long.parseLong(report.group(2)));
+        Simulation.Verdict once = Simulation.run(scenario, mutant, true);
+        Simulation.Verdict again = Simulation.run(scenario, mutant, false);
+        assertThat(once.violation().invariant()).isEqualTo(report.group(1));
+        assertThat(again.violation().getMessage()).isEqualTo(once.violation().getMessage());
+        assertThat(again.traceHash()).isEqualTo(once.traceHash());
+        assertThat(once.lines()).isNotEmpty();
+    }
+
+    @Tag("thorough")
+    @Test
+    void theAddressOfAFailureOpensWhenTheAnswerIsGivenThatCannotBe() {
+        NodeFactory mutant = mutant("a strict write is stamped by its coordinator's clock alone");
+        Matcher report = reportOf(mutant);
+        SimulationPlan scenario = PlanGenerator.of(Long.parseLong(report.group(2)));
+        Simulation.Verdict verdict = Simulation.run(scenario, mutant, false);
+        long at = verdict.violation().seenAt(verdict.virtualMillis());
+        assertThat(at).isLessThan(scenario.activeMillis());
+        assertThat(report.group()).contains("&at=" + at + "\n");
+    }
+
+    @Test
+    void aShrunkScenarioStillBreaksTheSamePromise() {
+        NodeFactory mutant = mutant("nothing is ever synced");
+        SimulationPlan scenario = PlanGenerator.of(Long.parseLong(reportOf(mutant).group(2)));
+        InvariantViolation violation = Simulation.run(scenario, mutant, false).violation();
+        SimulationPlan small =
+                PlanShrinker.shrink(
+                        scenario,
+                        violation,
+                        candidate -> Simulation.run(candidate, mutant, false).violation(),
+                        100);
+        assertThat(small.steps()).hasSizeLessThan(scenario.steps().size());
+        assertThat(Simulation.run(small, mutant, false).violation().invariant())
+                .isEqualTo(violation.invariant());
+    }
+
+    @Test
+    void seedsThatFailedBeforeRunFirst() {
+        List<Long> old = SimulationTest.oldFailures();
+        assertThat(old).isNotEmpty();
+        assertThat(SimulationTest.seedsOfARun()).startsWith(old.toArray(Long[]::new));
+        assertThat(SimulationTest.seedsOfARun()).hasSizeGreaterThan(old.size());
+    }
+}

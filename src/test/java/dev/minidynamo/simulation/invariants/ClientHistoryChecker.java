@@ -1,0 +1,371 @@
+package dev.minidynamo.simulation.invariants;
+
+import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.ReplicaAnswer;
+import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
+import dev.minidynamo.store.coordinator.ClientValue;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.teaching.simulator.SimClients;
+import dev.minidynamo.teaching.simulator.PlanQueries;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimOptions;
+import dev.minidynamo.teaching.simulator.PlanStep;
+
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * What the clients asked and got.
+ *
+ * <ul>
+ *   <li>I2: every value read was written to that key, by a put that had begun before, and has not
+ *       expired; every tombstone read was asked for ({@link TombstoneOriginChecker}).
+ *   <li>I5: no primary answers a read with something older than a delete that all owners held.
+ *   <li>I6: {@link StrictHistoryChecker}.
+ *   <li>P3: a key that all owners held does not read as one that was never there: whoever holds
+ *       neither copy nor hint of it knows nothing.
+ *   <li>P5: every answer tells whether it was strict, with quorums that overlap.
+ *   <li>I9: what a rejected put wrote is never read.
+ *   <li>I11: every request ends within its timeout, as long as its coordinator runs.
+ *   <li>P8: what a node stamps is above everything that was seen of it before, restarts included.
+ * </ul>
+ */
+public final class ClientHistoryChecker implements SimClients.Invoker {
+
+    private static final long TIMEOUT_MILLIS = 1_000;
+    private static final long SLACK_MILLIS = 700;
+
+    /** How far off a node may be that has heard the clocks of all others, some of them late. */
+    private static final long CLOCK_ERROR_MILLIS = 2_000;
+
+    /** How long a request may take at the most. */
+    public static final long LONGEST_MILLIS = TIMEOUT_MILLIS + SLACK_MILLIS;
+
+    private final SimCluster cluster;
+    private final InvariantMonitor watch;
+    private final SimClients clients;
+    private final TombstoneOriginChecker deletes;
+    private final Map<Integer, RecordedOperation> operations = new LinkedHashMap<>();
+    private final Map<Key, Version> acknowledged = new TreeMap<>();
+    private final Map<Key, Version> returned = new TreeMap<>();
+    private final StrictHistoryChecker strict;
+    private long moment;
+    private int written;
+    private int values;
+
+    ClientHistoryChecker(SimCluster cluster, InvariantMonitor watch) {
+        this.cluster = cluster;
+        this.watch = watch;
+        this.clients = new SimClients(cluster, this);
+        this.deletes = new TombstoneOriginChecker(cluster, watch);
+        this.strict = new StrictHistoryChecker(watch, operations);
+    }
+
+    SimClients clients() {
+        return clients;
+    }
+
+    TombstoneOriginChecker deletes() {
+        return deletes;
+    }
+
+    @Override
+    public boolean isUnanswered(int id) {
+        RecordedOperation operation = operations.get(id);
+        return operation != null && !operation.hasEnded();
+    }
+
+    public int written() {
+        return written;
+    }
+
+    public int values() {
+        return values;
+    }
+
+    /** How many gets a node may still be at, of those that it was asked. */
+    long getsUnderWay(SimNode node) {
+        long since =
+                Math.min(
+                        cluster.loop.nowNanos() - 2 * LONGEST_MILLIS * 1_000_000,
+                        node.interruptedNanos());
+        return operations.values().stream()
+                .filter(o -> o.request.verb() == PlanStep.Verb.GET && o.invokedNanos >= since)
+                .filter(o -> o.request.node() == node.index)
+                .count();
+    }
+
+    /** The highest version of a key that was acknowledged or read; null if none. */
+    Version surfaced(Key key) {
+        return higher(acknowledged.get(key), returned.get(key));
+    }
+
+    @Override
+    public void invoke(PlanStep.Request request) {
+        SimNode target = cluster.nodes.get(request.node());
+        Node node = target.node();
+        Key key = cluster.keys.get(request.key());
+        RecordedOperation operation = new RecordedOperation(request, key, cluster.loop.nowNanos());
+        operation.began = ++moment;
+        operation.heldEverywhere = watch.heldByAll().held(target.ring(), key);
+        operation.deletedEverywhere = watch.heldByAll().deleted(target.ring(), key);
+        operation.stampFloor = watch.stamps().lastOf(target);
+        operations.put(request.id(), operation);
+        if (request.verb() == PlanStep.Verb.DELETE) {
+            deletes.asked(operation);
+        }
+        cluster.trace.add(20, request.id(), () -> "client: " + request);
+        cluster.loop.at(cluster.loop.nowNanos(), target.life(), () -> ask(target, node, operation));
+    }
+
+    private void ask(SimNode target, Node node, RecordedOperation operation) {
+        QuorumCoordinator coordinator = node.coordinator();
+        operation.ring = target.ring();
+        operation.cluster = node.ring().members().config();
+        operation.quorum = operation.request.quorum(operation.cluster);
+        checkQuorums(target);
+        QuorumMode mode = operation.request.strict() ? QuorumMode.STRICT : QuorumMode.SLOPPY;
+        OperationOptions how = new OperationOptions(operation.quorum, mode, TIMEOUT_MILLIS);
+        switch (operation.request.verb()) {
+            case PUT ->
+                    coordinator.put(
+                            operation.key,
+                            new ClientValue(
+                                    operation.value,
+                                    Cell.DEFAULT_CONTENT_TYPE,
+                                    operation.request.ttlMillis()),
+                            how,
+                            outcome -> wrote(operation, outcome));
+            case DELETE ->
+                    coordinator.delete(operation.key, how, outcome -> wrote(operation, outcome));
+            case GET -> coordinator.get(operation.key, how, outcome -> read(operation, outcome));
+        }
+    }
+
+    private void ended(RecordedOperation operation) {
+        InvariantViolation.check(!operation.hasEnded(), "I11", () -> "answered twice: " + operation);
+        operation.ended = ++moment;
+        operation.endedNanos = cluster.loop.nowNanos();
+        SimNode node = cluster.nodes.get(operation.request.node());
+        long millis = (cluster.loop.nowNanos() - operation.invokedNanos) / 1_000_000;
+        InvariantViolation.check(
+                millis <= LONGEST_MILLIS || node.interruptedNanos() >= operation.invokedNanos,
+                "I11",
+                () -> "took " + millis + " ms: " + operation);
+        cluster.trace.add(21, operation.request.id(), () -> "client: " + operation);
+        cluster.loop.at(cluster.loop.nowNanos(), () -> clients.ended(operation.request.id()));
+    }
+
+    private void wrote(RecordedOperation operation, WriteOutcome outcome) {
+        operation.written = outcome;
+        ended(operation);
+        saysWhatItWas(operation, outcome.rounds().strict());
+        if (outcome instanceof WriteOutcome.Written done) {
+            written++;
+            Version version = done.version();
+            checkStamp(operation, version);
+            acknowledged.merge(operation.key, version, ClientHistoryChecker::higher);
+            watch.ledger().acknowledged(operation.key, version, operation.quorum);
+            if (outcome.rounds().strict()) {
+                strict.succeeded(operation);
+            }
+        }
+    }
+
+    /** P5: all nodes that have agreed on a ring have the same r and w. */
+    private void checkQuorums(SimNode node) {
+        Membership ring = node.node().ring().members();
+        for (SimNode other : cluster.nodes) {
+            Membership theirs = other.node() == null ? ring : other.node().ring().members();
+            InvariantViolation.check(
+                    ring.epoch() < 0
+                            || Ring.fingerprintOf(theirs) != Ring.fingerprintOf(ring)
+                            || theirs.epoch() < 0
+                            || (theirs.config().r() == ring.config().r()
+                                    && theirs.config().w() == ring.config().w()),
+                    "P5",
+                    () -> "%s and %s have other r and w".formatted(node.id, other.id));
+        }
+    }
+
+    /**
+     * P5: every answer tells whether it was strict, with quorums that overlap, on the ring on which
+     * it was asked or on that of the answer.
+     */
+    private void saysWhatItWas(RecordedOperation operation, boolean strict) {
+        SimNode node = cluster.nodes.get(operation.request.node());
+        ClusterConfig now = node.node().ring().members().config();
+        InvariantViolation.check(
+                strict == operation.isStrictIn(operation.cluster)
+                        || strict == operation.isStrictIn(now)
+                        || (operation.ring != node.ring() && passedAnotherRing(operation, strict)),
+                "P5",
+                () -> "says that strict was " + strict + ": " + operation);
+    }
+
+    /** A newcomer with a newer file may have passed the ring that the others still had. */
+    private boolean passedAnotherRing(RecordedOperation operation, boolean strict) {
+        return IntStream.range(0, cluster.rings())
+                .mapToObj(ring -> cluster.ring(ring).members().config())
+                .anyMatch(config -> strict == operation.isStrictIn(config));
+    }
+
+    /** Whether what it had to meet may have been lost since it began. */
+    private boolean lostPower(RecordedOperation operation) {
+        return watch.unsynced().lastLossNanos() >= operation.invokedNanos;
+    }
+
+    private void checkStamp(RecordedOperation operation, Version version) {
+        InvariantViolation.check(
+                version.timestamp() > operation.stampFloor || watch.anyDestroyed(),
+                "P8",
+                () ->
+                        version
+                                + " is below "
+                                + operation.stampFloor
+                                + " of the same node: "
+                                + operation);
+    }
+
+    /** P8: a put was stamped after all that its coordinator was seen to stamp before. */
+    void sawPut(Cell.Live cell) {
+        RecordedOperation source = operations.get(RecordedOperation.idOf(cell));
+        if (source != null) {
+            checkStamp(source, cell.version());
+        }
+    }
+
+    private void read(RecordedOperation operation, ReadOutcome outcome) {
+        operation.read = outcome;
+        ended(operation);
+        saysWhatItWas(operation, outcome.rounds().strict());
+        Cell cell = operation.found();
+        if (cell != null) {
+            values++;
+            check(operation, cell, outcome);
+        }
+        if (outcome.rounds().strict() && !(outcome instanceof ReadOutcome.Unavailable)) {
+            strict.succeeded(operation);
+        }
+        if (outcome instanceof ReadOutcome.NotFound && cell == null) {
+            Version held = operation.heldEverywhere;
+            InvariantViolation.check(
+                    held == null || mayBeReaped(operation.key, held) || lostPower(operation),
+                    "P3",
+                    () -> "never there, though all owners held " + held + ": " + operation);
+        }
+        if (cell != null) {
+            returned.merge(operation.key, cell.version(), ClientHistoryChecker::higher);
+            watch.ledger().surfaced(operation.key, cell.version());
+        }
+    }
+
+    private boolean mayBeReaped(Key key, Version version) {
+        return watch.versions().isDeadSince(key, version, SimOptions.GRACE_MILLIS - 1_500);
+    }
+
+    private void check(RecordedOperation operation, Cell cell, ReadOutcome outcome) {
+        watch.saw(operation.key, cell);
+        if (cell instanceof Cell.Tombstone) {
+            deletes.saw(operation.key, cell.version());
+        }
+        if (cell instanceof Cell.Live live) {
+            checkExpiry(operation, live, outcome instanceof ReadOutcome.NotFound);
+            wasWritten(operation.key, live);
+            Version deleted = operation.deletedEverywhere;
+            boolean older = deleted != null && !live.version().isNewerThan(deleted);
+            InvariantViolation.check(
+                    !older || watch.anyDestroyed() || !fromPrimary(outcome),
+                    "I5",
+                    () -> "older than the delete " + deleted + ": " + operation);
+        }
+    }
+
+    /**
+     * I2: a value is gone once it has expired by the majority's time, and not before, whatever the
+     * clock of the node that was asked says.
+     */
+    private void checkExpiry(RecordedOperation operation, Cell.Live cell, boolean gone) {
+        Node asked = cluster.nodes.get(operation.request.node()).node();
+        boolean knowsTheTime = asked != null && asked.failureDetector().knownClocks() >= 1;
+        long late = watch.stamps().nowMillis() - cell.deadSinceMillis();
+        InvariantViolation.check(
+                !knowsTheTime
+                        || PlanQueries.manyClocksAreWrong(cluster.scenario)
+                        || (gone ? late >= -CLOCK_ERROR_MILLIS : late <= CLOCK_ERROR_MILLIS),
+                "I2",
+                () ->
+                        (gone ? "gone" : "there")
+                                + " though it expires at "
+                                + cell.expiresAtMillis()
+                                + ": "
+                                + operation);
+    }
+
+    /** I2 and I9: the cell is what a put wrote to this key. */
+    void wasWritten(Key key, Cell.Live cell) {
+        RecordedOperation source = operations.get(RecordedOperation.idOf(cell));
+        InvariantViolation.check(
+                source != null
+                        && source.key.equals(key)
+                        && source.request.verb() == PlanStep.Verb.PUT
+                        && Arrays.equals(source.value, cell.value()),
+                "I2",
+                () -> cell + " of " + key + " was never written");
+        InvariantViolation.check(
+                !source.rejected(), "I9", () -> cell + " of " + key + " was rejected: " + source);
+    }
+
+    private static boolean fromPrimary(ReadOutcome outcome) {
+        return outcome.replicas().stream()
+                .anyMatch((ReplicaAnswer a) ->
+                        a.answer() == Kind.NEWEST && a.fallbackFor() == null);
+    }
+
+    public StrictHistoryChecker strict() {
+        return strict;
+    }
+
+    /** I11 at the end: nothing is without an answer whose coordinator ran all the time. */
+    void checkAllEnded() {
+        for (RecordedOperation operation : operations.values()) {
+            SimNode node = cluster.nodes.get(operation.request.node());
+            InvariantViolation.check(
+                    operation.hasEnded() || node.interruptedNanos() >= operation.invokedNanos,
+                    "I11",
+                    () -> "never answered: " + operation);
+        }
+    }
+
+    /** P3: those requests were served that must be; a sloppy read may find nothing. */
+    public void checkServed() {
+        for (RecordedOperation operation : operations.values()) {
+            InvariantViolation.check(
+                    !PlanQueries.mustBeServed(operation.request)
+                            || operation.acknowledged()
+                            || operation.read instanceof ReadOutcome.Value
+                            || (!operation.request.strict()
+                                    && operation.read instanceof ReadOutcome.NotFound),
+                    "P3",
+                    () -> "not served by healthy nodes: " + operation);
+        }
+    }
+
+    public static Version higher(Version a, Version b) {
+        return a == null || (b != null && b.isNewerThan(a)) ? b : a;
+    }
+}

@@ -1,0 +1,189 @@
+package dev.minidynamo.simulation.invariants;
+
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.replica.ReadEligibility;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Reply.Reason;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.teaching.simulator.PlanQueries;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.store.storage.IndexEntry;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * What must hold some time after all faults have ended and the clients have become quiet.
+ *
+ * <ul>
+ *   <li>I1: of each acknowledged version, or a newer one, the owners hold a copy.
+ *   <li>I3: all owners hold the same cell, at least as new as what is owed ({@link LostWriteChecker}).
+ *   <li>I4: no hint is left.
+ *   <li>I9: no cell is that of a rejected put or delete.
+ *   <li>I10: nodes that do not own a key hold nothing for it.
+ *   <li>I11: nothing is in flight or queued.
+ *   <li>P7: what is dead is forgotten once the grace is over.
+ * </ul>
+ */
+public final class ConvergenceChecker {
+
+    private final SimCluster cluster;
+    private final InvariantMonitor watch;
+    private final ResourceBoundsChecker upkeep;
+    private final long n;
+
+    public ConvergenceChecker(SimCluster cluster, InvariantMonitor watch) {
+        this.cluster = cluster;
+        this.watch = watch;
+        this.upkeep = new ResourceBoundsChecker(cluster);
+        this.n = PlanQueries.highestN(cluster.scenario);
+    }
+
+    /** What still keeps the cluster from having converged; empty if nothing does. */
+    public String pending() {
+        if (!cluster.hasWishedRing()) {
+            return "the ring is not yet as wished";
+        }
+        for (SimNode node : cluster.members()) {
+            if (node.node() == null) {
+                return node.id + " does not run";
+            }
+            Node running = node.node();
+            if (running.antiEntropy().mayAnswer() != ReadEligibility.YES) {
+                return node.id
+                        + " is not synchronised: "
+                        + running.antiEntropy().status().notSynchronisedBecause();
+            }
+            int outstanding = running.antiEntropy().status().partitionsToSynchronise();
+            if (outstanding > 0) {
+                return node.id + " has yet to compare " + outstanding + " partitions";
+            }
+            if (running.hints().status().count() > 0) {
+                return node.id + " holds hints: " + running.hints().status().targets();
+            }
+        }
+        for (Key key : cluster.keys) {
+            String differs = differs(key);
+            if (!differs.isEmpty()) {
+                return differs;
+            }
+        }
+        return "";
+    }
+
+    private String differs(Key key) {
+        List<SimNode> owners = cluster.owners(cluster.newestRing(), key);
+        IndexEntry first = meta(owners.getFirst(), key);
+        for (SimNode node : cluster.members()) {
+            IndexEntry meta = meta(node, key);
+            if (!owners.contains(node)) {
+                if (meta != null) {
+                    return node.id + " holds " + meta + " and does not own it";
+                }
+            } else if (!Objects.equals(version(first), version(meta))) {
+                return key
+                        + ": "
+                        + owners.getFirst().id
+                        + " holds "
+                        + first
+                        + ", "
+                        + node.id
+                        + " holds "
+                        + meta;
+            } else if (node.node().store().read(key).isRefusal(Reason.UNREADABLE)) {
+                return key + " is damaged at " + node.id; // until found by this, and repaired
+            }
+        }
+        return "";
+    }
+
+    private static IndexEntry meta(SimNode node, Key key) {
+        return node.node().store().meta(key);
+    }
+
+    private static Version version(IndexEntry meta) {
+        return meta == null ? null : meta.version();
+    }
+
+    /** Checks the converged cluster. */
+    public void check() {
+        watch.history().checkAllEnded();
+        for (Key key : cluster.keys) {
+            List<Reply> copies = new ArrayList<>();
+            for (SimNode owner : cluster.owners(cluster.newestRing(), key)) {
+                copies.add(owner.node().store().read(key));
+            }
+            copies.forEach(copy -> checkSame(key, copies.getFirst(), copy));
+            checkNothingLost(key, copies.getFirst());
+            watch.history().deletes().check(key);
+        }
+        checkBounds();
+        upkeep.checkNothingInFlight();
+    }
+
+    private static void checkSame(Key key, Reply first, Reply other) {
+        InvariantViolation.check(
+                first.equals(other),
+                "I3",
+                () -> "owners of " + key + " hold " + first + " and " + other);
+    }
+
+    private void checkNothingLost(Key key, Reply copy) {
+        Version owed = watch.ledger().owed(key);
+        switch (copy) {
+            case Reply.Found(Cell cell) -> {
+                InvariantViolation.check(
+                        owed == null || cell.version().compareTo(owed) >= 0,
+                        "I1",
+                        () -> owed + " of " + key + " was acknowledged or read; left is " + cell);
+                watch.saw(key, cell);
+                if (cell instanceof Cell.Live live) {
+                    watch.history().wasWritten(key, live);
+                }
+            }
+            case Reply.Missing() ->
+                    InvariantViolation.check(
+                            owed == null || reaped(key, owed),
+                            "I1",
+                            () ->
+                                    owed
+                                            + " of "
+                                            + key
+                                            + " was acknowledged or read; nothing is left");
+            case Reply damaged ->
+                    throw new InvariantViolation("I3", key + " is still damaged at its owners");
+        }
+    }
+
+    /** P7: what is left of that which was dead at this time; empty if nothing is. */
+    public String unreaped(long deadSinceMillis) {
+        for (SimNode node : cluster.members()) {
+            if (node.node() == null) {
+                return node.id + " does not run";
+            }
+            for (Key key : cluster.keys) {
+                IndexEntry meta = meta(node, key);
+                if (meta != null && meta.deadSinceMillis() <= deadSinceMillis) {
+                    return node.id + " holds " + meta + ": " + node.node().reaper().status();
+                }
+            }
+        }
+        return "";
+    }
+
+    private boolean reaped(Key key, Version owed) {
+        return watch.versions().isDeadSince(key, owed, 0);
+    }
+
+    /** I11 at any time: queues are within their bounds. */
+    public void checkBounds() {
+        upkeep.checkBounds(
+                ResourceBoundsChecker.VALUE_BYTES,
+                node -> n * watch.history().getsUnderWay(node) * SimulationPlan.LARGE_BYTES);
+    }
+}

@@ -1,0 +1,258 @@
+package dev.minidynamo.simulation.invariants;
+
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.ports.DiskFullException;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.teaching.simulator.SimClients;
+import dev.minidynamo.teaching.simulator.ClusterObserver;
+import dev.minidynamo.teaching.simulator.FaultKind;
+import dev.minidynamo.teaching.simulator.SimNodeTools;
+import dev.minidynamo.teaching.simulator.PlanQueries;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNode;
+
+import java.io.IOException;
+import java.util.BitSet;
+import java.util.List;
+
+/**
+ * Passes on what happens in a simulated cluster to the checks, which ask each other through it.
+ *
+ * <p>It checks one promise itself. P9: a full disk neither ends a node nor keeps it from starting,
+ * and hints that filled the disk leave it.
+ */
+public final class InvariantMonitor implements ClusterObserver {
+
+    private static final long START_NANOS = 5_000_000_000L;
+
+    private final SimCluster cluster;
+    private final ClientHistoryChecker history;
+    private final VersionContentChecker versions;
+    private final BitSet lost = new BitSet();
+    private final CommonVersionTracker heldByAll;
+    private final LostWriteChecker ledger;
+    private final DurabilityChecker durability;
+    private final StoreHistoryChecker stores;
+    private final TimestampChecker stamps;
+
+    public InvariantMonitor(SimCluster cluster) {
+        this.cluster = cluster;
+        this.versions = new VersionContentChecker(cluster);
+        this.durability = new DurabilityChecker(cluster, this);
+        this.stores = new StoreHistoryChecker(cluster, this, durability);
+        this.history = new ClientHistoryChecker(cluster, this);
+        this.ledger = new LostWriteChecker(cluster, this);
+        this.heldByAll = new CommonVersionTracker(cluster, this);
+        this.stamps = new TimestampChecker(cluster);
+    }
+
+    VersionContentChecker versions() {
+        return versions;
+    }
+
+    public ClientHistoryChecker history() {
+        return history;
+    }
+
+    public SimClients clients() {
+        return history.clients();
+    }
+
+    /** What its store shows may be on its disk no more. */
+    @Override
+    public void damaged(SimNode node) {
+        destroyed(node, stores.heldBy(node));
+    }
+
+    @Override
+    public void destroyed(SimNode node) {
+        destroyed(node, List.of());
+    }
+
+    private void destroyed(SimNode node, List<Version> shownBefore) {
+        stores.destroyed(node);
+        durability.destroyed(node, shownBefore);
+        removed(node);
+    }
+
+    /** What the node holds is gone, since its disk was destroyed or it is taken out of the ring. */
+    @Override
+    public void removed(SimNode node) {
+        lost.set(node.index);
+        stores.removed(node);
+        unsynced().destroyed(node);
+        ledger.lost(node);
+    }
+
+    @Override
+    public void newRing(int number) {
+        cluster.keys.forEach(heldByAll::changed);
+    }
+
+    /** Not even the disk knows what was lost. */
+    @Override
+    public void misdirected(SimNode node) {
+        destroyed(node);
+        durability.misdirected(node);
+    }
+
+    /** Whether a disk was destroyed, or its node taken out of the ring. */
+    boolean isLost(SimNode node) {
+        return lost.get(node.index);
+    }
+
+    int disksLost() {
+        return lost.cardinality();
+    }
+
+    boolean anyDestroyed() {
+        return stores.anyDestroyed();
+    }
+
+    public LostWriteChecker ledger() {
+        return ledger;
+    }
+
+    UnsyncedDataTracker unsynced() {
+        return durability.unsynced();
+    }
+
+    /** What a node's store held of a key when it was looked at last, or null. */
+    Version heldBy(SimNode node, Key key) {
+        return stores.heldBy(node, key);
+    }
+
+    /** What a node's store holds of a key, whatever happens to its power, or null. */
+    Version syncedBy(SimNode node, Key key) {
+        return unsynced().possible() ? unsynced().synced(node, key) : heldBy(node, key);
+    }
+
+    /** The highest version that a node's store ever held of a key, or null. */
+    Version highestEver(SimNode node, Key key) {
+        return stores.highestEver(node, key);
+    }
+
+    CommonVersionTracker heldByAll() {
+        return heldByAll;
+    }
+
+    TimestampChecker stamps() {
+        return stamps;
+    }
+
+    // ---- processes
+
+    @Override
+    public void ready(SimNode node) {
+        clients().nodeReady(node);
+    }
+
+    @Override
+    public void notStarted(SimNode node, IOException failure) {
+        InvariantViolation.check(
+                !(failure instanceof DiskFullException)
+                        || !SimNodeTools.wasEverReady(node)
+                        || isLost(node),
+                "P9",
+                () -> node.id + " does not start on a full disk: " + failure);
+    }
+
+    @Override
+    public void givesUp(SimNode node, String why) {
+        InvariantViolation.check(
+                node.faults.gaveAny() || isLost(node),
+                "P9",
+                () -> node.id + " stops, though its disk gave no error: " + why);
+    }
+
+    /** P9: a process that has started is ready soon, also on a full disk. */
+    @Override
+    public void shouldBeReady(SimNode node) {
+        InvariantViolation.check(
+                PlanQueries.has(cluster.scenario, FaultKind.SLOW_DISK)
+                        || isLost(node)
+                        || SimNodeTools.startingNanos(node) < START_NANOS,
+                "P9",
+                () -> node.id + " is not ready on a full disk, long after its start");
+    }
+
+    /** P9: hints that filled a disk leave it. */
+    @Override
+    public void shouldHoldNoHints(SimNode node) {
+        long left = node.node() == null ? 0 : node.node().hints().status().count();
+        InvariantViolation.check(
+                left == 0, "P9", () -> node.id + " still has " + left + " hints on its full disk");
+    }
+
+    // ---- stores
+
+    @Override
+    public void opened(SimNode node, Node assembled) {
+        stores.opened(node, assembled);
+        unsynced().opened(node, assembled);
+        ledger.opened(node, assembled);
+    }
+
+    /** A store is back at what it had synced. */
+    @Override
+    public void powerLost(SimNode node) {
+        if (!unsynced().possible()) {
+            return;
+        }
+        unsynced().powerLost(node);
+        stores.powerLost(node);
+        ledger.powerLost(node);
+    }
+
+    @Override
+    public void ended(SimNode node) {
+        stores.ended(node);
+        clients().nodeEnded(node);
+    }
+
+    /** Called after every event. */
+    public void afterEvent() {
+        stores.afterEvent();
+        unsynced().afterEvent();
+        ledger.afterEvent();
+    }
+
+    // ---- messages
+
+    @Override
+    public void asked(SimNode from, SimNode to, Request request) {
+        if (request instanceof Request.Write write) {
+            saw(write.key(), write.cell());
+            if (write.cell() instanceof Cell.Live live) {
+                history.sawPut(live);
+            }
+        }
+        unsynced().asked(from, request);
+    }
+
+    @Override
+    public void answered(SimNode node, Request request, Reply reply) {
+        if (request instanceof Request.Read read && reply instanceof Reply.Found(Cell cell)) {
+            saw(read.key(), cell);
+        }
+        if (request instanceof Request.Write write && reply instanceof Reply.Written) {
+            if (write.hintFor() != null) {
+                durability.hintAcknowledged(node, write);
+                ledger.hintAcknowledged(node, write);
+            } else {
+                durability.acknowledged(node, write);
+            }
+        }
+        unsynced().answered(node, request, reply);
+    }
+
+    /** What a message or an answer has told of a key. */
+    void saw(Key key, Cell cell) {
+        stamps.saw(cell.version());
+        versions.saw(key, cell);
+    }
+}

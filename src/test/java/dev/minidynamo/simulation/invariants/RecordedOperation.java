@@ -1,0 +1,115 @@
+package dev.minidynamo.simulation.invariants;
+
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.teaching.simulator.LinearizabilityChecker;
+import dev.minidynamo.teaching.simulator.PlanStep;
+
+import java.nio.ByteBuffer;
+
+/** A client's request in the history: when it began, when it ended, and how. */
+public final class RecordedOperation implements LinearizabilityChecker.Timed {
+
+    final PlanStep.Request request;
+    final Key key;
+    final byte[] value;
+    final long invokedNanos;
+
+    /** The place of its beginning, and of its end, in the order of all of them. */
+    long began;
+
+    long ended;
+    long endedNanos;
+
+    /** What the coordinator went by when it was asked, and how many replicas it was to ask. */
+    ClusterConfig cluster;
+
+    /** The number of the ring on which the node was asked. */
+    int ring;
+
+    int quorum;
+
+    /** The highest timestamp that the coordinator was seen to give out before. */
+    long stampFloor;
+
+    /** A version of which all owners held this or a newer one when this began, or null. */
+    Version heldEverywhere;
+
+    /** The delete that all owners held when this began, or null. */
+    Version deletedEverywhere;
+
+    WriteOutcome written;
+    ReadOutcome read;
+
+    RecordedOperation(PlanStep.Request request, Key key, long invokedNanos) {
+        this.request = request;
+        this.key = key;
+        this.invokedNanos = invokedNanos;
+        this.value = request.value();
+    }
+
+    static int idOf(Cell.Live cell) {
+        return cell.value().length < 12 ? -1 : ByteBuffer.wrap(cell.value()).getInt();
+    }
+
+    @Override
+    public long began() {
+        return began;
+    }
+
+    @Override
+    public long ended() {
+        return ended;
+    }
+
+    boolean hasEnded() {
+        return ended > 0;
+    }
+
+    boolean acknowledged() {
+        return written instanceof WriteOutcome.Written;
+    }
+
+    boolean rejected() {
+        return written instanceof WriteOutcome.Rejected;
+    }
+
+    /** What a read found, tombstones and expired values included, or null. */
+    Cell found() {
+        return switch (read) {
+            case ReadOutcome.Value value -> value.cell();
+            case ReadOutcome.NotFound nothing -> nothing.winner();
+            case null, default -> null;
+        };
+    }
+
+    /** The version that was acknowledged or found, or null. */
+    Version version() {
+        Cell found = found();
+        return written instanceof WriteOutcome.Written done
+                ? done.version()
+                : found == null ? null : found.version();
+    }
+
+    /** Whether quorums as this cluster has them make it behave as if there were one copy. */
+    boolean isStrictIn(ClusterConfig now) {
+        boolean get = request.verb() == PlanStep.Verb.GET;
+        int other = get ? now.w() : quorum >= now.w() ? now.r() : 0;
+        return request.strict() && quorum + other > now.n();
+    }
+
+    /** Whether there may be a version of a write in the world that no answer names. */
+    boolean mayBeStored() {
+        return !rejected() && !acknowledged();
+    }
+
+    @Override
+    public String toString() {
+        Object outcome = written != null ? written : read != null ? read : "no answer";
+        return request + " of " + key + ": " + outcome;
+    }
+}

@@ -1,0 +1,100 @@
+package dev.minidynamo.simulation.invariants;
+
+import dev.minidynamo.store.hints.HintStatus;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.teaching.simulator.SimNodeTools;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimOptions;
+
+import java.util.Set;
+import java.util.TreeSet;
+
+/** I11: queues, hints and bytes in flight are within their limits, and every compaction ends. */
+public final class ResourceBoundsChecker {
+
+    private static final int MOST_BACKLOG = 2_000;
+    private static final int MOST_CALLS = 20_000;
+    private static final long COMPACTION_MILLIS = 20_000;
+
+    /** A large value with what goes with it. */
+    static final int VALUE_BYTES = SimulationPlan.LARGE_BYTES + 200;
+
+    private final SimCluster cluster;
+
+    public ResourceBoundsChecker(SimCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /** Returns how many bytes the reads of a node may hold, which are counted afterwards. */
+    public interface Reads {
+        long bytes(SimNode node);
+    }
+
+    /**
+     * Checks the limits of all nodes. The value that reaches a limit is still let in, and a hint
+     * that is replaced stays until the new one is durable.
+     *
+     * @param cellBytes the size of the largest cell that a replica may hold
+     */
+    public void checkBounds(long cellBytes, Reads reads) {
+        for (SimNode node : cluster.nodes) {
+            check(node, SimNodeTools.backlog(node), MOST_BACKLOG, "jobs waiting");
+            if (node.node() != null) {
+                checkBytes(node, node.node(), cellBytes, reads.bytes(node));
+            }
+        }
+        int calls = SimNodeTools.mostCalls(cluster);
+        InvariantViolation.check(
+                calls <= MOST_CALLS, "I11", () -> calls + " requests were open at one time");
+    }
+
+    private void checkBytes(SimNode node, Node running, long cellBytes, long readBytes) {
+        check(
+                node,
+                running.coordinator().status().inFlightBytes(),
+                SimOptions.MOST_IN_FLIGHT_BYTES + cellBytes + readBytes,
+                "bytes in flight");
+        check(
+                node,
+                running.store().status().log().waitingBytes(),
+                SimOptions.MOST_QUEUE_BYTES + cellBytes,
+                "bytes waiting for its log");
+        for (HintStatus.Target target : running.hints().status().targets()) {
+            check(
+                    node,
+                    target.bytes(),
+                    SimOptions.mostHintBytes(cluster.shape.comparison()) + cellBytes,
+                    "bytes of hints for " + target.target());
+        }
+    }
+
+    private static void check(SimNode node, long amount, long most, String what) {
+        InvariantViolation.check(
+                amount >= 0 && amount <= most,
+                "I11",
+                () -> node.id + " has " + amount + " " + what);
+    }
+
+    public void checkNothingInFlight() {
+        for (SimNode node : cluster.members()) {
+            check(node, node.node().coordinator().status().inFlightBytes(), 0, "bytes in flight");
+        }
+    }
+
+    /** Compacts the stores of all members, and waits until this has ended. */
+    public void compactAll() {
+        Set<String> compacting = new TreeSet<>();
+        for (SimNode node : cluster.members()) {
+            compacting.add(node.id.value());
+            cluster.loop.at(
+                    cluster.loop.nowNanos(),
+                    node.life(),
+                    () -> node.node().store().compact(done -> compacting.remove(node.id.value())));
+        }
+        cluster.loop.runUntil(compacting::isEmpty, COMPACTION_MILLIS);
+        InvariantViolation.check(
+                compacting.isEmpty(), "I11", () -> "compactions that never end: " + compacting);
+    }
+}

@@ -1,0 +1,84 @@
+package dev.minidynamo.simulation.invariants;
+
+import dev.minidynamo.store.merkle.MerkleTree;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.SiblingLimits;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.teaching.simulator.ClusterObserver;
+import dev.minidynamo.teaching.simulator.PlanQueries;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimOptions;
+import dev.minidynamo.store.storage.WalStore;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * S5: after each event, the stored copies of keys that keep siblings are within their bounds.
+ *
+ * <p>Each owner accepts clients' writes up to the limits, and each coordinator that reaches no
+ * owner adds at most the values of a full key. A merged copy has at most the sum of these.
+ */
+public final class SiblingBoundsChecker implements ClusterObserver {
+
+    private record Stored(SimNode node, Key key, Siblings copy) {}
+
+    private final SiblingLimits limits;
+    private final int owners;
+    private final int nodes;
+    private final Map<Integer, List<Key>> byLeaf;
+    private final List<Stored> unchecked = new ArrayList<>();
+
+    public SiblingBoundsChecker(SimCluster cluster, List<Key> keys) {
+        this.limits = SimOptions.siblingLimits(cluster.shape);
+        this.owners = PlanQueries.highestN(cluster.scenario);
+        this.nodes = cluster.shape.nodes();
+        this.byLeaf =
+                keys.stream()
+                        .collect(
+                                Collectors.groupingBy(key ->
+                                        (int)
+                                                (key.token()
+                                                        >>> (Long.SIZE - MerkleTree.LEAF_BITS))));
+    }
+
+    /** Takes each cell while it is still in memory, because a read of the disk may meet a fault. */
+    @Override
+    public void opened(SimNode node, Node assembled) {
+        WalStore store = assembled.store();
+        store.onChange((leaf, _, hash) -> {
+            if (hash != 0 && node.node() == assembled) {
+                for (Key key : byLeaf.getOrDefault(leaf, List.of())) {
+                    if (store.readNewest(key) instanceof Reply.Found(Siblings copy)) {
+                        unchecked.add(new Stored(node, key, copy));
+                    }
+                }
+            }
+        });
+    }
+
+    public void afterEvent() {
+        for (Stored one : unchecked) {
+            check(one, one.copy.values().size(), (owners + nodes) * limits.maxValues(), "values");
+            check(one, one.copy.valueBytes(), (owners + nodes) * limits.maxBytes(), "bytes");
+            check(
+                    one,
+                    one.copy.seen().size(),
+                    owners * limits.maxVectorEntries() + nodes * limits.maxValues(),
+                    "entries in its vector");
+        }
+        unchecked.clear();
+    }
+
+    private void check(Stored one, int size, int bound, String what) {
+        InvariantViolation.check(
+                size <= bound,
+                "S5",
+                () -> one.key + " has " + size + " " + what + " at " + one.node.id);
+    }
+}

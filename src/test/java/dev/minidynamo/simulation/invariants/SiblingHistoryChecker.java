@@ -1,0 +1,376 @@
+package dev.minidynamo.simulation.invariants;
+
+import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.ClientValue;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.ContextCodec;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.teaching.simulator.PlanQueries;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimClock;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimOptions;
+import dev.minidynamo.teaching.simulator.PlanStep;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * What clients did to keys that keep siblings, and what must hold without one order of all writes.
+ *
+ * <p>A client repeats a write after a 503, with the context of that answer. Some clients write a
+ * value that another one has written before.
+ *
+ * <ul>
+ *   <li>S1: no acknowledged value is gone unless a write had seen it.
+ *   <li>S2: no version is there that a write replaced which has taken effect; so a client that
+ *       reads before it writes makes no siblings of its own values.
+ *   <li>S3: every value was written to this key, and was not rejected; a value that one client
+ *       wrote is there once, however often it was repeated.
+ *   <li>S4: no client is shown a value that has expired by the right time.
+ *   <li>S5: no context is longer than its limit; {@link SiblingBoundsChecker} checks the stored copies.
+ * </ul>
+ */
+public final class SiblingHistoryChecker {
+
+    private static final long TIMEOUT_MILLIS = 1_000;
+    private static final long REPEAT_AFTER_MILLIS = 200;
+    private static final int MOST_ATTEMPTS = 4;
+
+    /** How far off a node may be that has heard the clocks of all others, some of them late. */
+    private static final long CLOCK_ERROR_MILLIS = 2_000;
+
+    /** A put or delete; its value is its number, or that of an earlier write. */
+    private static final class Write {
+
+        private final int id;
+        private final int value;
+        private final QuorumMode mode;
+        private final Key key;
+        private final boolean deletes;
+        private final long ttlMillis;
+        private final Set<Integer> saw;
+        private final Set<Version> sawVersions;
+        private int attempts;
+        private boolean mayHaveTakenPlace;
+        private WriteOutcome outcome;
+
+        Write(PlanStep.Request request, Key key, int value, boolean deletes, Siblings read) {
+            this.id = request.id();
+            this.value = value;
+            this.mode = mode(request);
+            this.key = key;
+            this.deletes = deletes;
+            this.ttlMillis = request.ttlMillis();
+            this.saw = numbers(read);
+            this.sawVersions = versions(read);
+        }
+
+        boolean isAcknowledged() {
+            return outcome instanceof WriteOutcome.Written;
+        }
+
+        boolean neverTookPlace() {
+            return !mayHaveTakenPlace
+                    && (outcome instanceof WriteOutcome.Rejected
+                            || outcome instanceof WriteOutcome.Conflict);
+        }
+
+        @Override
+        public String toString() {
+            return (deletes ? "delete " : "put " + value + " by ")
+                    + id
+                    + " of "
+                    + key
+                    + " after "
+                    + saw;
+        }
+    }
+
+    private final SimCluster cluster;
+    private final AnswerTimeChecker answers;
+    private final int maxContextChars;
+    private final Map<Integer, Write> writes = new TreeMap<>();
+    private final Set<Integer> writtenTwice = new HashSet<>();
+    private int acknowledged;
+    private int reads;
+    private int siblings;
+
+    public SiblingHistoryChecker(SimCluster cluster) {
+        this.cluster = cluster;
+        this.answers = new AnswerTimeChecker(cluster);
+        this.maxContextChars = SimOptions.siblingLimits(cluster.shape).maxContextChars();
+    }
+
+    public AnswerTimeChecker answers() {
+        return answers;
+    }
+
+    public int acknowledged() {
+        return acknowledged;
+    }
+
+    int reads() {
+        return reads;
+    }
+
+    /** How many reads found more than one value. */
+    public int siblings() {
+        return siblings;
+    }
+
+    private static QuorumMode mode(PlanStep.Request request) {
+        return request.strict() ? QuorumMode.STRICT : QuorumMode.SLOPPY;
+    }
+
+    public static Key key(int index) {
+        return Key.utf8(ClusterSpec.SIBLINGS + index);
+    }
+
+    /** Has a client carry out a request: some puts are blind, all else reads before it writes. */
+    public void invoke(PlanStep.Request request) {
+        SimNode target = cluster.nodes.get(request.node());
+        if (target.node() == null) {
+            return;
+        }
+        QuorumCoordinator coordinator = target.node().coordinator();
+        cluster.loop.at(cluster.loop.nowNanos(), target.life(), () -> begin(coordinator, request));
+    }
+
+    private void begin(QuorumCoordinator coordinator, PlanStep.Request request) {
+        Key key = key(request.key());
+        if (request.isBlind()) {
+            int value = request.id() % 5 == 0 ? anotherValueOf(key, request.id()) : request.id();
+            Write write = new Write(request, key, value, false, Siblings.NONE);
+            write(coordinator, write, null, request.node());
+            return;
+        }
+        coordinator.get(
+                key,
+                new OperationOptions(cluster.shape.r(), mode(request), TIMEOUT_MILLIS),
+                answers.expect(
+                        cluster.nodes.get(request.node()),
+                        request,
+                        outcome -> read(coordinator, request, outcome)));
+    }
+
+    private void read(QuorumCoordinator coordinator, PlanStep.Request request, ReadOutcome outcome) {
+        Siblings held = held(outcome);
+        if (held == null) {
+            return;
+        }
+        reads++;
+        Key key = key(request.key());
+        Set<Integer> found = check(key, held);
+        siblings += found.size() > 1 ? 1 : 0;
+        if (outcome instanceof ReadOutcome.Several several) {
+            checkExpiry(cluster.nodes.get(request.node()), several);
+        }
+        if (request.verb() != PlanStep.Verb.GET) {
+            boolean deletes = request.verb() == PlanStep.Verb.DELETE;
+            Siblings context = sentBack(key, contexts(request.node()).ofRead(key, held));
+            Write write = new Write(request, key, request.id(), deletes, replacedBy(context, held));
+            write(coordinator, write, context, request.node());
+        }
+    }
+
+    private ContextCodec contexts(int node) {
+        return new ContextCodec(
+                cluster.nodes
+                        .get(node)
+                        .last()
+                        .options()
+                        .coordinator()
+                        .siblingLimits()
+                        .maxContextChars());
+    }
+
+    /** S5. Returns what a node makes of the context that a client has got. */
+    private Siblings sentBack(Key key, String context) {
+        InvariantViolation.check(
+                context.length() <= maxContextChars,
+                "S5",
+                () -> "a context of " + key + " has " + context.length() + " characters");
+        return ContextCodec.decode(key, context);
+    }
+
+    /** A context includes all values that were read, unless there are more than a key may have. */
+    private Siblings replacedBy(Siblings context, Siblings held) {
+        List<Cell.Live> replaced =
+                held.values().stream().filter(value -> context.hasSeen(value.version())).toList();
+        int owed =
+                Math.min(held.values().size(), SimOptions.siblingLimits(cluster.shape).maxValues());
+        InvariantViolation.check(replaced.size() >= owed, "S2", () -> context + " lacks values of " + held);
+        return new Siblings(held.floor(), held.seen(), replaced);
+    }
+
+    /** S4, as long as most clocks are right and the node knows one of them. */
+    private void checkExpiry(SimNode asked, ReadOutcome.Several found) {
+        boolean knowsTheTime =
+                asked.node() != null && asked.node().failureDetector().knownClocks() >= 1;
+        if (!knowsTheTime || PlanQueries.manyClocksAreWrong(cluster.scenario)) {
+            return;
+        }
+        long now = SimClock.START_MILLIS + cluster.loop.nowMillis();
+        for (Cell.Live value : found.alive()) {
+            InvariantViolation.check(
+                    !value.isDeadAt(now - CLOCK_ERROR_MILLIS),
+                    "S4",
+                    () -> value + " has expired, and " + asked.id + " still returns it");
+        }
+    }
+
+    private static Siblings held(ReadOutcome outcome) {
+        return switch (outcome) {
+            case ReadOutcome.Several several -> several.held();
+            case ReadOutcome.NotFound(Cell winner, var _) when winner != null ->
+                    Siblings.of(winner);
+            default -> null;
+        };
+    }
+
+    /** A value that was written to the key before; the request's own number if none was. */
+    private int anotherValueOf(Key key, int id) {
+        for (Write earlier : writes.values()) {
+            if (earlier.key.equals(key) && !earlier.deletes) {
+                writtenTwice.add(earlier.value);
+                return earlier.value;
+            }
+        }
+        return id;
+    }
+
+    private void write(QuorumCoordinator coordinator, Write write, Siblings context, int node) {
+        write.attempts++;
+        writes.put(write.id, write);
+        Consumer<WriteOutcome> done =
+                answers.expect(
+                        cluster.nodes.get(node), write, outcome -> wrote(write, outcome, node));
+        OperationOptions how =
+                new OperationOptions(cluster.shape.w(), write.mode, TIMEOUT_MILLIS, context);
+        if (write.deletes) {
+            coordinator.delete(write.key, how, done);
+        } else {
+            ClientValue value = new ClientValue(bytes(write.value), Cell.DEFAULT_CONTENT_TYPE, write.ttlMillis);
+            coordinator.put(write.key, value, how, done);
+        }
+    }
+
+    /** The value with this number: the number, and in every tenth value many spaces. */
+    private static byte[] bytes(int number) {
+        String padding = number % 10 == 7 ? " ".repeat(SimulationPlan.LARGE_BYTES) : "";
+        return (number + padding).getBytes(StandardCharsets.US_ASCII);
+    }
+
+    private void wrote(Write write, WriteOutcome outcome, int node) {
+        write.outcome = outcome;
+        acknowledged += write.isAcknowledged() ? 1 : 0;
+        cluster.trace.add(60, write.id, () -> write + ": " + outcome);
+        Siblings failed = repeatWith(outcome);
+        if (failed != null) {
+            Siblings context = sentBack(write.key, contexts(node).ofFailedWrite(write.key, failed));
+            write.mayHaveTakenPlace = true;
+            if (write.attempts < MOST_ATTEMPTS) {
+                int next = (node + 1) % cluster.nodes.size();
+                cluster.after(REPEAT_AFTER_MILLIS, () -> repeat(write, context, next));
+            }
+        }
+    }
+
+    private static Siblings repeatWith(WriteOutcome outcome) {
+        return switch (outcome) {
+            case WriteOutcome.Indeterminate failed -> failed.repeatWith();
+            case WriteOutcome.DiskFull failed -> failed.repeatWith();
+            default -> null;
+        };
+    }
+
+    private void repeat(Write write, Siblings context, int at) {
+        SimNode target = cluster.nodes.get(at);
+        if (target.node() != null) {
+            QuorumCoordinator coordinator = target.node().coordinator();
+            cluster.loop.at(
+                    cluster.loop.nowNanos(),
+                    target.life(),
+                    () -> write(coordinator, write, context, at));
+        }
+    }
+
+    /** S2 and S3 of what was found at any time; returns the numbers of the values. */
+    Set<Integer> check(Key key, Siblings held) {
+        List<Integer> ids = new ArrayList<>();
+        held.values().forEach(value -> ids.add(number(value)));
+        Set<Integer> found = new HashSet<>();
+        for (int id : ids) {
+            InvariantViolation.check(
+                    found.add(id) || writtenTwice.contains(id),
+                    "S3",
+                    () -> key + " has one twice: " + ids);
+            Write write = writes.get(id);
+            InvariantViolation.check(
+                    write != null
+                            && write.key.equals(key)
+                            && (!write.neverTookPlace() || writtenTwice.contains(id)),
+                    "S3",
+                    () -> key + " has " + id + ", which was not written there: " + write);
+            InvariantViolation.check(
+                    writtenTwice.contains(id)
+                            || Collections.disjoint(versions(held), write.sawVersions),
+                    "S2",
+                    () -> key + " has " + held + " though " + write + " had seen some of it");
+        }
+        return found;
+    }
+
+    private static int number(Cell.Live value) {
+        return Integer.parseInt(new String(value.value(), StandardCharsets.US_ASCII).trim());
+    }
+
+    private static Set<Integer> numbers(Siblings held) {
+        return held.values().stream().map(SiblingHistoryChecker::number).collect(Collectors.toSet());
+    }
+
+    private static Set<Version> versions(Siblings held) {
+        return held.values().stream().map(Cell.Live::version).collect(Collectors.toSet());
+    }
+
+    /** S1 and S2 of what all owners hold in the end. */
+    public void checkEnd(Key key, Siblings held) {
+        Set<Integer> found = check(key, held);
+        Set<Integer> seen = new HashSet<>();
+        for (Write write : writes.values()) {
+            if (write.key.equals(key) && !write.neverTookPlace()) {
+                seen.addAll(write.saw);
+            }
+            boolean replaces = write.key.equals(key) && write.isAcknowledged();
+            InvariantViolation.check(
+                    !replaces || Collections.disjoint(versions(held), write.sawVersions),
+                    "S2",
+                    () -> key + " has " + held + " again after " + write);
+        }
+        for (Write write : writes.values()) {
+            boolean stays = !write.deletes && write.ttlMillis == 0;
+            boolean owed = write.key.equals(key) && stays && write.isAcknowledged();
+            InvariantViolation.check(
+                    !owed || found.contains(write.value) || seen.contains(write.value),
+                    "S1",
+                    () -> key + " has lost " + write + "; left is " + found);
+        }
+    }
+}

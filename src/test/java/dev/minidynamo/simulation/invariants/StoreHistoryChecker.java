@@ -1,0 +1,242 @@
+package dev.minidynamo.simulation.invariants;
+
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.teaching.simulator.SimNodeTools;
+import dev.minidynamo.teaching.simulator.PlanQueries;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimOptions;
+import dev.minidynamo.store.storage.IndexEntry;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What each store holds of each key, and has held before. Looks at a store whenever it changes.
+ *
+ * <ul>
+ *   <li>I5: once all owners of a key hold a delete, no owner's store takes in anything older.
+ *   <li>I7: the version that a store holds for a key never decreases, over crashes as well; it ends
+ *       only by the reaping of a tombstone that is past its grace, or at a node that does not own
+ *       the key, and then no restart brings it back.
+ *   <li>P7: what is reaped was held by all owners, or something newer was.
+ * </ul>
+ *
+ * A store whose disk was destroyed is exempt from I5 and I7 from then on. With {@code
+ * sync=interval(T)} a power loss takes a store back to what it had synced ({@link UnsyncedDataTracker}), and
+ * all owners hold a delete when all have synced it.
+ */
+final class StoreHistoryChecker {
+
+    private static final long REAP_SLACK_MILLIS = 1_500;
+
+    /** What a store held when it was looked at last. */
+    private record Held(Version version, long deadSinceMillis) {}
+
+    private record Change(SimNode node, int leaf) {}
+
+    private final SimCluster cluster;
+    private final InvariantMonitor watch;
+    private final DurabilityChecker durability;
+    private final List<Map<Key, Held>> held = new ArrayList<>();
+    private final List<Map<Key, Version>> highestEver = new ArrayList<>();
+    private final BitSet destroyed = new BitSet();
+    private final List<Change> changes = new ArrayList<>();
+
+    StoreHistoryChecker(SimCluster cluster, InvariantMonitor watch, DurabilityChecker durability) {
+        this.cluster = cluster;
+        this.watch = watch;
+        this.durability = durability;
+        for (int i = 0; i < cluster.shape.nodes(); i++) {
+            held.add(new TreeMap<>());
+            highestEver.add(new TreeMap<>());
+        }
+    }
+
+    /** What a node's store held of all keys when it was looked at last. */
+    List<Version> heldBy(SimNode node) {
+        return held.get(node.index).values().stream().map(Held::version).toList();
+    }
+
+    /** What a node's store held of a key when it was looked at last, or null. */
+    Version heldBy(SimNode node, Key key) {
+        Held last = held.get(node.index).get(key);
+        return last == null ? null : last.version;
+    }
+
+    /** The highest version that a node's store ever held of a key, or null. */
+    Version highestEver(SimNode node, Key key) {
+        return highestEver.get(node.index).get(key);
+    }
+
+    boolean anyDestroyed() {
+        return !destroyed.isEmpty();
+    }
+
+    // ---- what happens
+
+    /** The disk of a node was destroyed. A call of {@link #removed} follows. */
+    void destroyed(SimNode node) {
+        destroyed.set(node.index);
+    }
+
+    /** What the node holds is gone. */
+    void removed(SimNode node) {
+        held.get(node.index).clear();
+    }
+
+    void opened(SimNode node, Node running) {
+        running.store().onChange((leaf, before, after) -> changes.add(new Change(node, leaf)));
+        for (Key key : cluster.keys) {
+            staysGone(node, key, running.store().version(key));
+            look(node, running, key);
+        }
+        changes.clear();
+    }
+
+    /** A store is back at what it had synced. */
+    void powerLost(SimNode node) {
+        for (Key key : cluster.keys) {
+            Version synced = watch.unsynced().synced(node, key);
+            if (synced == null) {
+                held.get(node.index).remove(key);
+            } else {
+                long deadSince = watch.versions().deadSinceMillis(key, synced);
+                held.get(node.index).put(key, new Held(synced, deadSince));
+            }
+        }
+    }
+
+    void ended(SimNode node) {
+        changes.removeIf(change -> change.node == node);
+    }
+
+    void afterEvent() {
+        if (!changes.isEmpty()) {
+            lookAtChanges();
+        }
+    }
+
+    private void lookAtChanges() {
+        List<Change> now = List.copyOf(changes);
+        changes.clear();
+        for (Change change : now) {
+            Node node = change.node.opened();
+            if (node == null) {
+                continue;
+            }
+            for (Key key : cluster.keys) {
+                if (key.token() >>> 48 == change.leaf) {
+                    look(change.node, node, key);
+                }
+            }
+        }
+    }
+
+    // ---- what must hold
+
+    private void staysGone(SimNode node, Key key, Version found) {
+        Version highest = highestEver(node, key);
+        InvariantViolation.check(
+                found == null
+                        || highest == null
+                        || found.isNewerThan(highest)
+                        || heldBy(node, key) != null
+                        || watch.isLost(node)
+                        || watch.unsynced().possible(),
+                "I7",
+                () -> node.id + " had nothing of " + key + ", and after a restart " + found);
+    }
+
+    private void look(SimNode node, Node running, Key key) {
+        Held before = held.get(node.index).get(key);
+        IndexEntry meta = running.store().meta(key);
+        if (meta == null) {
+            holdsNothing(node, key, before);
+        } else {
+            holds(node, running, meta, before);
+        }
+    }
+
+    private void holdsNothing(SimNode node, Key key, Held before) {
+        if (before != null && !destroyed.get(node.index)) {
+            if (SimNodeTools.owns(node, key)) {
+                mayBeGone(node, key, before);
+            } else {
+                watch.heldByAll().givenUp(node, key, before.version);
+            }
+        }
+        held.get(node.index).remove(key);
+        watch.unsynced().dropped(node, key);
+        watch.ledger().lookAt(key);
+    }
+
+    private void holds(SimNode node, Node running, IndexEntry meta, Held before) {
+        Key key = meta.key();
+        Version version = meta.version();
+        if (before != null && !destroyed.get(node.index)) {
+            InvariantViolation.check(
+                    version.compareTo(before.version) >= 0,
+                    "I7",
+                    () -> node.id + " held " + before + " of " + key + ", now " + version);
+        }
+        if (meta.tombstone()) {
+            watch.history().deletes().took(node, key, version);
+        }
+        long now = watch.stamps().nowMillis();
+        boolean lived = before != null && before.deadSinceMillis > now;
+        if (lived && meta.tombstone()) {
+            watch.ledger().deleted(node, key, before.version, version);
+        }
+        highestEver.get(node.index).merge(key, version, ClientHistoryChecker::higher);
+        held.get(node.index).put(key, new Held(version, meta.deadSinceMillis()));
+        watch.versions().held(node, running, meta);
+        notDeletedBefore(node, key, version, meta.tombstone());
+        watch.stamps().notFromTheFuture(node, key, version);
+        durability.shows(node, key, version);
+    }
+
+    private void mayBeGone(SimNode node, Key key, Held before) {
+        InvariantViolation.check(
+                before.deadSinceMillis != Long.MAX_VALUE,
+                "I7",
+                () -> node.id + " held " + before + " of " + key + ", now nothing");
+        Version everywhere = watch.heldByAll().held(node.ring(), key);
+        InvariantViolation.check(
+                anyDestroyed() || (everywhere != null && everywhere.compareTo(before.version) >= 0),
+                "P7",
+                () ->
+                        node.id
+                                + " reaped "
+                                + before
+                                + " of "
+                                + key
+                                + "; all owners held at the most "
+                                + everywhere);
+        long age = watch.stamps().nowMillis() - before.deadSinceMillis;
+        InvariantViolation.check(
+                age + REAP_SLACK_MILLIS >= SimOptions.GRACE_MILLIS
+                        || PlanQueries.manyClocksAreWrong(cluster.scenario),
+                "I7",
+                () -> node.id + " reaped " + before + " of " + key + " after " + age + " ms");
+    }
+
+    private void notDeletedBefore(SimNode node, Key key, Version version, boolean tombstone) {
+        if (!SimNodeTools.owns(node, key)) {
+            return;
+        }
+        Version deleted = watch.heldByAll().deleted(node.ring(), key);
+        if (deleted != null && !tombstone && !destroyed.get(node.index)) {
+            InvariantViolation.check(
+                    version.isNewerThan(deleted),
+                    "I5",
+                    () -> node.id + " took " + version + " of " + key + ", deleted by " + deleted);
+        }
+        watch.heldByAll().changed(key);
+    }
+}

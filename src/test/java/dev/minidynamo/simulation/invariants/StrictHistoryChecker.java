@@ -1,0 +1,95 @@
+package dev.minidynamo.simulation.invariants;
+
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.teaching.simulator.LinearizabilityChecker;
+import dev.minidynamo.teaching.simulator.SimOptions;
+import dev.minidynamo.teaching.simulator.PlanStep;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What the clients of strict requests were told, put to {@link LinearizabilityChecker}.
+ *
+ * <p>With {@code sync=interval(T)} a power loss takes what was acknowledged (P1), so nothing counts
+ * that was told after one.
+ */
+public final class StrictHistoryChecker {
+
+    private static final long FORGOTTEN_MILLIS = SimOptions.GRACE_MILLIS - 1_500;
+
+    /**
+     * An answer.
+     *
+     * @param forgotten what had been dead for so long by then that nobody need hold it, the newest
+     *     first
+     */
+    private record Told(RecordedOperation operation, List<Version> forgotten) {}
+
+    private final InvariantMonitor watch;
+    private final Map<Integer, RecordedOperation> operations;
+    private final List<Told> told = new ArrayList<>();
+
+    StrictHistoryChecker(InvariantMonitor watch, Map<Integer, RecordedOperation> operations) {
+        this.watch = watch;
+        this.operations = operations;
+    }
+
+    /** A strict request has written, or has found out what there is. */
+    void succeeded(RecordedOperation operation) {
+        if (watch.unsynced().lastLossNanos() < 0) {
+            told.add(
+                    new Told(
+                            operation,
+                            watch.versions().deadSince(operation.key, FORGOTTEN_MILLIS)));
+        }
+    }
+
+    public void check() {
+        LinearizabilityChecker oneCopy = new LinearizabilityChecker();
+        told.forEach(one -> add(oneCopy, one));
+        if (!oneCopy.contradictions().isEmpty()) {
+            LinearizabilityChecker.Contradiction first = oneCopy.contradictions().getFirst();
+            long nanos = ((RecordedOperation) first.answered()).endedNanos;
+            throw new InvariantViolation("I6", first.toString(), nanos / 1_000_000 + 1);
+        }
+    }
+
+    private void add(LinearizabilityChecker oneCopy, Told one) {
+        RecordedOperation operation = one.operation;
+        List<Version> possible = new ArrayList<>(one.forgotten);
+        if (operation.version() != null) {
+            possible.addFirst(operation.version());
+        }
+        for (Version version : possible) {
+            RecordedOperation write =
+                    operation.acknowledged() ? operation : writeOf(operation.key, version);
+            if (write != null) {
+                boolean put = write.request.verb() == PlanStep.Verb.PUT;
+                oneCopy.ended(operation.key, operation, put ? write : version, write);
+                return;
+            }
+        }
+        oneCopy.readNothing(operation.key, operation);
+    }
+
+    /**
+     * The put or delete that left this version. There is none of a tombstone with which a node that
+     * was away has deleted again what was forgotten meanwhile.
+     */
+    private RecordedOperation writeOf(Key key, Version version) {
+        return switch (watch.versions().cell(key, version)) {
+            case null ->
+                    watch.versions().isDelete(key, version) // which no message contained
+                            ? watch.history().deletes().of(key, version)
+                            : null;
+            case Siblings _ -> null;
+            case Cell.Live live -> operations.get(RecordedOperation.idOf(live));
+            case Cell.Tombstone tombstone -> watch.history().deletes().of(key, version);
+        };
+    }
+}

@@ -1,0 +1,67 @@
+package dev.minidynamo.simulation.invariants;
+
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.teaching.simulator.PlanQueries;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimClock;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNode;
+
+/** The times that versions bear. P8: while most clocks are right, none is from the future. */
+final class TimestampChecker {
+
+    /** How far ahead a node may begin that has restarted, and a little. */
+    private static final long DRIFT_MILLIS = 4_000;
+
+    private final SimCluster cluster;
+    private final long[] last;
+
+    /**
+     * Whether a node that had to trust its own clock has given out a version from the future. Once
+     * the others know this version, their hybrid clocks are above it.
+     */
+    private boolean anyTrustedItself;
+
+    TimestampChecker(SimCluster cluster) {
+        this.cluster = cluster;
+        this.last = new long[cluster.shape.nodes()];
+    }
+
+    void saw(Version version) {
+        int writer = ClusterSpec.index(version.writer());
+        last[writer] = Math.max(last[writer], version.timestamp());
+    }
+
+    /** The highest timestamp that the node was seen to give out; 0 if none. */
+    long lastOf(SimNode node) {
+        return last[node.index];
+    }
+
+    /** The right time. */
+    long nowMillis() {
+        return SimClock.START_MILLIS + cluster.loop.nowMillis();
+    }
+
+    /** How long ago this version was given out, by the right time. */
+    long ageMillis(Version version) {
+        return nowMillis() - version.wallMillis();
+    }
+
+    /** Whether a node has to trust its own clock, because it does not know most of the others. */
+    private static boolean trustsItself(SimNode node, Version version) {
+        return version.writer().equals(node.id)
+                && node.last().failureDetector().knownClocks() <= 0.5;
+    }
+
+    void notFromTheFuture(SimNode node, Key key, Version version) {
+        long ahead = -ageMillis(version);
+        anyTrustedItself |= ahead > DRIFT_MILLIS && trustsItself(node, version);
+        InvariantViolation.check(
+                ahead <= DRIFT_MILLIS
+                        || anyTrustedItself
+                        || PlanQueries.manyClocksAreWrong(cluster.scenario),
+                "P8",
+                () -> node.id + " took " + version + " of " + key + ", " + ahead + " ms ahead");
+    }
+}

@@ -1,0 +1,108 @@
+package dev.minidynamo.simulation.invariants;
+
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.teaching.simulator.SimClock;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.store.storage.EntryDigest;
+import dev.minidynamo.store.storage.IndexEntry;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * I8: the same version of a key always has the same contents, in all stores and on the wire. So
+ * this tells what was ever in the world under each version.
+ */
+final class VersionContentChecker {
+
+    /** Contents that go with a version. */
+    private record Contents(long hash, boolean tombstone, long deadSinceMillis) {}
+
+    private final SimCluster cluster;
+    private final Map<Key, TreeMap<Version, Contents>> contents = new TreeMap<>();
+    private final Map<Key, TreeMap<Version, Cell>> cells = new TreeMap<>();
+
+    VersionContentChecker(SimCluster cluster) {
+        this.cluster = cluster;
+        for (Key key : cluster.keys) {
+            contents.put(key, new TreeMap<>());
+            cells.put(key, new TreeMap<>());
+        }
+    }
+
+    /** Every version of a key that a store has held. */
+    Set<Version> versionsHeld(Key key) {
+        return contents.get(key).keySet();
+    }
+
+    /** Every tombstone that was seen of a key, in the order of their versions. */
+    List<Version> tombstones(Key key) {
+        return contents.get(key).entrySet().stream()
+                .filter(e -> e.getValue().tombstone())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Whether this version of a key, or a newer one, has been dead for that long by now. */
+    boolean isDeadSince(Key key, Version version, long millis) {
+        long now = SimClock.START_MILLIS + cluster.loop.nowMillis();
+        return contents.get(key).tailMap(version).values().stream()
+                .anyMatch(c -> c.deadSinceMillis <= now - millis);
+    }
+
+    /** The versions of a key that have been dead for that long, the newest first. */
+    List<Version> deadSince(Key key, long millis) {
+        long latest = SimClock.START_MILLIS + cluster.loop.nowMillis() - millis;
+        return contents.get(key).descendingMap().entrySet().stream()
+                .filter(entry -> entry.getValue().deadSinceMillis <= latest)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** What was ever seen under this version. */
+    Cell cell(Key key, Version version) {
+        return cells.get(key).get(version);
+    }
+
+    /** Whether a store held this version, and it was a delete. */
+    boolean isDelete(Key key, Version version) {
+        Contents held = contents.get(key).get(version);
+        return held != null && held.tombstone;
+    }
+
+    long deadSinceMillis(Key key, Version version) {
+        return contents.get(key).get(version).deadSinceMillis;
+    }
+
+    /** A store holds this. */
+    void held(SimNode node, Node running, IndexEntry meta) {
+        Key key = meta.key();
+        Version version = meta.version();
+        long token = key.token();
+        for (EntryDigest entry : running.store().leaf((int) (token >>> 48))) {
+            if (entry.token() == token) {
+                Contents now = new Contents(entry.hash(), meta.tombstone(), meta.deadSinceMillis());
+                Contents first = contents.get(key).putIfAbsent(version, now);
+                InvariantViolation.check(
+                        first == null || first.equals(now),
+                        "I8",
+                        () -> version + " of " + key + " differs at " + node.id);
+            }
+        }
+    }
+
+    /** A message or an answer has told of this. */
+    void saw(Key key, Cell cell) {
+        Cell first = cells.get(key).putIfAbsent(cell.version(), cell);
+        InvariantViolation.check(
+                first == null || first.equals(cell),
+                "I8",
+                () -> "two cells of " + key + " have the version " + cell.version());
+    }
+}

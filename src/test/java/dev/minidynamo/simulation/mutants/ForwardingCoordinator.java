@@ -1,0 +1,62 @@
+package dev.minidynamo.simulation.mutants;
+
+import dev.minidynamo.store.coordinator.CoordinatorPorts;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.ClientValue;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.ports.NodePorts;
+
+import java.util.function.Consumer;
+
+/** Passes everything on to the shipped coordinator; a mutant overrides what it does wrong. */
+class ForwardingCoordinator extends QuorumCoordinator {
+
+    final QuorumCoordinator real;
+    final Parts parts;
+
+    /** What it needs to send by itself. */
+    record Parts(NodeOptions options, NodePorts ports, Ring ring, CoordinatorPorts world) {}
+
+    ForwardingCoordinator(QuorumCoordinator real, Parts parts) {
+        super(parts.options.self(), parts.ring, parts.world, parts.options.coordinator());
+        this.real = real;
+        this.parts = parts;
+    }
+
+    @Override
+    public void start() {
+        real.start();
+    }
+
+    @Override
+    public void stop() {
+        real.stop();
+    }
+
+    @Override
+    public void put(Key key, ClientValue value, OperationOptions how, Consumer<WriteOutcome> done) {
+        real.put(key, value, how, done);
+    }
+
+    @Override
+    public void delete(Key key, OperationOptions how, Consumer<WriteOutcome> done) {
+        real.delete(key, how, done);
+    }
+
+    @Override
+    public void get(
+            Key key,
+            OperationOptions how,
+            Consumer<dev.minidynamo.store.coordinator.ReadOutcome> done) {
+        real.get(key, how, done);
+    }
+
+    @Override
+    public dev.minidynamo.store.coordinator.CoordinatorStatus status() {
+        return real.status();
+    }
+}

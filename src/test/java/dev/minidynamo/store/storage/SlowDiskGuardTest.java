@@ -1,0 +1,56 @@
+package dev.minidynamo.store.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.minidynamo.store.model.Version;
+
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+
+@DisplayName("P12: a disk that hangs holds up no event loop")
+@Execution(ExecutionMode.CONCURRENT)
+class SlowDiskGuardTest {
+
+    private static final long NOW = Version.timestampOf(1_700_000_000_000L);
+
+    @TempDir Path directory;
+
+    /** Reads a key as a replica does: its value, or that the disk does not answer. */
+    private static String read(RealStoreFixture rig, int key) {
+        return rig.await((Consumer<String> answer) ->
+                rig.store.onceReadable(
+                        RealStoreFixture.key(key).token(),
+                        () -> answer.accept(rig.store.read(RealStoreFixture.key(key)).toString()),
+                        () -> answer.accept("given up")));
+    }
+
+    @Test
+    void readsAreGivenUpWhileTheDiskHangsAndGoOnAfterwards() throws IOException {
+        StoreOptions options = StoreOptions.defaults("test", RealStoreFixture.NODE);
+        try (RealStoreFixture rig = new RealStoreFixture(directory, options, sentence -> {})) {
+            rig.write(10, 1, i -> RealStoreFixture.cell(i, NOW));
+            assertThat(read(rig, 1)).startsWith("Found");
+
+            rig.disk.hang();
+            rig.ask(store -> {
+                store.persistClock(NOW, 0, () -> {}); // as a node does twice a second
+                return true;
+            });
+            await().until(() -> rig.ask(store -> store.patientReads.isDiskSlow()));
+            assertThat(read(rig, 1)).isEqualTo("given up");
+            assertThat(read(rig, 2)).isEqualTo("given up");
+            assertThat(read(rig, 99)).startsWith("Missing");
+
+            rig.disk.goOn();
+            await().until(() -> read(rig, 1).startsWith("Found"));
+        }
+    }
+}

@@ -1,0 +1,253 @@
+package dev.minidynamo.system.dashboard;
+
+import static dev.minidynamo.system.support.Chromium.seen;
+import static dev.minidynamo.system.support.Chromium.violations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.assertions.LocatorAssertions;
+import com.microsoft.playwright.options.BoundingBox;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.List;
+
+/** What the page says of a cluster with faults, and that it stays where it is while it says so. */
+@Tag("thorough")
+class DashboardFaultDisplayIT extends DashboardFixture {
+
+    private static final List<String> BUTTONS = List.of("Kill n2", "Restart n2", "Kill n3");
+
+    /** Whether a button of a node's card lies over the words that tell the age of its figures. */
+    private static final String COVERS_AGE =
+            """
+            card => {
+              const words = document.createRange();
+              words.selectNodeContents(card.querySelector('.asof'));
+              const age = words.getBoundingClientRect();
+              return [...card.querySelectorAll('button')]
+                .map(button => button.getBoundingClientRect())
+                .some(button => button.right > age.left && button.left < age.right
+                  && button.bottom > age.top && button.top < age.bottom);
+            }\
+            """;
+
+    /** All texts that are to be seen in letters of less than 20 pixels. */
+    private static final String SMALL_LETTERS =
+            """
+            () => {
+              const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+              const seen = [];
+              while (texts.nextNode()) {
+                const place = texts.currentNode.parentElement;
+                if (!texts.currentNode.data.trim() || !place.checkVisibility()) continue;
+                if (place.closest('option, .sr, title, desc') || !place.getBoundingClientRect().width) continue;
+                const scale = place.closest('svg :is(text, foreignObject)')?.getScreenCTM().a ?? 1;
+                seen.push([scale * parseFloat(getComputedStyle(place).fontSize), texts.currentNode.data]);
+              }
+              return seen.filter(([size]) => size < 20).map(one => one.join(' ')).join('; ');
+            }\
+            """;
+
+    private static List<String> places(DashboardPage page) {
+        return BUTTONS.stream()
+                .map(label -> page.labelled(label).boundingBox())
+                .map(box -> Math.round(box.x) + "," + Math.round(box.y))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1400, 1024, 360})
+    void noButtonMovesAndNoneTakesThePlaceOfAnother(int width) {
+        DashboardPage page = live(new Browser.NewContextOptions().setViewportSize(width, 2400));
+        List<String> before = places(page);
+        page.labelled("Kill n2").click();
+        page.isIn("n2", "down");
+        assertThat(places(page)).isEqualTo(before);
+        seen(page.labelled("Kill n2")).isDisabled();
+        seen(page.find("#node-n2 .asof")).containsText("as of");
+        assertThat(page.find("#node-n2").evaluate(COVERS_AGE)).isEqualTo(false);
+        page.labelled("Restart n2").click();
+        page.isIn("n2", "up");
+        assertThat(places(page)).isEqualTo(before);
+    }
+
+    @Test
+    void theBigScreenHasRingConsoleAndTableAtOnceInLettersForTheLastRow() {
+        DashboardPage page = live(new Browser.NewContextOptions().setViewportSize(1024, 768));
+        page.press("v");
+        page.succeed("put", "lunch", "soup");
+        seen(page.find("#key-mark")).hasText("lunch");
+        for (String part : List.of("#ring", "#console-result", "#copies", "#heal")) {
+            seen(page.find(part))
+                    .isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
+        }
+        assertThat(page.page().evaluate(SMALL_LETTERS)).isEqualTo("");
+        assertThat(violations(page.page())).isEmpty();
+        page.find("#split").click();
+        seen(page.find(".link[data-state=cut]")).hasCount(2);
+        page.find("#heal").click();
+        seen(page.find(".link[data-state=cut]")).hasCount(0);
+        page.press("v");
+        seen(page.find("#charts")).isVisible();
+    }
+
+    @Test
+    void aPutReplacesTheTwoValuesThatTheGetBeforeItHasShown() {
+        cluster.put("n1", "cart/ann", "milk");
+        cluster.put("n2", "cart/ann", "bread");
+        DashboardPage page = live();
+        page.succeed("get", "cart/ann", "");
+        seen(page.result().locator(".fork li")).hasCount(2);
+        page.succeed("put", "cart/ann", "milk, bread");
+        page.succeed("get", "cart/ann", "");
+        seen(page.result().locator(".value")).hasText("milk, bread");
+    }
+
+    @Test
+    void thePointerFadesNothingWhileSomethingIsHappening() {
+        DashboardPage page = live();
+        Locator others = page.find(".disc:not([data-on])").first();
+        page.find(".legend [data-node=n3]").hover();
+        seen(others).hasCSS("opacity", "0.14");
+        cluster.kill("n2");
+        page.isIn("n2", "down");
+        seen(others).hasCSS("opacity", "1");
+    }
+
+    @Test
+    void aNodeThatIsCutOffRefusesWritesAndSaysThatWhatItReadsMayBeOld() {
+        cluster.put("n1", "alone", "old");
+        DashboardPage page = live();
+        page.disturb("cut", "n1", "n2", 60);
+        page.disturb("cut", "n1", "n3", 60);
+        page.isIn("n1", "cut-off");
+        cluster.awaitDown("n1", "n2");
+        cluster.awaitDown("n1", "n3");
+        page.find("#console select[name=r]").selectOption("1");
+        page.succeed("get", "alone", "");
+        seen(page.result().locator(".headline")).containsText("so this may be old");
+        seen(page.result().locator(".headline use")).hasAttribute("href", "#icon-suspect");
+        seen(page.result().locator("tr[data-node=n2]")).containsText("unreachable from n1");
+        page.operate("put", "alone", "new");
+        seen(page.result().locator(".headline"))
+                .containsText("Refused: too few of the key's replicas can be reached.");
+    }
+
+    @Test
+    void aReplicaThatAnswersLaterIsSaidToHaveAnswered() {
+        DashboardPage page = live();
+        page.find(".link-form input[name=delayMillis]").fill("400");
+        page.find(".link-form input[name=lossPercent]").fill("0");
+        page.disturb("slow", "n1", "n3", 30);
+        seen(page.find(".link[data-a=n1][data-b=n3]")).hasAttribute("data-state", "slow");
+        page.succeed("put", "late", "value");
+        Locator n3 = page.result().locator("tr[data-node=n3]");
+        seen(n3).containsText("answered later");
+        assertThat(cluster.get("n3", "late")).isEqualTo("value");
+    }
+
+    @Test
+    void aLookupAndTheKeyListGoOnLiving() {
+        DashboardPage page = live();
+        page.find("#keys-prefix").fill("living");
+        page.find("#keys-prefix").press("Enter");
+        page.lookUp("living");
+        page.find("#lookup").scrollIntoViewIfNeeded();
+        seen(page.find("#lookup-result [data-answer=missing]")).hasCount(3);
+        cluster.put("n2", "living", "value");
+        seen(page.find("#lookup-result [data-answer=newest]")).hasCount(3);
+        page.find("#keys").scrollIntoViewIfNeeded();
+        seen(page.find("#keys-result a[data-lookup]")).hasText("living");
+    }
+
+    @Test
+    void aListThatBeginsWithDeletedKeysShowsTheOthers() {
+        for (int i = 0; i < 40; i++) {
+            cluster.put("n1", "list-%02d".formatted(i), "value");
+            cluster.send("DELETE", cluster.url("n1") + "/kv/list-%02d".formatted(i), null);
+        }
+        cluster.put("n1", "list-zz", "value");
+        DashboardPage page = live();
+        page.find("#keys-prefix").fill("list-");
+        page.find("#keys-prefix").press("Enter");
+        seen(page.find("#keys-result a[data-lookup]")).hasText("list-zz");
+    }
+
+    @Test
+    void theChartsTellTheirValuesUnderThePointer() {
+        DashboardPage page = live();
+        Locator chart = page.find("[data-chart=hints]");
+        chart.scrollIntoViewIfNeeded();
+        Locator time = chart.locator(".u-legend .u-value").first();
+        String last = time.textContent();
+        BoundingBox plot = chart.locator(".u-over").boundingBox();
+        page.page().mouse().move(plot.x + plot.width - 2, plot.y + 20);
+        cluster.await("the legend follows", () -> !time.textContent().equals(last));
+        assertThat(time.textContent()).matches("\\d\\d:\\d\\d:\\d\\d");
+        seen(chart.locator(".u-legend .u-value").nth(2)).hasText("0");
+    }
+
+    @Test
+    void faultsAreSaidToBeEndedOnceTheyAre() {
+        DashboardPage page = live();
+        cluster.kill("n3");
+        page.isIn("n3", "down");
+        page.find("#heal").click();
+        seen(page.find("#events").getByText("all faults have ended").first()).isVisible();
+        page.isIn("n3", "up");
+        assertThat(
+                        page.find("#events li").allTextContents().stream()
+                                .takeWhile(event -> !event.contains("all faults have ended")))
+                .noneMatch(event -> event.contains("starting"));
+    }
+
+    @Test
+    void whatANodeHoldsBackForAScenarioEndsByItselfAndByHealAll() {
+        holdBack(",\"seconds\":1");
+        cluster.await("it ends by itself", this::comparesItself);
+        holdBack(",\"seconds\":600");
+        assertThat(comparesItself()).isFalse();
+        post("/control/heal");
+        assertThat(comparesItself()).isTrue();
+        holdBack("");
+        post("/control/heal");
+        assertThat(comparesItself()).isFalse(); // somebody wants it so
+        order("{\"enabled\":true}");
+    }
+
+    private static void holdBack(String time) {
+        order("{\"enabled\":false" + time + "}");
+    }
+
+    private static void order(String json) {
+        String url = cluster.url("n1") + "/admin/anti-entropy";
+        assertThat(cluster.send("POST", url, json, "Content-Type", "application/json").statusCode())
+                .isEqualTo(200);
+    }
+
+    private boolean comparesItself() {
+        return cluster.send("GET", cluster.url("n1") + "/debug/ae", null)
+                .body()
+                .contains("\"enabled\":true");
+    }
+
+    @Test
+    void eachPromiseExplainsItself() {
+        DashboardPage page = live();
+        page.find("[data-nav=scenarios]").click();
+        page.find("a[data-scenario=shopping-cart]").click();
+        seen(page.find(".report .promise")).hasText(new String[] {"P14"});
+        seen(page.find("#promise-P14")).containsText("Keys that keep both");
+        page.find("a[data-scenario=tombstone]").click();
+        page.find(".report .promise").getByText("P7").click();
+        seen(page.find("#promise-P7")).containsText("none of them brings the old value back");
+        page.press("Escape");
+        seen(page.find("#promise-P7")).isHidden();
+    }
+}

@@ -1,0 +1,143 @@
+package dev.minidynamo.system.dashboard;
+
+import static dev.minidynamo.system.support.Chromium.seen;
+import static dev.minidynamo.system.support.Chromium.violations;
+import static dev.minidynamo.system.dashboard.DashboardFixture.chromium;
+import static dev.minidynamo.system.dashboard.DashboardFixture.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+
+/** The dashboard as somebody finds it who has never seen it, and in unusual surroundings. */
+abstract class DashboardFirstSteps {
+
+    private static final int MOST_CONTROLS = 20;
+
+    /** The names of all controls that can be seen without scrolling, but not links. */
+    private static final String CONTROLS =
+            """
+            () => [...document.querySelectorAll('button, input, select, textarea, summary')]
+              .filter(each => each.checkVisibility({ visibilityProperty: true }))
+              .filter(each => {
+                const { top, bottom, width } = each.getBoundingClientRect();
+                return width > 1 && bottom > 0 && top < innerHeight;
+              })
+              .map(each => each.ariaLabel ?? (each.textContent.trim() || each.name))\
+            """;
+
+    /** Ten thousand marks and as many messages, as after a night in which a computer slept. */
+    private static final String MANY_EVENTS =
+            """
+            async () => {
+              const { tell } = await import('/js/bus.js');
+              const t = Date.now();
+              const sample = { t, ops: 1, errors: 0, p50: 1, p99: 2, hints: {}, divergence: 0 };
+              const marks = Array.from({ length: 10000 },
+                (_, i) => ({ t: t - i * 20, node: `n${1 + i % 3}`, what: i % 2 ? 'up' : 'down' }));
+              const start = performance.now();
+              for (let i = 0; i < 10000; i++) tell('delta', { values: {}, sample, marks });
+              await new Promise(requestAnimationFrame);
+              await new Promise(done => setTimeout(done));
+              return performance.now() - start;
+            }\
+            """;
+
+    private static Page newcomer(int width, int height) {
+        Page page =
+                chromium.open(
+                        cluster.dashboardUrl() + "/",
+                        new Browser.NewContextOptions().setViewportSize(width, height));
+        seen(page.locator("#stream")).hasAttribute("data-state", "live");
+        return page;
+    }
+
+    @Test
+    void threeStepsLeadThroughTheFirstFailureAndThenDisappear() {
+        Page page = newcomer(1400, 900);
+        assertThat((List<?>) page.evaluate(CONTROLS)).hasSizeLessThanOrEqualTo(MOST_CONTROLS);
+        assertThat(violations(page)).isEmpty();
+
+        page.locator("#traffic").click();
+        seen(page.locator("[data-step=traffic][data-done]")).isVisible();
+        page.getByLabel("Kill n2").click();
+        seen(page.locator("[data-step=kill][data-done]")).isVisible();
+        page.getByLabel("Restart n2").click();
+        seen(page.locator("#first-steps")).isHidden();
+        seen(page.locator(".traffic span")).containsText("succeeded, 0 failed");
+        page.locator("#traffic").click();
+    }
+
+    @Test
+    void theFirstStepsCanBeClosedForGood() {
+        Page page = newcomer(1400, 900);
+        page.locator("#close-steps").click();
+        seen(page.locator("#first-steps")).isHidden();
+        page.reload();
+        seen(page.locator("#stream")).hasAttribute("data-state", "live");
+        seen(page.locator("#first-steps")).isHidden();
+    }
+
+    @Test
+    void enterStoresAValueAndTheMessageCoversNoButton() {
+        Page page = newcomer(1024, 768);
+        page.locator("#console-key").fill("first");
+        page.locator("#console-value").fill("value");
+        page.locator("#console-value").press("Enter");
+        seen(page.locator("#console-result .headline")).containsText("Stored on");
+        assertThat(cluster.get("n3", "first")).isEqualTo("value");
+
+        page.locator("#heal").click();
+        seen(page.locator(".health .toast")).isVisible();
+    }
+
+    @Test
+    void theKeysWorkWithCapsLockAndOnACyrillicKeyboard() {
+        Page page = newcomer(1400, 900);
+        page.keyboard().press("V");
+        seen(page.locator("body:target")).isVisible();
+        page.evaluate(
+                "document.body.dispatchEvent(new KeyboardEvent('keydown',"
+                        + " { key: 'м', code: 'KeyV', bubbles: true }))");
+        seen(page.locator("body:target")).hasCount(0);
+    }
+
+    /** A screen of 1366 by 768 at 125 % leaves 1093 by 490 points for the page. */
+    @Test
+    void theRingTakesHalfOfTheBigScreenOfASmallLaptop() {
+        Page page = newcomer(1093, 490);
+        page.keyboard().press("v");
+        seen(page.locator("body:target")).isVisible();
+        page.locator("#console-key").fill("small");
+        page.locator("#console-value").fill("laptop");
+        page.locator("#console-form button[value=put]").click();
+        seen(page.locator("#console-result .headline")).containsText("Stored on");
+
+        assertThat(page.locator(".ring-svg").boundingBox().height).isGreaterThanOrEqualTo(245);
+    }
+
+    @Test
+    void thePagePollsWhereAProxyHoldsItsStreamBack() {
+        Page page =
+                chromium.open(
+                        cluster.dashboardUrl() + "/",
+                        new Browser.NewContextOptions(),
+                        fresh -> fresh.route("**/events", (Route held) -> {}));
+        seen(page.locator("#stream")).hasAttribute("data-state", "polling");
+        cluster.kill("n2");
+        seen(page.locator("#node-n2")).hasAttribute("data-condition", "down");
+    }
+
+    @Test
+    void tenThousandEventsAtOnceDoNotHaltThePage() {
+        Page page = newcomer(1400, 900);
+        double millis = ((Number) page.evaluate(MANY_EVENTS)).doubleValue();
+        assertThat(millis).isLessThan(30_000);
+    }
+}

@@ -1,0 +1,329 @@
+package dev.minidynamo.system.lessons;
+
+import static dev.minidynamo.system.support.Chromium.seen;
+import static dev.minidynamo.system.support.Chromium.violations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import com.microsoft.playwright.options.BoundingBox;
+import com.microsoft.playwright.options.ReducedMotion;
+
+import dev.minidynamo.teaching.simulator.Feature;
+import dev.minidynamo.teaching.lessons.Lesson;
+import dev.minidynamo.teaching.lessons.LessonCatalog;
+import dev.minidynamo.teaching.exercises.PuzzleCatalog;
+import dev.minidynamo.teaching.lessons.ClientViewTest;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import dev.minidynamo.system.support.Chromium;
+import dev.minidynamo.system.support.ClusterPlan;
+import dev.minidynamo.system.support.RealFolder;
+import dev.minidynamo.system.support.RealProcess;
+
+/** The time machine as a teacher uses it, on the screen of a projector. */
+@Tag("thorough")
+class LessonsIT {
+
+    private static final RealFolder FOLDER = RealFolder.create();
+    private static final int PORT = RealFolder.freePorts(1).getFirst();
+    private static final String URL = "http://127.0.0.1:" + PORT + "/simulate";
+
+    private static RealProcess program;
+    private static Chromium chromium;
+
+    @BeforeAll
+    static void start() {
+        program =
+                RealProcess.startFast(
+                        ClusterPlan.JVM_FLAGS,
+                        List.of("simulate", "--listen=127.0.0.1:" + PORT),
+                        Map.of(),
+                        FOLDER.path().resolve("simulate.log"));
+        chromium = new Chromium();
+        await().atMost(Duration.ofMinutes(1)).until(() -> !RealFolder.isFree(PORT));
+    }
+
+    @AfterAll
+    static void end() throws IOException {
+        chromium.close();
+        program.terminate();
+        FOLDER.remove();
+    }
+
+    @AfterEach
+    void thePageAskedNobodyElseAndMadeNoMistake() {
+        chromium.closePages();
+        assertThat(chromium.foreignRequests()).isEmpty();
+        assertThat(chromium.scriptErrors()).isEmpty();
+    }
+
+    private static Page open(String query) {
+        Browser.NewContextOptions projector =
+                new Browser.NewContextOptions()
+                        .setViewportSize(1024, 768)
+                        .setReducedMotion(ReducedMotion.REDUCE);
+        return chromium.open(URL + query, projector);
+    }
+
+    static List<String> lessons() {
+        return LessonCatalog.ALL.stream().map(Lesson::name).toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("lessons")
+    void aLessonGoesFromItsFirstStepToItsLast(String lesson) {
+        Page page = open("?lesson=" + lesson);
+        Locator next = page.locator("#next");
+        Locator count = page.locator("#count");
+        seen(count).containsText("1 of ");
+        int steps = Integer.parseInt(count.textContent().replaceAll(".* ", ""));
+        for (int step = 2; step <= steps; step++) {
+            page.keyboard().press("ArrowRight");
+            seen(count).hasText(step + " of " + steps);
+            seen(page.locator("#sentence")).not().isEmpty();
+            if (page.locator("#guess button").count() > 0) {
+                page.locator("#guess button").last().click();
+                seen(page.locator("#guess")).containsText("Your guess: ");
+            }
+        }
+        seen(next).isDisabled();
+        seen(page.locator("#end")).containsText("With real nodes");
+        page.locator("#log summary").click(); // as it is for those who see it move
+        BoundingBox links = page.locator("#end").boundingBox();
+        assertThat(links.y + links.height)
+                .as("no link is hidden behind the buttons")
+                .isLessThanOrEqualTo(page.locator(".turn").boundingBox().y);
+        assertThat(violations(page)).isEmpty();
+    }
+
+    @Test
+    void aReadIsOldWhenOneAskedForTooLittle() {
+        Page page = open("?lesson=quorums&step=3");
+        seen(page.locator("#sentence")).containsText("The read returns fish");
+        page.locator("#knobs [name=w]").fill("1");
+        page.locator("#knobs [name=r]").fill("1");
+        page.waitForURL("**r=1**");
+        seen(page.locator("#sentence")).containsText("The read returns soup, the old value!");
+        page.goBack();
+        seen(page.locator("#knobs [name=r]")).hasValue("2");
+    }
+
+    @Test
+    void theArrowsStayWithTheLessonAfterASliderAndLeadOnToTheNextOne() {
+        Page page = open("?lesson=slow-node&step=4");
+        seen(page.locator("#count")).hasText("5 of 6");
+        page.locator("#knobs [name=r]").click();
+        seen(page.locator("#knobs [name=r]")).hasValue("2");
+        page.keyboard().press("ArrowRight");
+        seen(page.locator("#count")).hasText("6 of 6");
+        page.keyboard().press("ArrowRight"); // which shows what was asked
+        seen(page.locator("#next")).isDisabled();
+        page.keyboard().press("ArrowRight");
+        seen(page.locator("#count")).hasText("1 of 6");
+        assertThat(page.url()).contains("lesson=sloppy-quorum");
+    }
+
+    @Test
+    void anOldAnswerIsTiedToTheWriteThatItMissed() {
+        Page page = open("?lesson=quorums&r=1&w=1");
+        Locator requests = page.locator("#told button");
+        Locator verdict = page.locator("#verdict");
+        seen(requests).hasCount(3);
+        requests.last().click();
+        seen(requests.last()).hasText("? → soup");
+        seen(page.locator("#told span")).isVisible();
+        seen(verdict).containsText("although lunch was already “fish”");
+        assertThat(violations(page)).isEmpty();
+        page.keyboard().press("ArrowLeft");
+        page.keyboard().press("Enter");
+        seen(verdict).isHidden();
+        seen(requests.last()).not().containsText("soup");
+    }
+
+    @Test
+    void aBrokenPromiseIsNamed() {
+        Page page = open("?lesson=own&without=TOMBSTONES&do=" + ClientViewTest.DELETED_WHILE_ONE_IS_DOWN);
+        page.locator("#told button").last().click();
+        seen(page.locator("#verdict[data-level=broken]")).containsText("breaks promise P5");
+        assertThat(violations(page)).isEmpty();
+        page.locator("#pins button").first().click();
+        seen(page.locator("#told button")).hasCount(3);
+        page.locator("#told button").last().click();
+        seen(page.locator("#verdict")).hasText("No contradiction was found between these answers.");
+    }
+
+    @Test
+    void whoAsksTooFewNodesIsToldHowOftenAReadIsOld() {
+        Page page = open("?lesson=quorums&r=1&w=1");
+        page.locator("#often").click();
+        Locator result = page.locator("#odds [role=status]");
+        seen(result).containsText("returned an old value");
+        assertThat(violations(page)).isEmpty();
+        page.keyboard().press("Escape");
+        seen(result).isHidden();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "0", "Wed, 21 Oct 2015 07:28:00 GMT"})
+    void aBusyServerIsAskedAgainAfterASecond(String retryAfter) {
+        Page page = open("");
+        List<Long> asked = new ArrayList<>();
+        page.route(
+                Pattern.compile("/recording[?]"),
+                route -> {
+                    asked.add(System.nanoTime());
+                    if (asked.size() == 3) {
+                        route.resume();
+                    } else {
+                        route.fulfill(
+                                new Route.FulfillOptions()
+                                        .setStatus(503)
+                                        .setHeaders(Map.of("Retry-After", retryAfter))
+                                        .setBody("<h1>Busy</h1>"));
+                    }
+                });
+        page.navigate(URL + "?lesson=quorums");
+        seen(page.locator("#count")).containsText("1 of ");
+        assertThat(asked).hasSize(3);
+        assertThat(asked.getLast() - asked.getFirst()).isGreaterThan(1_900_000_000L);
+    }
+
+    @Test
+    void theAddressHoldsTheMomentOfASeed() {
+        Page page = open("?seed=7");
+        seen(page.locator(".node").first()).isVisible();
+        page.locator("#moment").fill("40");
+        String told = page.locator("#event").textContent();
+        page.waitForURL("**event=40");
+        Page other = open(page.url().replaceFirst(".*\\?", "?"));
+        seen(other.locator(".node").first()).isVisible();
+        seen(other.locator("#event")).hasText(told);
+        other.locator("#event-next").click();
+        other.locator("#event-back").click();
+        seen(other.locator("#event")).hasText(told);
+        assertThat(violations(other)).isEmpty();
+    }
+
+    @Test
+    void theChoiceOfLessonsCanBeReadByAll() {
+        Page page = open("");
+        seen(page.locator(".lessons li")).hasCount(LessonCatalog.ALL.size());
+        assertThat(violations(page)).isEmpty();
+    }
+
+    /** A node, the link between two and the ring, all by keyboard. */
+    @ParameterizedTest
+    @CsvSource({
+        "n2, put delete get kill start pause resume leave ahead behind correct wipe",
+        "n2 n3, cut slow mend",
+        "'', key join"
+    })
+    void eachActIsAPinThatCanBeTakenBack(String on, String verbs) {
+        Page page = open("?lesson=own");
+        Locator pins = page.locator("#pins button");
+        int acts = 0;
+        for (String verb : verbs.split(" ")) {
+            page.locator(on.isEmpty() ? ".band" : ".node[data-node=n2]").focus();
+            page.keyboard().press("Enter");
+            if (on.contains(" ")) {
+                page.locator("#peers button").getByText("n3").click();
+            }
+            Locator button = page.locator("#menu button[value=" + verb + "]");
+            seen(button).isVisible();
+            String deed = button.textContent();
+            button.press("Enter");
+            seen(pins).hasCount(++acts);
+            seen(pins.last()).containsText(deed);
+        }
+        page.locator("#change").click();
+        assertThat(violations(page)).isEmpty();
+        page.keyboard().press("Escape");
+        pins.last().click();
+        seen(pins).hasCount(acts - 1);
+        page.goBack();
+        seen(pins).hasCount(acts);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1400, 1024, 360})
+    void theMenuOfAPuzzleCoversNeitherTheRingNorTheGoal(int width) {
+        Page page = open("");
+        page.setViewportSize(width, 768);
+        page.locator(".puzzles a").first().click();
+        seen(page.locator("nav [aria-current=page]")).hasText("Puzzles");
+        page.locator(".node[data-node=n1]").click();
+        var menu = page.locator("#menu").boundingBox();
+        for (String part : List.of("#stage", "#sentence")) {
+            var box = page.locator(part).boundingBox();
+            assertThat(menu.x >= box.x + box.width || menu.y >= box.y + box.height)
+                    .as(part)
+                    .isTrue();
+        }
+    }
+
+    private static void act(Page page, String node, String verb) {
+        page.locator(".node[data-node=" + node + "]").focus();
+        page.keyboard().press("Enter");
+        page.locator("#menu button[value=" + verb + "]").press("Enter");
+    }
+
+    @Test
+    void aPuzzleIsSolvedByKeyboardAndEndsWithWhatThePaperSays() {
+        Page page = open("");
+        page.locator(".puzzles a").getByText("Caught up").click();
+        Locator result = page.locator("#result");
+        seen(result).containsText("You have 3 acts.");
+        act(page, "n3", "kill");
+        seen(result).hasText("Not yet. You have 2 acts left.");
+        act(page, "n1", "put");
+        seen(result).hasText("Not yet. You have 1 act left.");
+        act(page, "n2", "kill");
+        seen(result).containsText("you have no acts left");
+        page.locator("#pins button").last().click();
+        seen(result).hasText("Not yet. You have 1 act left.");
+        act(page, "n3", "start");
+        seen(result).hasText("Solved. n3 missed pizza, and has it now.");
+        seen(page.locator("#moral")).containsText("hash trees");
+        assertThat(violations(page)).isEmpty();
+        page.getByText("Next puzzle").click();
+        seen(page.locator("#where")).hasText("Puzzle 4 of " + PuzzleCatalog.ALL.size());
+    }
+
+    @Test
+    void aLessonEndsWithThePartThatItIsAboutAndShowsWhatGoesWrongWithoutIt() {
+        Page page = open("?lesson=sloppy-quorum&step=6");
+        page.locator("#trial button").click();
+        seen(page.locator("#usually")).containsText("takes the write instead of");
+        seen(page.locator("#pins")).containsText("Hints");
+        page.locator("#change").click();
+        for (Feature part : Feature.values()) {
+            seen(page.locator("#menu label:has([value=" + part + "])")).hasText(part.sentence());
+        }
+        page.locator("#menu [value=READ_REPAIR]").uncheck();
+        Locator pins = page.locator("#pins button");
+        seen(pins).hasCount(2);
+        seen(pins.last()).containsText(Feature.READ_REPAIR.sentence());
+        pins.first().click();
+        seen(pins).hasCount(1);
+    }
+}

@@ -1,0 +1,107 @@
+package dev.minidynamo.teaching.replay.capture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.ports.Clock;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.List;
+import java.util.stream.IntStream;
+
+class NoteBufferTest {
+
+    private long nanos;
+    private final NoteBuffer notebook =
+            new NoteBuffer(
+                    new Clock() {
+                        @Override
+                        public long wallMillis() {
+                            return 1_000_000;
+                        }
+
+                        @Override
+                        public long monotonicNanos() {
+                            return nanos;
+                        }
+                    },
+                    7);
+
+    private void note(Key key) {
+        if (notebook.isNoted(key)) {
+            notebook.add(new Note.Asked(notebook.newCall(), key, Note.Wish.READ, ""));
+        }
+    }
+
+    private static List<Key> keys(int count) {
+        return IntStream.range(0, count).mapToObj(i -> Key.utf8("key-" + i)).toList();
+    }
+
+    @Test
+    void theReaderGetsOnlyWhatItDoesNotKnow() {
+        keys(5).forEach(this::note);
+        assertThat(notebook.page(7, 3).entries()).extracting("sequence").containsExactly(4L, 5L);
+        assertThat(notebook.page(6, 3).entries()).hasSize(5);
+    }
+
+    @Test
+    void aBusyNodeNotesFewerKeysAndSaysSoAndLaterNotesAllAgain() {
+        List<Key> keys = keys(20_000);
+        keys.forEach(this::note);
+        long noted = keys.stream().filter(notebook::isNoted).count();
+        assertThat(noted).isBetween(10L, 500L);
+        assertThat(notebook.page(7, 0).entries().size()).isLessThan(NoteBuffer.MOST_NOTES);
+        nanos = 1_100_000_000L;
+        notebook.relax();
+        nanos = 2_200_000_000L;
+        notebook.relax();
+        assertThat(keys).allMatch(notebook::isNoted);
+        assertThat(notebook.page(7, 0).entries().getLast().note()).isEqualTo(new Note.Thinned(0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {520, 600, 800, 1_100, 5_000})
+    void underAnEvenLoadANodeKeepsToTheKeysThatItHasChosen(int notesASecond) {
+        List<Key> keys = keys(20 * notesASecond);
+        for (Key key : keys) {
+            nanos += 1_000_000_000L / notesASecond;
+            note(key);
+            notebook.relax();
+        }
+        List<Integer> choices =
+                notebook.page(7, 0).entries().stream()
+                        .map(NotePage.Entry::note)
+                        .filter(Note.Thinned.class::isInstance)
+                        .map(note -> ((Note.Thinned) note).zeroBits())
+                        .toList();
+        assertThat(choices).isSorted().doesNotHaveDuplicates();
+        assertThat(keys.stream().filter(notebook::isNoted).count() / 20)
+                .isBetween(NoteBuffer.SAMPLE / 4L, (long) NoteBuffer.SAMPLE);
+    }
+
+    @Test
+    void aFewRequestsForOneKeyOfTheSampleDoNotKeepTheOtherKeysOut() {
+        List<Key> keys = keys(20_000);
+        keys.forEach(this::note);
+        Key sampled = keys.stream().filter(notebook::isNoted).findFirst().orElseThrow();
+        for (int i = 0; i < 50; i++) {
+            nanos += 200_000_000L;
+            note(sampled);
+            notebook.relax();
+        }
+        assertThat(keys).allMatch(notebook::isNoted);
+    }
+
+    @Test
+    void theBufferIsBounded() {
+        for (int second = 1; second <= 30; second++) {
+            keys(NoteBuffer.BUSY).forEach(this::note);
+            nanos += 1_100_000_000L;
+            notebook.relax();
+        }
+        assertThat(notebook.page(7, 0).entries()).hasSize(NoteBuffer.MOST_NOTES);
+    }
+}

@@ -1,0 +1,85 @@
+package dev.minidynamo.teaching.replay.merge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.teaching.replay.capture.Note;
+import dev.minidynamo.teaching.replay.capture.NotePage;
+import dev.minidynamo.teaching.replay.capture.NotePage.Entry;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.List;
+
+class NoteArchiveTest {
+
+    private static final NodeId N1 = new NodeId("n1");
+    private static final Key LUNCH = Key.utf8("lunch");
+    private static final CollectedNotes.Reading READING = new CollectedNotes.Reading(1, 2, 3);
+
+    private final NoteArchive archive = new NoteArchive();
+
+    private static Entry holds(long sequence, long micros) {
+        return new Entry(sequence, micros, new Note.Holds(LUNCH, null, List.of()));
+    }
+
+    private static Entry asked(long sequence, long micros) {
+        return new Entry(sequence, micros, new Note.Asked(1, LUNCH, Note.Wish.READ, ""));
+    }
+
+    @Test
+    void aRestartedNodeBeginsAnewAndItsEarlierNotesRemain() {
+        archive.add(N1, new NotePage(7, 10, List.of(asked(1, 1), asked(2, 2))), READING);
+        archive.add(N1, new NotePage(7, 10, List.of(asked(2, 2), asked(3, 3))), READING);
+        assertThat(archive.mark(N1)).isEqualTo(new NoteArchive.Mark(7, 3));
+        archive.add(N1, new NotePage(8, 10, List.of(asked(1, 4))), READING);
+        assertThat(archive.mark(N1)).isEqualTo(new NoteArchive.Mark(8, 1));
+        assertThat(archive.past().processes())
+                .extracting(notes -> notes.entries().size())
+                .containsExactly(3, 1);
+    }
+
+    @Test
+    void theStateAtTheBeginningOfTheKeptTimeRemainsKnownAfterALaterChange() {
+        List<Entry> entries = List.of(holds(1, 10), holds(2, 20), holds(3, 60), holds(4, 70));
+        assertThat(NoteArchive.trimmed(entries, 50))
+                .extracting(Entry::sequence)
+                .containsExactly(2L, 3L, 4L);
+    }
+
+    @Test
+    void thePastHasTheNotesOfThreeMinutes() {
+        for (long second = 1; second <= 600; second++) {
+            long now = second * 1_000_000;
+            NotePage page = new NotePage(7, now, List.of(asked(second, now)));
+            archive.add(N1, page, new CollectedNotes.Reading(now, now, now));
+        }
+        assertThat(archive.past().processes().getFirst().entries())
+                .hasSize(181)
+                .endsWith(asked(600, 600_000_000));
+    }
+
+    @Test
+    void theOldCopiesOfOnlySoManyKeysRemain() {
+        List<Entry> entries = new ArrayList<>();
+        entries.add(new Entry(1, 1, new Note.Links(List.of())));
+        for (int i = 2; i < 5_000; i++) {
+            Key key = Key.utf8("key" + i);
+            entries.add(new Entry(i, i, new Note.Holds(key, null, List.of())));
+        }
+        assertThat(NoteArchive.trimmed(entries, 10_000))
+                .hasSize(1 + NoteArchive.MOST_OLD_COPIES)
+                .startsWith(entries.getFirst())
+                .endsWith(entries.getLast());
+    }
+
+    @Test
+    void oldNotesGoExceptTheLastOneAboutEachState() {
+        List<Entry> entries = List.of(holds(1, 10), holds(2, 20), asked(3, 30), asked(4, 90));
+        assertThat(NoteArchive.trimmed(entries, 50))
+                .extracting(Entry::sequence)
+                .containsExactly(2L, 4L);
+    }
+}

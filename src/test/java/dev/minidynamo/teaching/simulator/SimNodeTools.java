@@ -1,0 +1,113 @@
+package dev.minidynamo.teaching.simulator;
+
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.ports.Scheduler;
+
+import java.util.Arrays;
+
+/**
+ * What tests do to simulated nodes, and ask of them, beyond what happens to a cluster by itself.
+ */
+public final class SimNodeTools {
+
+    private SimNodeTools() {}
+
+    /** Whether a node owns the key on the ring that it has. */
+    public static boolean owns(SimNode node, Key key) {
+        return node.cluster.ring(node.ring()).preferenceList(key).isPrimary(node.id);
+    }
+
+    /** Whether any of its processes has ever been ready. */
+    public static boolean wasEverReady(SimNode node) {
+        return node.everReady;
+    }
+
+    /** For how long the process has been starting; 0 if it is ready, is paused or has ended. */
+    public static long startingNanos(SimNode node) {
+        boolean starting = !node.ready && !node.life().ended() && !node.paused();
+        long since = Math.max(node.bootedNanos, node.interruptedNanos());
+        return starting ? node.cluster.loop.nowNanos() - since : 0;
+    }
+
+    /** The most requests that were without an answer at one time. */
+    public static int mostCalls(SimCluster cluster) {
+        return cluster.network.mostCalls;
+    }
+
+    /** Jobs that wait for the disk. */
+    public static int backlog(SimNode node) {
+        return node.life().ended()
+                ? 0
+                : node.log.backlog() + node.hints.backlog() + node.background.backlog();
+    }
+
+    /**
+     * Runs {@code then} once the process has run for so long, and its logs' workers have ended all
+     * that they had to do by then.
+     */
+    public static void afterJobsOf(SimNode node, long millis, Runnable then) {
+        SimLoop loop = node.cluster.loop;
+        Runnable ended = Scheduler.countdown(2, then);
+        loop.at(
+                loop.nowNanos() + millis * 1_000_000 + 1,
+                node.life(),
+                () -> {
+                    afterJobsSoFar(node.log, ended);
+                    afterJobsSoFar(node.hints, ended);
+                });
+    }
+
+    private static void afterJobsSoFar(SimWorker worker, Runnable then) {
+        if (worker.backlog() > 0) {
+            worker.add(() -> {
+                worker.loop.at(worker.loop.nowNanos(), worker.life, then);
+                worker.startNext();
+            });
+        } else {
+            then.run();
+        }
+    }
+
+    /** Gives it a long job, as a snapshot or a compaction is. */
+    public static void occupyBackground(SimNode node, long millis) {
+        SimWorker worker = node.background;
+        long nanos = millis * 1_000_000;
+        worker.add(() ->
+                worker.loop.at(worker.loop.nowNanos() + nanos, worker.life, worker::startNext));
+    }
+
+    /** The machine sleeps for a while: a pause that its monotonic clock knows nothing of. */
+    public static void sleep(SimNode node, long millis) {
+        node.cluster.after(millis, () -> node.clock.stoodStill(millis));
+        node.pause(millis);
+    }
+
+    /** Restarts one node with another file. */
+    public static void restartWith(SimNode node, long members) {
+        node.cluster.files.add(node.cluster.shape.config(members));
+        node.takeNewestFile();
+    }
+
+    /** Whether these bytes are synced, in a file whose path begins with {@code prefix}. */
+    public static boolean durablyHolds(SimDisk disk, String prefix, byte[] bytes) {
+        return disk
+                .directory
+                .durable
+                .descendingMap()
+                .entrySet()
+                .stream() // the newest segment first
+                .filter(named -> named.getKey().startsWith(prefix))
+                .filter(named -> disk.directory.isReached(named.getKey()))
+                .anyMatch(named -> durablyHolds(named.getValue().durable, bytes));
+    }
+
+    private static boolean durablyHolds(byte[] file, byte[] bytes) {
+        for (int i = file.length - bytes.length; i >= 0; i--) { // What is asked for is mostly new.
+            if (file[i] == bytes[0]
+                    && Arrays.equals(file, i, i + bytes.length, bytes, 0, bytes.length)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}
