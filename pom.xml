@@ -296,7 +296,7 @@
                 </configuration>
             </plugin>
             <plugin>
-                <!-- FullDisk calls the C library. -->
+                <!-- DiskFullDetector calls the C library. -->
                 <artifactId>maven-jar-plugin</artifactId>
                 <configuration>
                     <archive>

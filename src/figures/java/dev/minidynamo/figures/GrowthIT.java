@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class GrowthIT {
 
     private static final int WARM_UP_SECONDS = 90;
-    private static final int MOST_BYTES = 100_000_000;
+    private static final int MAX_BYTES = 100_000_000;
 
     @Test
     void connections() {
@@ -49,7 +49,7 @@ class GrowthIT {
                 LoadPlan load =
                         LoadPlan.of(cluster, Workload.W)
                                 .valueBytes(bytes)
-                                .keys(Math.min(100_000, MOST_BYTES / bytes));
+                                .keys(Math.min(100_000, MAX_BYTES / bytes));
                 load.store(cluster);
                 add(curve, bytes, cluster, load);
             }

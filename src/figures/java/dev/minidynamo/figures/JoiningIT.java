@@ -36,7 +36,7 @@ class JoiningIT {
     private static final int STRICT_CLIENTS = 3;
     private static final int WARM_UP_SECONDS = 30;
     private static final int SLICE_SECONDS = 5;
-    private static final int LONGEST_SECONDS = 300;
+    private static final int MAX_SECONDS = 300;
     private static final int MAX_STALL_SECONDS = 30;
 
     private static void report(String format, Object... values) {
@@ -187,7 +187,7 @@ class JoiningIT {
     private static void awaitSettled(RealCluster cluster, int nodes) {
         long start = System.nanoTime();
         while (!isSettled(cluster, nodes)) {
-            assertThat(since(start)).as("seconds until settled").isLessThan(LONGEST_SECONDS);
+            assertThat(since(start)).as("seconds until settled").isLessThan(MAX_SECONDS);
             LockSupport.parkNanos(200_000_000);
         }
     }

@@ -196,11 +196,11 @@ public final class NodeClient {
         } catch (IOException e) {
             throw new IOException(address + " did not answer in time.", e);
         }
-        T told = answer.ok() ? answer.as(kind) : null;
-        if (told == null) {
+        T response = answer.ok() ? answer.as(kind) : null;
+        if (response == null) {
             throw new IOException(answer.refusal(address));
         }
-        return told;
+        return response;
     }
 
     /**

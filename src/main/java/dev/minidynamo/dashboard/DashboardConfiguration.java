@@ -12,7 +12,7 @@ import org.springframework.web.servlet.resource.ContentVersionStrategy;
 
 /**
  * The Spring beans of the dashboard. The command that starts the dashboard must provide the beans
- * {@link ProcessSupervisor}, {@link ClusterConfig} and {@code NodeHttp}.
+ * {@link ProcessSupervisor}, {@link ClusterConfig} and {@code NodeClient}.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableScheduling

@@ -66,15 +66,15 @@ final class KeyProxyController {
     /** What Jetty accepts in a path or query, but {@link URI} does not. */
     private static final Pattern NOT_IN_URI = Pattern.compile("[^\\w.~!$&'()*+,;=:@/?%-]+");
 
-    private final ClusterPoller watch;
+    private final ClusterPoller poller;
     private final NodeClient http;
     private final ControlAccessFilter guard;
     private final Semaphore places = new Semaphore(MAX_REQUESTS, true);
     private final MemoryBudget responses =
             new MemoryBudget(MAX_RESPONSE_BYTES, MemoryBudget.SMALL_BODY_BYTES);
 
-    KeyProxyController(ClusterPoller watch, NodeClient http, ControlAccessFilter guard) {
-        this.watch = watch;
+    KeyProxyController(ClusterPoller poller, NodeClient http, ControlAccessFilter guard) {
+        this.poller = poller;
         this.http = http;
         this.guard = guard;
     }
@@ -126,7 +126,7 @@ final class KeyProxyController {
 
     /** Tries the next node if one does not answer, unless that could repeat a write. */
     private NodeClient.Response askAnyNode(RawRequest request, String contextPath) {
-        for (NodeSnapshot node : watch.snapshot().toAsk()) {
+        for (NodeSnapshot node : poller.snapshot().toAsk()) {
             try {
                 HttpRequest.Builder copy = requestTo(node.view().address(), request, contextPath);
                 return http.passOn(copy, guard.needsSecret(), TIMEOUT);

@@ -52,9 +52,9 @@ record PageController(
      * are entered into the console.
      */
     @ModelAttribute
-    void everywhere(@RequestParam Map<String, String> asked, Model model) {
+    void everywhere(@RequestParam Map<String, String> parameters, Model model) {
         ClusterSnapshot snapshot = watch.snapshot();
-        Map<String, String> typed = new HashMap<>(asked);
+        Map<String, String> typed = new HashMap<>(parameters);
         typed.keySet().retainAll(Set.of("key", "keyEncoded", "value"));
         model.addAllAttributes(hub.snapshot())
                 .addAttribute("words", new DisplayFormat())
@@ -65,22 +65,22 @@ record PageController(
                 .addAttribute("form", ConsoleForm.of(typed, snapshot.config()))
                 .addAttribute("categories", EventTimeline.CATEGORIES)
                 .addAttribute("scenarios", scenarios.all())
-                .addAttribute("shown", scenarios.shown(asked.get("scenario")))
-                .addAttribute("view", asked.containsKey("scenario") ? "scenarios" : "live")
+                .addAttribute("shown", scenarios.shown(parameters.get("scenario")))
+                .addAttribute("view", parameters.containsKey("scenario") ? "scenarios" : "live")
                 .addAttribute("readOnly", headers.readOnly);
     }
 
     @GetMapping("/")
-    String index(@RequestParam Map<String, String> asked, Model model) {
-        plan(asked, model);
-        lookup(asked, model);
-        keys(asked, model);
-        hints(asked, model);
-        Key chosen = choose(asked);
+    String index(@RequestParam Map<String, String> parameters, Model model) {
+        plan(parameters, model);
+        lookup(parameters, model);
+        keys(parameters, model);
+        hints(parameters, model);
+        Key chosen = choose(parameters);
         if (chosen != null && !watch.snapshot().copies().covers(chosen)) {
             watch.look();
         }
-        table(asked, model);
+        table(parameters, model);
         return "index";
     }
 
@@ -161,8 +161,8 @@ record PageController(
     }
 
     @GetMapping("/lookup")
-    String lookup(@RequestParam Map<String, String> asked, Model model) {
-        KeyText typed = KeyText.of(asked);
+    String lookup(@RequestParam Map<String, String> parameters, Model model) {
+        KeyText typed = KeyText.of(parameters);
         model.addAttribute("key", typed);
         if (!typed.text().isEmpty()) {
             try {
@@ -175,10 +175,10 @@ record PageController(
     }
 
     @GetMapping("/plan")
-    String plan(@RequestParam Map<String, String> asked, Model model) {
-        String leaving = asked.getOrDefault("remove", "");
+    String plan(@RequestParam Map<String, String> parameters, Model model) {
+        String leaving = parameters.getOrDefault("remove", "");
         try {
-            if (!asked.getOrDefault("add", "").isEmpty()) {
+            if (!parameters.getOrDefault("add", "").isEmpty()) {
                 model.addAttribute("plan", control.planToAdd());
             } else if (!leaving.isEmpty()) {
                 model.addAttribute("plan", control.planToRemove(leaving));
@@ -190,9 +190,9 @@ record PageController(
     }
 
     @GetMapping("/keys")
-    String keys(@RequestParam Map<String, String> asked, Model model) {
-        String prefix = asked.getOrDefault("prefix", "");
-        String cursor = asked.getOrDefault("cursor", "");
+    String keys(@RequestParam Map<String, String> parameters, Model model) {
+        String prefix = parameters.getOrDefault("prefix", "");
+        String cursor = parameters.getOrDefault("cursor", "");
         model.addAttribute("prefix", prefix).addAttribute("cursor", cursor);
         try {
             model.addAttribute("keys", keys.browse(prefix, cursor));

@@ -21,11 +21,11 @@ import java.util.Set;
  * Sets the security headers: browsers load nothing from other hosts and run only the dashboard's
  * own scripts. Also refuses every change if the dashboard is read-only.
  *
- * <p>The referrer policy must allow forms to send their {@code Origin}, which {@code ControlGuard}
+ * <p>The referrer policy must allow forms to send their {@code Origin}, which {@code ControlAccessFilter}
  * checks.
  */
 @Component
-@Order(0) // runs before ControlGuard, whose refusals need the headers too
+@Order(0) // runs before ControlAccessFilter, whose refusals need the headers too
 public final class SecurityHeadersFilter extends OncePerRequestFilter {
 
     static final String POLICY =

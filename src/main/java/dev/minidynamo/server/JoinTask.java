@@ -23,7 +23,7 @@ public final class JoinTask {
     private final Scheduler loop;
     private final Member self;
     private String before = "";
-    private String told = "";
+    private String lastLogged = "";
 
     public JoinTask(Node node, Scheduler loop, Member self) {
         this.node = node;
@@ -53,9 +53,9 @@ public final class JoinTask {
      */
     private void askAgain(String why) {
         String kind = why.replaceAll(" \\d+ ", " "); // ignores numbers, such as of remaining keys
-        if (kind.equals(before) && !kind.equals(told)) {
+        if (kind.equals(before) && !kind.equals(lastLogged)) {
             LOG.info("{} is waiting to join the cluster: {}.", self.id(), why);
-            told = kind;
+            lastLogged = kind;
         }
         before = kind;
         loop.after(why.isEmpty() ? 0 : PAUSE_MILLIS, this::ask);

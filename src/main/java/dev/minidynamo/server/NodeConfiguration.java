@@ -59,7 +59,7 @@ public class NodeConfiguration {
      * The maximum total size of the values that wait to be written to the disk. The same limit
      * applies to the values in unfinished requests.
      */
-    private static final long MOST_QUEUED_BYTES = 64 << 20;
+    private static final long MAX_QUEUED_BYTES = 64 << 20;
 
     /**
      * The heap that a node needs without any data. The index of the keys can use half of the rest.
@@ -178,7 +178,7 @@ public class NodeConfiguration {
         StoreOptions usual = StoreOptions.defaults(cluster.cluster(), self);
         Duration snapInterval = settings.snapInterval();
         long heap = Runtime.getRuntime().maxMemory();
-        long queue = Math.min(MOST_QUEUED_BYTES, heap / 8);
+        long queue = Math.min(MAX_QUEUED_BYTES, heap / 8);
         LogOptions log = usual.log().withSync(settings.sync()).withMaxQueueBytes(queue);
         StoreOptions store =
                 usual.withLog(log).withIndexBytes(Math.max(heap / 16, (heap - BESIDE_KEYS) / 2));

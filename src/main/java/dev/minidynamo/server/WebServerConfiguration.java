@@ -62,7 +62,7 @@ class WebServerConfiguration {
 
     @Bean
     WebServerFactoryCustomizer<JettyServletWebServerFactory> server(
-            EventLoop loop, ConnectionLimiter connections, ShutdownDrain farewell, NodeGate gate) {
+            EventLoop loop, ConnectionLimiter connections, ShutdownDrain drain, NodeGate gate) {
         return factory -> {
             factory.setContextPath(""); // clients expect a node at the root path
             factory.setThreadPool(threads(loop));
@@ -75,7 +75,7 @@ class WebServerConfiguration {
                     });
             factory.addServerCustomizers(server -> {
                 gate.guard(server);
-                farewell.of(prepare(server, loop, connections));
+                drain.of(prepare(server, loop, connections));
             });
         };
     }

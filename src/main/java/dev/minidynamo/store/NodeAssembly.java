@@ -111,18 +111,18 @@ public class NodeAssembly {
         return node;
     }
 
-    private QuorumCoordinator coordinator(RepairContext own, VersionSource stamps) {
-        CoordinatorPorts world =
+    private QuorumCoordinator coordinator(RepairContext own, VersionSource versionSource) {
+        CoordinatorPorts coordinatorPorts =
                 new CoordinatorPorts(
                         own.clock(),
                         own.scheduler(),
                         own.transport(),
                         own.failureDetector(),
-                        stamps,
+                        versionSource,
                         ports.random());
         QuorumCoordinator real =
-                new QuorumCoordinator(own.self(), own.ring(), world, options.coordinator());
-        return coordinator(real, world);
+                new QuorumCoordinator(own.self(), own.ring(), coordinatorPorts, options.coordinator());
+        return coordinator(real, coordinatorPorts);
     }
 
     // ---- overridden by subclasses
@@ -153,7 +153,7 @@ public class NodeAssembly {
     }
 
     /** Returns the coordinator of requests; a subclass may replace the given one. */
-    protected QuorumCoordinator coordinator(QuorumCoordinator real, CoordinatorPorts world) {
+    protected QuorumCoordinator coordinator(QuorumCoordinator real, CoordinatorPorts ports) {
         return real;
     }
 }

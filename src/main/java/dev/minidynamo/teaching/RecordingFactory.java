@@ -33,7 +33,7 @@ import dev.minidynamo.teaching.lessons.LessonScript;
  */
 public final class RecordingFactory {
 
-    private static final List<String> KNOBS = List.of("n", "r", "w", "vnodes");
+    private static final List<String> ADJUSTABLE_SETTINGS = List.of("n", "r", "w", "vnodes");
 
     private RecordingFactory() {}
 
@@ -56,8 +56,8 @@ public final class RecordingFactory {
      * @throws IllegalArgumentException if a parameter is invalid; the message is for users
      */
     public static Recording recording(Map<String, List<String>> query) {
-        List<Intervention> acts = Intervention.all(query.getOrDefault("do", List.of()));
-        RunOverrides change = new RunOverrides(acts, some("without", query, Feature.values()));
+        List<Intervention> interventions = Intervention.all(query.getOrDefault("do", List.of()));
+        RunOverrides change = new RunOverrides(interventions, some("without", query, Feature.values()));
         List<String> seeds = query.getOrDefault("seed", List.of());
         if (!seeds.isEmpty()) {
             Set<FaultKind> faults = kinds(some("faults", query, FaultGroup.values()));
@@ -66,7 +66,7 @@ public final class RecordingFactory {
         }
         List<String> puzzles = query.getOrDefault("puzzle", List.of());
         if (!puzzles.isEmpty()) {
-            return puzzle(puzzles.getFirst()).play(acts);
+            return puzzle(puzzles.getFirst()).play(interventions);
         }
         List<String> rules = query.getOrDefault("rule", List.of());
         if (!rules.isEmpty()) {
@@ -74,14 +74,14 @@ public final class RecordingFactory {
             return RuleExercise.of(rules.getFirst()).run(run, change);
         }
         Map<String, Integer> knobs = new TreeMap<>();
-        for (String name : KNOBS) {
+        for (String name : ADJUSTABLE_SETTINGS) {
             for (String value : query.getOrDefault(name, List.of())) {
                 knobs.put(name, count(name, value));
             }
         }
         Lesson lesson = lesson(String.join("", query.getOrDefault("lesson", List.of())));
-        LessonSetup stage = lesson.stage().with(knobs).withSpares(change.newcomers());
-        return LessonScript.tell(lesson, stage, change);
+        LessonSetup setup = lesson.stage().with(knobs).withSpares(change.newcomers());
+        return LessonScript.tell(lesson, setup, change);
     }
 
     private static Lesson lesson(String name) {

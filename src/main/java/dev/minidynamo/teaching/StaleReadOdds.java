@@ -35,7 +35,7 @@ import dev.minidynamo.teaching.lessons.LessonScript;
 public record StaleReadOdds(List<Moment> moments) {
 
     private static final int MOMENTS = 16;
-    private static final int LIVES = 15;
+    private static final int RUNS = 15;
     private static final long WARM_UP_MILLIS = 1_000;
     private static final long TIMEOUT_MILLIS = 2_000;
 
@@ -58,14 +58,14 @@ public record StaleReadOdds(List<Moment> moments) {
      * @throws IllegalArgumentException if a parameter is invalid
      */
     public static StaleReadOdds of(Map<String, List<String>> query) {
-        int nodes = number(query, "nodes", LessonSetup.MOST_NODES);
+        int nodes = number(query, "nodes", LessonSetup.MAX_NODES);
         int n = number(query, "n", nodes);
         long micros = 1_000L * number(query, "millis", 100);
         Map<String, Integer> knobs = new HashMap<>(Map.of("n", n));
         List.of("r", "w").forEach(knob -> knobs.put(knob, number(query, knob, n)));
         SimNetwork.Rates network = new SimNetwork.Rates(0, 0, 0, 100, micros);
-        ClusterSpec shape = LessonSetup.of(nodes).with(knobs).shape(network);
-        Pair pair = new Pair(shape, number(query, "part", 1_000));
+        ClusterSpec spec = LessonSetup.of(nodes).with(knobs).shape(network);
+        Pair pair = new Pair(spec, number(query, "part", 1_000));
         List<Moment> moments = new ArrayList<>();
         for (int i = 0; i < MOMENTS; i++) {
             moments.add(pair.at(i * micros / (MOMENTS - 1)));
@@ -87,8 +87,8 @@ public record StaleReadOdds(List<Moment> moments) {
         private @Nullable WriteOutcome written;
         private @Nullable ReadOutcome read;
 
-        Pair(ClusterSpec shape, int seed) {
-            cluster = new SimCluster(new SimulationPlan(seed, shape, List.of()), NodeFactory.PRODUCTION);
+        Pair(ClusterSpec spec, int seed) {
+            cluster = new SimCluster(new SimulationPlan(seed, spec, List.of()), NodeFactory.PRODUCTION);
             random = new SimRandom(seed);
             cluster.nodes.forEach(SimNode::boot);
             cluster.loop.runFor(WARM_UP_MILLIS);
@@ -97,27 +97,27 @@ public record StaleReadOdds(List<Moment> moments) {
         Moment at(long micros) {
             int old = 0;
             double expected = 0;
-            for (int i = 0; i < LIVES; i++) {
+            for (int i = 0; i < RUNS; i++) {
                 Version newest = write();
                 run(micros);
                 expected += chanceToMiss(newest);
                 old += isOld(newest) ? 1 : 0;
-                run(4 * cluster.shape.rates().maxMicros()); // so that all copies are the same again
+                run(4 * cluster.spec.rates().maxMicros()); // so that all copies are the same again
             }
-            return new Moment(micros, LIVES, old, expected);
+            return new Moment(micros, RUNS, old, expected);
         }
 
         private Version write() {
             written = null;
             ClientValue value = new ClientValue(new byte[1], Cell.DEFAULT_CONTENT_TYPE, 0);
-            any().put(key, value, how(cluster.shape.w()), outcome -> written = outcome);
+            any().put(key, value, options(cluster.spec.w()), outcome -> written = outcome);
             cluster.loop.runUntil(() -> written != null, TIMEOUT_MILLIS);
             return ((WriteOutcome.Written) Objects.requireNonNull(written)).version();
         }
 
         private boolean isOld(Version newest) {
             read = null;
-            any().get(key, how(cluster.shape.r()), outcome -> read = outcome);
+            any().get(key, options(cluster.spec.r()), outcome -> read = outcome);
             cluster.loop.runUntil(() -> read != null, TIMEOUT_MILLIS);
             return !(read instanceof ReadOutcome.Value found)
                     || newest.isNewerThan(found.cell().version());
@@ -128,7 +128,7 @@ public record StaleReadOdds(List<Moment> moments) {
             return Objects.requireNonNull(node.node()).coordinator();
         }
 
-        private static OperationOptions how(int quorum) {
+        private static OperationOptions options(int quorum) {
             return new OperationOptions(quorum, QuorumMode.SLOPPY, TIMEOUT_MILLIS);
         }
 
@@ -142,8 +142,8 @@ public record StaleReadOdds(List<Moment> moments) {
             List<SimNode> owners = cluster.owners(0, key);
             long without = owners.stream().filter(owner -> !holds(owner, newest)).count();
             double chance = 1;
-            for (int i = 0; i < cluster.shape.r(); i++) {
-                chance *= (double) Math.max(0, without - i) / (cluster.shape.n() - i);
+            for (int i = 0; i < cluster.spec.r(); i++) {
+                chance *= (double) Math.max(0, without - i) / (cluster.spec.n() - i);
             }
             return chance;
         }

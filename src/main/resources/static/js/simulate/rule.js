@@ -14,7 +14,7 @@ const RULES = {
     first: ["function winner(a, b) {", "  // Keep the version that arrives last.", "  return b;", "}"],
     own: ["function winner(a, b) {", "  if (a.time !== b.time)", "    return a.time > b.time ? a : b;", "  return a.writer > b.writer ? a : b;", "}"],
     reason: "Each node sees the versions in another order. The later time wins, and if two writes have the same time, the name of the writer decides. So all nodes choose the same version.",
-    home: "Winner",
+    home: "LastWriteWinsRule",
   },
   copies: {
     question: "W = 3: a write succeeds once three copies are on disk. If an owner of the key is slow, another node stores a copy for it, and deletes that copy once the owner has the write. How many copies count?",
@@ -22,7 +22,7 @@ const RULES = {
     first: ["function copies(nodes) {", "  // Count the nodes that have stored it.", "  const stored = nodes.filter((n) => n.stored);", "  return stored.length;", "}"],
     own: ["function copies(nodes) {", "  const stored = nodes.filter((n) => n.stored);", "  const owners = stored.map(", "    (n) => n.standsInFor ?? n.name);", "  return new Set(owners).size;", "}"],
     reason: "A copy in place of an owner counts as this owner's copy. So an owner and the node that stands in for it count once.",
-    home: "Places",
+    home: "WriteQuorumRule",
   },
   forget: {
     question: "A deleted key leaves a small mark on each node, its tombstone. Without it, a node that was down could bring the old value back. Later, one node asks all others whether the tombstone can be removed.",
@@ -30,7 +30,7 @@ const RULES = {
     first: ["function mayForget(nodes) {", "  // All nodes that are up must agree.", "  const up = nodes.filter((n) => n.up);", "  return up.every((n) => n.agrees);", "}"],
     own: ["function mayForget(nodes) {", "  return nodes.every((n) => n.agrees);", "}"],
     reason: "A node that is down may still hold the old value. So a tombstone stays until all nodes have it, however long that takes.",
-    home: "Forgetting",
+    home: "TombstonePurgeRule",
   },
   merge: {
     question: "A client reads a cart and then writes a new value. This value replaces everything that the client has read. If two clients do so at once, two nodes hold different carts. A value that no client has replaced must stay, and a replaced value must not come back.",
@@ -38,7 +38,7 @@ const RULES = {
     first: ["function merge(a, b) {", "  // Keep everything.", "  return [...a.values, ...b.values];", "}"],
     own: ["function merge(a, b) {", "  const stays = (other) => (value) =>", "    other.values.includes(value) ||", "    !other.seen.includes(value);", "  return [...a.values.filter(stays(b)),", "    ...b.values.filter(stays(a))];", "}"],
     reason: "A value stays if both carts hold it, or if one cart holds it and the other has never seen it. If the other cart has seen it but does not hold it, a client has replaced it.",
-    home: "RemainingSiblings",
+    home: "SiblingMergeRule",
   },
 };
 

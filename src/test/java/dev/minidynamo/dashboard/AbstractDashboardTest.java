@@ -69,12 +69,12 @@ abstract class AbstractDashboardTest {
     }
 
     @Autowired MockMvc mvc;
-    @Autowired ClusterPoller watch;
+    @Autowired ClusterPoller poller;
     @Autowired FakeNodes nodes;
 
     @BeforeEach
     void theNodesHaveAnswered() {
-        await().until(() -> watch.snapshot().up() == 3);
+        await().until(() -> poller.snapshot().up() == 3);
     }
 
     final String body(MockHttpServletRequestBuilder request) throws Exception {

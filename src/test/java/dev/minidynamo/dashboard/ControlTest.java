@@ -148,7 +148,7 @@ class ControlTest extends AbstractDashboardTest {
                 Map.of(
                         "n1", Map.of("drop", true, "leftMillis", 20_000),
                         "n2", Map.of("drop", true, "leftMillis", 20_000));
-        await().until(() -> watch.snapshot().up() == 2);
+        await().until(() -> poller.snapshot().up() == 2);
         try {
             for (String path :
                     List.of(

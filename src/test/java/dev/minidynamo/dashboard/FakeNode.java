@@ -267,16 +267,16 @@ public final class FakeNode implements AutoCloseable {
             answer(e, value == null ? 404 : 200, value == null ? new byte[1] : value);
             return;
         }
-        Map<String, Object> told = new TreeMap<>(explain(key));
-        told.put("outcome", read ? value == null ? "not found" : "found" : "written");
+        Map<String, Object> response = new TreeMap<>(explain(key));
+        response.put("outcome", read ? value == null ? "not found" : "found" : "written");
         if (read && value != null) {
-            told.put("valueBase64", Base64.getEncoder().encodeToString(value));
+            response.put("valueBase64", Base64.getEncoder().encodeToString(value));
         }
-        told.put("required", 2);
-        told.put("consistency", "sloppy");
-        told.put("latencyMicros", 2310);
-        told.put("version", "108213091029120000-n1-9f3a");
-        told.put(
+        response.put("required", 2);
+        response.put("consistency", "sloppy");
+        response.put("latencyMicros", 2310);
+        response.put("version", "108213091029120000-n1-9f3a");
+        response.put(
                 "replicas",
                 all.stream()
                         .map(n ->
@@ -288,7 +288,7 @@ public final class FakeNode implements AutoCloseable {
                                         "elapsedMicros",
                                         n.equals("n2") ? 0 : 900 + 400 * all.indexOf(n)))
                         .toList());
-        json(e, 200, told);
+        json(e, 200, response);
     }
 
     private static Map<String, String> query(HttpExchange e) {

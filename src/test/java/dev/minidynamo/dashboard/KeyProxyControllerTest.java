@@ -183,10 +183,10 @@ class KeyProxyControllerTest {
                             return node;
                         })
                         .toList();
-        ClusterPoller watch = mock(ClusterPoller.class, RETURNS_DEEP_STUBS);
-        when(watch.snapshot().toAsk()).thenReturn(nodes);
+        ClusterPoller poller = mock(ClusterPoller.class, RETURNS_DEEP_STUBS);
+        when(poller.snapshot().toAsk()).thenReturn(nodes);
         return new KeyProxyController(
-                watch,
+                poller,
                 new NodeClient("secret", "token", null),
                 new ControlAccessFilter(guarded, List.of("secret"), Set.of()));
     }

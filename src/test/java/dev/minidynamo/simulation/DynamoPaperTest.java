@@ -86,7 +86,7 @@ class DynamoPaperTest {
     @Test
     @DisplayName("4.2 the arrival of a node moves only the keys that it takes over")
     void aNewNodeTakesFromTheOthersAndMovesNothingElse() {
-        Ring before = new Ring(cluster.cluster.shape.config());
+        Ring before = new Ring(cluster.cluster.spec.config());
         Ring after = new Ring(before.members().with(ClusterSpec.member(5)));
         NodeId newcomer = ClusterSpec.id(5);
         for (int partition = 0; partition < Ring.PARTITIONS; partition++) {

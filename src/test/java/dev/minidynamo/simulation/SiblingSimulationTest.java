@@ -72,7 +72,7 @@ class SiblingSimulationTest {
         List<PlanStep> steps = new ArrayList<>(scenario.steps());
         int nodes = scenario.shape().nodes();
         for (int i = 0; i < 300; i++) {
-            int id = 300_000 + 3 * i; // SiblingHistory writes these without a read
+            int id = 300_000 + 3 * i; // SiblingHistoryChecker writes these without a read
             long at = 300 + 10L * i;
             steps.add(new PlanStep.Request(at, id, PlanStep.Verb.PUT, i % nodes, 0, false, 0, 12, 0, 0));
         }

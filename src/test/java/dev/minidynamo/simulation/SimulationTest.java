@@ -43,7 +43,7 @@ class SimulationTest {
     private static final long OF_A_THEME = Math.min(100, Math.max(SEEDS / 2, 1));
 
     private static final long FIRST = Long.getLong("dynamo.first", 1);
-    private static final int MOST_FAILURES = Integer.getInteger("dynamo.failures", 3);
+    private static final int MAX_FAILURES = Integer.getInteger("dynamo.failures", 3);
 
     private static List<Long> seeds(long first, long count) {
         return LongStream.range(first, first + count).boxed().toList();
@@ -79,7 +79,7 @@ class SimulationTest {
     /** Runs seeds of one theme, which begin after {@code theme}. */
     private static void passesFrom(long theme) {
         passes(
-                new SeedRunner(PlanGenerator::of, NodeFactory.PRODUCTION, MOST_FAILURES)
+                new SeedRunner(PlanGenerator::of, NodeFactory.PRODUCTION, MAX_FAILURES)
                         .run(seeds(theme + FIRST, OF_A_THEME)));
     }
 
@@ -87,7 +87,7 @@ class SimulationTest {
     @DisplayName("P1 to P13: a cluster under random faults keeps its promises")
     void aClusterUnderRandomFaultsKeepsItsPromises() {
         passes(
-                new SeedRunner(PlanGenerator::of, NodeFactory.PRODUCTION, MOST_FAILURES)
+                new SeedRunner(PlanGenerator::of, NodeFactory.PRODUCTION, MAX_FAILURES)
                         .run(seedsOfARun()));
     }
 
@@ -100,7 +100,7 @@ class SimulationTest {
                 new SeedRunner(
                                 seed -> PlanGenerator.of(seed, losses),
                                 NodeFactory.PRODUCTION,
-                                MOST_FAILURES)
+                                MAX_FAILURES)
                         .run(seeds(1_000_000, OF_A_THEME)));
     }
 
@@ -179,7 +179,7 @@ class SimulationTest {
     @Tag("soak")
     void aClusterUnderRandomFaultsKeepsItsPromisesForLong() {
         passes(
-                new SeedRunner(PlanGenerator::of, NodeFactory.PRODUCTION, MOST_FAILURES)
+                new SeedRunner(PlanGenerator::of, NodeFactory.PRODUCTION, MAX_FAILURES)
                         .run(seeds(10_000_000, Long.getLong("dynamo.soak.seeds", 100_000))));
     }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Decides whether a tombstone may be forgotten, like the class {@code Forgetting} in {@code
+ * Decides whether a tombstone may be forgotten, like the class {@code TombstonePurgeRule} in {@code
  * src/main}. This version is for browsers, where visitors of the lessons can replace the rule with
  * their own.
  */

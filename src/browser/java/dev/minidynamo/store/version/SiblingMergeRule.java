@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Decides which siblings are kept in a merge, like the class {@code RemainingSiblings} in {@code
+ * Decides which siblings are kept in a merge, like the class {@code SiblingMergeRule} in {@code
  * src/main}. This version is for browsers, where visitors of the lessons can replace the rule with
  * their own.
  */

@@ -43,7 +43,7 @@ public class LogAppendBenchmark {
     public int waiting;
 
     private Path directory;
-    private RealStoreFixture rig;
+    private RealStoreFixture fixture;
     private long timestamp = NOW;
 
     /** Opens an empty store. */
@@ -51,7 +51,7 @@ public class LogAppendBenchmark {
     public void open() throws IOException {
         directory = Files.createTempDirectory("mini-dynamo-jmh-");
         StoreOptions options = StoreOptions.defaults("benchmark", RealStoreFixture.NODE);
-        rig =
+        fixture =
                 new RealStoreFixture(
                         directory,
                         options.withLog(options.log().withSync(SyncMode.ALWAYS)),
@@ -63,7 +63,7 @@ public class LogAppendBenchmark {
     /** Removes it. */
     @TearDown(Level.Trial)
     public void remove() throws IOException {
-        rig.close();
+        fixture.close();
         try (Stream<Path> files = Files.walk(directory)) {
             files.sorted(Comparator.reverseOrder()).forEach(LogAppendBenchmark::delete);
         }
@@ -82,6 +82,6 @@ public class LogAppendBenchmark {
     @OperationsPerInvocation(WRITES)
     public long append() {
         timestamp += WRITES;
-        return rig.write(WRITES, waiting, number -> RealStoreFixture.cell(number, timestamp + number));
+        return fixture.write(WRITES, waiting, number -> RealStoreFixture.cell(number, timestamp + number));
     }
 }

@@ -32,9 +32,9 @@ class RecordingIT {
     private static final Path PICTURE = Path.of("docs", "images", "dashboard.webp");
     private static final int WIDTH = 1200;
     private static final int HEIGHT = 730;
-    private static final long MOST_BYTES = 2_000_000;
+    private static final long MAX_BYTES = 2_000_000;
     private static final long FRAME_MILLIS = 80;
-    private static final long LONGEST_MILLIS = 400;
+    private static final long MAX_MILLIS = 400;
 
     @TempDir private Path folder;
     private final List<Path> frames = new ArrayList<>();
@@ -86,15 +86,15 @@ class RecordingIT {
 
     /** Each frame is shown until the next one was taken, or shorter where the machine was slow. */
     private void write() throws IOException, InterruptedException {
-        takenMillis.add(takenMillis.getLast() + LONGEST_MILLIS);
+        takenMillis.add(takenMillis.getLast() + MAX_MILLIS);
         List<String> command = new ArrayList<>(List.of("img2webp", "-loop", "0", "-lossy"));
         command.addAll(List.of("-q", "60", "-m", "6"));
         for (int i = 0; i < frames.size(); i++) {
-            long shown = Math.min(LONGEST_MILLIS, takenMillis.get(i + 1) - takenMillis.get(i));
+            long shown = Math.min(MAX_MILLIS, takenMillis.get(i + 1) - takenMillis.get(i));
             command.addAll(List.of("-d", String.valueOf(shown), frames.get(i).toString()));
         }
         command.addAll(List.of("-o", PICTURE.toString()));
         assertThat(new ProcessBuilder(command).inheritIO().start().waitFor()).isZero();
-        assertThat(Files.size(PICTURE)).isLessThan(MOST_BYTES);
+        assertThat(Files.size(PICTURE)).isLessThan(MAX_BYTES);
     }
 }

@@ -34,7 +34,7 @@ final class LoadClient extends Thread {
      * The connection that waits for an answer, or null. At the end of the run, another thread
      * closes this connection.
      */
-    private volatile @Nullable HttpConnection asked;
+    private volatile @Nullable HttpConnection connectionInUse;
 
     private volatile long askedNanos;
 
@@ -61,11 +61,11 @@ final class LoadClient extends Thread {
 
     /** Whether the client has waited for an answer for more than a second. */
     boolean isLate() {
-        return asked != null && System.nanoTime() - askedNanos > UNFINISHED_NANOS;
+        return connectionInUse != null && System.nanoTime() - askedNanos > UNFINISHED_NANOS;
     }
 
     void hangUp() {
-        HttpConnection waiting = asked;
+        HttpConnection waiting = connectionInUse;
         if (waiting != null) {
             waiting.close();
         }
@@ -108,9 +108,9 @@ final class LoadClient extends Thread {
         try {
             HttpConnection connection = connection(to);
             askedNanos = System.nanoTime();
-            asked = connection;
+            connectionInUse = connection;
             HttpConnection.Response answer = connection.exchange(request(to, key, writes));
-            asked = null;
+            connectionInUse = null;
             if (!connection.reusable()) {
                 disconnect();
             }
@@ -134,7 +134,7 @@ final class LoadClient extends Thread {
     }
 
     private void fail(String error) {
-        asked = null;
+        connectionInUse = null;
         run.fail(error);
         LockSupport.parkNanos(REST_NANOS);
     }

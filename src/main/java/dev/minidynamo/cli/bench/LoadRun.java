@@ -28,7 +28,7 @@ public final class LoadRun {
     public static final Pattern KEY = Pattern.compile("user\\d{20}");
 
     private static final long STEP_MILLIS = 500;
-    private static final long LONGEST_MICROS = 120_000_000;
+    private static final long MAX_MICROS = 120_000_000;
     private static final int DIGITS = 3;
 
     /** The phases of a run. Results count only during MEASURE. */
@@ -46,9 +46,9 @@ public final class LoadRun {
     final List<URI> targets;
 
     /** The latencies of successful reads, in microseconds. */
-    final Histogram reads = new ConcurrentHistogram(LONGEST_MICROS, DIGITS);
+    final Histogram reads = new ConcurrentHistogram(MAX_MICROS, DIGITS);
 
-    final Histogram writes = new ConcurrentHistogram(LONGEST_MICROS, DIGITS);
+    final Histogram writes = new ConcurrentHistogram(MAX_MICROS, DIGITS);
     final LongAdder missing = new LongAdder();
     private final ObjDoubleConsumer<String> progress;
     private final AtomicLong toLoad = new AtomicLong();
@@ -95,7 +95,7 @@ public final class LoadRun {
 
     void count(boolean wrote, long nanos, boolean missed) {
         if (phase == Phase.MEASURE) {
-            long micros = Math.clamp(nanos / 1_000, 1, LONGEST_MICROS);
+            long micros = Math.clamp(nanos / 1_000, 1, MAX_MICROS);
             (wrote ? writes : reads).recordValue(micros);
             missing.add(missed ? 1 : 0);
         }

@@ -15,7 +15,7 @@ final class RequestPacer {
     /** The result of {@link #next} if no request became due within a few milliseconds. */
     static final long NOT_YET = Long.MIN_VALUE;
 
-    private static final long LONGEST_WAIT_NANOS = 5_000_000;
+    private static final long MAX_WAIT_NANOS = 5_000_000;
 
     private final double nanosBetween;
     private long startNanos;
@@ -42,7 +42,7 @@ final class RequestPacer {
         long due = startNanos + (long) (given * nanosBetween);
         long left = due - System.nanoTime();
         if (left > 0) {
-            LockSupport.parkNanos(Math.min(left, LONGEST_WAIT_NANOS));
+            LockSupport.parkNanos(Math.min(left, MAX_WAIT_NANOS));
             if (System.nanoTime() - due < 0) {
                 return NOT_YET;
             }

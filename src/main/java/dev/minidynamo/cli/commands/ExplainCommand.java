@@ -20,12 +20,12 @@ public final class ExplainCommand extends KeyCommand {
     @Override
     int run() {
         FailoverClient.ServerResponse answer = send(FailoverClient.Call.of("GET", path("&explain=true")));
-        JsonNode told = answer.json();
-        if (!told.has("replicas")) {
+        JsonNode response = answer.json();
+        if (!response.has("replicas")) {
             return refused(answer);
         }
-        json(told);
-        fields(told, "");
+        json(response);
+        fields(response, "");
         return answer.ok() ? OK : FAILED;
     }
 

@@ -41,7 +41,7 @@ record ExportRecord(
     static final String EXPIRES = "Dynamo-Expires";
 
     private static final String NO_TYPE = "application/octet-stream";
-    private static final long LONGEST_SECONDS = 10L * 365 * 86_400;
+    private static final long MAX_SECONDS = 10L * 365 * 86_400;
 
     /** Reads Base64 in the standard and the URL-safe alphabet, with or without padding. */
     static final class AnyBase64 extends ValueDeserializer<byte[]> {
@@ -126,7 +126,7 @@ record ExportRecord(
             return FailoverClient.Call.put(path, bytes, contentType, null);
         }
         long seconds = Math.ceilDiv(expiresAtMillis - nowMillis, 1000);
-        if (seconds > LONGEST_SECONDS) {
+        if (seconds > MAX_SECONDS) {
             throw new CommandException("\"expiresAtMillis\" is more than ten years from now.");
         }
         return seconds <= 0

@@ -42,7 +42,7 @@ final class FailoverClient {
     /** The statuses of requests that would fail again if they were repeated. */
     private static final Set<Integer> WRONG = Set.of(400, 413, 414);
 
-    private static final int LONGEST_SHOWN = 400;
+    private static final int MAX_SHOWN_LENGTH = 400;
     private static final int TRIES = 30;
     private static final long PAUSE_MILLIS = 1_000;
 
@@ -154,9 +154,9 @@ final class FailoverClient {
             if (header(REPLICAS) != null) {
                 return true;
             }
-            JsonNode told = json();
+            JsonNode response = json();
             boolean settled = ok() || status() == NOT_FOUND;
-            return told.has("replicas") || (!settled && told.has("detail"));
+            return response.has("replicas") || (!settled && response.has("detail"));
         }
     }
 
@@ -270,8 +270,8 @@ final class FailoverClient {
      */
     static String scalar(JsonNode value) {
         String text = value.isString() ? value.stringValue() : value.toString();
-        return text.length() <= LONGEST_SHOWN
+        return text.length() <= MAX_SHOWN_LENGTH
                 ? text
-                : text.substring(0, LONGEST_SHOWN) + "… (" + text.length() + " characters)";
+                : text.substring(0, MAX_SHOWN_LENGTH) + "… (" + text.length() + " characters)";
     }
 }

@@ -16,13 +16,13 @@ final class KeyLister {
         void take(String key) throws InterruptedException;
     }
 
-    /** Passes each key that begins with {@code prefix} to {@code taker}, in key order. */
-    static void forEach(FailoverClient nodes, String prefix, KeyConsumer taker) throws InterruptedException {
+    /** Passes each key that begins with {@code prefix} to {@code consumer}, in key order. */
+    static void forEach(FailoverClient nodes, String prefix, KeyConsumer consumer) throws InterruptedException {
         String cursor = "";
         while (cursor != null) {
             KeyPage page = page(nodes, PAGE + KeyText.encode(prefix) + "&cursor=" + cursor);
             for (KeyPage.Entry entry : page.keys()) {
-                taker.take(entry.keyEncoded());
+                consumer.take(entry.keyEncoded());
             }
             cursor = page.cursor();
         }

@@ -22,10 +22,10 @@ final class OrderedExecutor<T> implements AutoCloseable {
 
     private final ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
     private final SequencedMap<String, Future<T>> underWay = new LinkedHashMap<>();
-    private final Consumer<T> taker;
+    private final Consumer<T> consumer;
 
-    OrderedExecutor(Consumer<T> taker) {
-        this.taker = taker;
+    OrderedExecutor(Consumer<T> consumer) {
+        this.consumer = consumer;
     }
 
     /**
@@ -48,7 +48,7 @@ final class OrderedExecutor<T> implements AutoCloseable {
 
     private void takeFirst() throws InterruptedException {
         try {
-            taker.accept(underWay.pollFirstEntry().getValue().get());
+            consumer.accept(underWay.pollFirstEntry().getValue().get());
         } catch (ExecutionException e) {
             if (e.getCause() instanceof CommandException refused) {
                 throw refused;

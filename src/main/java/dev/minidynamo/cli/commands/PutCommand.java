@@ -20,7 +20,7 @@ import java.nio.charset.StandardCharsets;
 public final class PutCommand extends KeyCommand {
 
     /** The largest value, in bytes, that a node can be configured to accept. */
-    private static final int LONGEST = 7 << 20;
+    private static final int MAX_VALUE_BYTES = 7 << 20;
 
     @Option(
             names = "--w",
@@ -64,15 +64,15 @@ public final class PutCommand extends KeyCommand {
             return value.getBytes(StandardCharsets.UTF_8);
         }
         try {
-            byte[] bytes = System.in.readNBytes(LONGEST + 1);
-            if (bytes.length <= LONGEST) {
+            byte[] bytes = System.in.readNBytes(MAX_VALUE_BYTES + 1);
+            if (bytes.length <= MAX_VALUE_BYTES) {
                 return bytes;
             }
         } catch (IOException e) {
             throw refused("cannot be read: " + e.getMessage());
         }
         throw refused(
-                "is longer than " + LONGEST + " bytes, the greatest size that a node accepts");
+                "is longer than " + MAX_VALUE_BYTES + " bytes, the greatest size that a node accepts");
     }
 
     private static CommandException refused(String why) {

@@ -32,16 +32,16 @@ public final class StatusCommand extends RingCommand {
     int run() {
         FailoverClient http = client();
         Map<String, String> nodes = nodes(http);
-        Map<String, NodeReport> told = new LinkedHashMap<>();
+        Map<String, NodeReport> reports = new LinkedHashMap<>();
         for (String url : nodes.keySet()) {
             NodeReport report = report(answer(http, url, "/debug/status"));
             if (report != null) {
-                told.put(url, report);
+                reports.put(url, report);
             }
         }
         List<Map<String, @Nullable Object>> rows = new ArrayList<>();
         nodes.forEach(
-                (url, id) -> rows.add(row(id, url, state(http, id, url, told), told.get(url))));
+                (url, id) -> rows.add(row(id, url, state(http, id, url, reports), reports.get(url))));
         json(Map.of("nodes", rows));
         table(rows);
         if (refused) {
@@ -64,9 +64,9 @@ public final class StatusCommand extends RingCommand {
         Map<String, String> nodes = new LinkedHashMap<>();
         for (String url : http.urls()) {
             FailoverClient.ServerResponse ring = answer(http, url, "/debug/ring");
-            RingReport told = ring == null || !ring.ok() ? null : ring.as(RingReport.class);
-            if (told != null && told.nodes() != null) {
-                for (RingReport.Node node : told.nodes()) {
+            RingReport report = ring == null || !ring.ok() ? null : ring.as(RingReport.class);
+            if (report != null && report.nodes() != null) {
+                for (RingReport.Node node : report.nodes()) {
                     Member is = node.member();
                     nodes.put(FailoverClient.beside(url, is.address()), is.id().value());
                 }
@@ -78,25 +78,25 @@ public final class StatusCommand extends RingCommand {
     }
 
     private static Map<String, @Nullable Object> row(
-            String id, String url, String state, @Nullable NodeReport told) {
+            String id, String url, String state, @Nullable NodeReport report) {
         Map<String, @Nullable Object> row = new LinkedHashMap<>();
         row.put("id", id);
         row.put("url", url);
         row.put("state", state);
-        row.put("hints", told == null ? null : told.hints().count());
-        row.put("pulled", told == null ? null : told.antiEntropy().totalPulled());
-        row.put("logBytes", told == null ? null : told.store().log().bytes());
+        row.put("hints", report == null ? null : report.hints().count());
+        row.put("pulled", report == null ? null : report.antiEntropy().totalPulled());
+        row.put("logBytes", report == null ? null : report.store().log().bytes());
         return row;
     }
 
     /**
-     * Returns the state of a node, as the dashboard shows it. If {@code told} has no report from
+     * Returns the state of a node, as the dashboard shows it. If {@code reports} has no report from
      * the node, returns only whether the node answers.
      */
-    private String state(FailoverClient http, String id, String url, Map<String, NodeReport> told) {
-        NodeReport own = told.get(url);
+    private String state(FailoverClient http, String id, String url, Map<String, NodeReport> reports) {
+        NodeReport own = reports.get(url);
         if (own != null) {
-            Map<String, NodeReport> others = new LinkedHashMap<>(told);
+            Map<String, NodeReport> others = new LinkedHashMap<>(reports);
             others.remove(url);
             return NodeCondition.of(id, own, others.values()).word();
         }
@@ -108,8 +108,8 @@ public final class StatusCommand extends RingCommand {
     }
 
     private static @Nullable NodeReport report(FailoverClient.@Nullable ServerResponse answer) {
-        NodeReport told = answer == null || !answer.ok() ? null : answer.as(NodeReport.class);
-        return told == null || told.peers() == null ? null : told;
+        NodeReport report = answer == null || !answer.ok() ? null : answer.as(NodeReport.class);
+        return report == null || report.peers() == null ? null : report;
     }
 
     private FailoverClient.@Nullable ServerResponse answer(FailoverClient http, String url, String path) {

@@ -80,9 +80,9 @@ final class AgentCommand extends ServerCommand {
                         settings.dataOf(node.id()),
                         joins ? "--join=" + settings.join() : "--config=" + settings.config(),
                         Boolean.TRUE.equals(settings.faultInjection())));
-        ProcessSupervisor fleet = nodes.start(tls.http(settings), null);
+        ProcessSupervisor supervisor = nodes.start(tls.http(settings), null);
         context.registerBean(NodeProcessLauncher.class, () -> nodes);
-        context.registerBean(ProcessSupervisor.class, () -> fleet);
+        context.registerBean(ProcessSupervisor.class, () -> supervisor);
         Set<String> hosts = settings.hostNames();
         hosts.add(listen.host());
         context.registerBean(

@@ -49,9 +49,9 @@ final class ConsoleCommand extends ServerCommand {
                 cluster,
                 context,
                 http -> {
-                    ProcessSupervisor fleet = ProcessSupervisor.ofAgents(cluster, http);
-                    fleet.start();
-                    return fleet;
+                    ProcessSupervisor supervisor = ProcessSupervisor.ofAgents(cluster, http);
+                    supervisor.start();
+                    return supervisor;
                 });
     }
 
@@ -63,10 +63,10 @@ final class ConsoleCommand extends ServerCommand {
             Function<NodeClient, ProcessSupervisor> start) {
         List<String> hosts = cluster.nodes().stream().map(ClusterConfig.Member::host).toList();
         NodeClient http = listen(settings, "the dashboard", hosts, context).http(settings);
-        ProcessSupervisor fleet = start.apply(http);
+        ProcessSupervisor supervisor = start.apply(http);
         context.registerBean(ClusterConfig.class, () -> cluster);
         context.registerBean(NodeClient.class, () -> http);
-        context.registerBean(ProcessSupervisor.class, () -> fleet);
+        context.registerBean(ProcessSupervisor.class, () -> supervisor);
     }
 
     /**

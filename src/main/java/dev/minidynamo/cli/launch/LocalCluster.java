@@ -130,8 +130,8 @@ final class LocalCluster implements NodePlanner {
             return file;
         }
         int nodes = last.config().nodes().size();
-        Integer asked = settings.clusterSize();
-        if (asked != null && (last.ofFiles() ? asked < nodes : asked != nodes)) {
+        Integer requestedSize = settings.clusterSize();
+        if (requestedSize != null && (last.ofFiles() ? requestedSize < nodes : requestedSize != nodes)) {
             throw new CommandException(
                     "the cluster in %s has %d nodes; start it without --nodes, then add or remove nodes on the dashboard, or create a new cluster with --data-dir."
                             .formatted(folders(settings).root().toAbsolutePath(), nodes));

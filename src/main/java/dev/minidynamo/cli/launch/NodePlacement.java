@@ -34,8 +34,8 @@ import java.util.List;
  */
 record NodePlacement(ClusterConfig cluster, Member self, boolean joins) {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
-    private static final Duration SHORT_PATIENCE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(1);
     private static final int UNAUTHORIZED = 401;
 
     /**
@@ -73,7 +73,7 @@ record NodePlacement(ClusterConfig cluster, Member self, boolean joins) {
                         .toList();
         List<NodeId> members;
         try {
-            members = ask(others, tls.http(settings), SHORT_PATIENCE).config().ids();
+            members = ask(others, tls.http(settings), SHORT_TIMEOUT).config().ids();
         } catch (CommandException nobody) {
             return; // This node will learn the ring from the first member that it meets.
         }
@@ -97,7 +97,7 @@ record NodePlacement(ClusterConfig cluster, Member self, boolean joins) {
         }
         MembersReport found;
         try {
-            found = ask(settings.seeds(), tls.http(settings), PATIENCE);
+            found = ask(settings.seeds(), tls.http(settings), TIMEOUT);
         } catch (CommandException nobody) {
             if (file == null) {
                 throw nobody;
@@ -123,7 +123,7 @@ record NodePlacement(ClusterConfig cluster, Member self, boolean joins) {
      */
     private static ClusterConfig asMembersSay(ClusterConfig known, Settings settings, TlsSettings tls) {
         try {
-            ClusterConfig now = ask(settings.seeds(), tls.http(settings), SHORT_PATIENCE).config();
+            ClusterConfig now = ask(settings.seeds(), tls.http(settings), SHORT_TIMEOUT).config();
             return now.cluster().equals(known.cluster())
                     ? Membership.of(known).updatedBy(now).withQuorumsOf(now).config()
                     : known;
@@ -135,12 +135,12 @@ record NodePlacement(ClusterConfig cluster, Member self, boolean joins) {
     /**
      * Returns the ring of the first member that answers with a valid one. Fails if there is none.
      */
-    private static MembersReport ask(List<HostPort> members, NodeClient http, Duration patience) {
+    private static MembersReport ask(List<HostPort> members, NodeClient http, Duration timeout) {
         List<String> reasons = new ArrayList<>();
         for (HostPort member : members) {
             try {
                 NodeClient.Response answer =
-                        http.send("GET", member.toString(), "/admin/ring", null, patience);
+                        http.send("GET", member.toString(), "/admin/ring", null, timeout);
                 MembersReport ring = answer.ok() ? answer.as(MembersReport.class) : null;
                 if (ring != null && ring.config().n() > 0) {
                     return ring;

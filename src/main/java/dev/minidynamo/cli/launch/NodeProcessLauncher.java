@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /** Starts nodes as child processes, and prints their output and state changes. */
 final class NodeProcessLauncher {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final String AGENT = "agent";
 
     /**
@@ -43,7 +43,7 @@ final class NodeProcessLauncher {
     private final ClusterConfig cluster;
     private final int width;
     private final List<LaunchPlan> plans = new ArrayList<>();
-    private @Nullable ProcessSupervisor fleet;
+    private @Nullable ProcessSupervisor supervisor;
 
     /**
      * The reports of nodes that were up before the dashboard or agent accepted connections. They
@@ -108,7 +108,7 @@ final class NodeProcessLauncher {
         ProcessSupervisor started =
                 ProcessSupervisor.ofProcesses(
                         cluster, plans, http, (node, line) -> tellOf(node.value(), line), planner);
-        fleet = started;
+        supervisor = started;
         started.onEvent(this::tell);
         Runtime.getRuntime().addShutdownHook(new Thread(started::close, "fleet-stop"));
         started.start();
@@ -133,12 +133,12 @@ final class NodeProcessLauncher {
      * states of all nodes. Fails if the start of a node was refused.
      */
     void awaitUp() {
-        ProcessSupervisor started = Objects.requireNonNull(fleet);
+        ProcessSupervisor started = Objects.requireNonNull(supervisor);
         tellEarly();
         long toldNanos = System.nanoTime();
-        while (!started.awaitUp(PATIENCE)) {
+        while (!started.awaitUp(TIMEOUT)) {
             started.views().forEach(NodeProcessLauncher::requireNotRefused);
-            if (System.nanoTime() - toldNanos >= PATIENCE.toNanos()) {
+            if (System.nanoTime() - toldNanos >= TIMEOUT.toNanos()) {
                 tell("Still waiting: " + states(started.views()));
                 toldNanos = System.nanoTime();
             }

@@ -58,21 +58,21 @@ public final class ClusterPoller {
 
     private final Ring ring;
     private final NodeClient http;
-    private final ProcessSupervisor fleet;
+    private final ProcessSupervisor supervisor;
     private final CopyPoller copies;
-    private final Map<NodeId, LastReport> told = new ConcurrentHashMap<>();
+    private final Map<NodeId, LastReport> lastReports = new ConcurrentHashMap<>();
     private final List<Consumer<ClusterSnapshot>> listeners = new CopyOnWriteArrayList<>();
     private final AtomicBoolean soon = new AtomicBoolean();
     private volatile ClusterSnapshot snapshot;
 
-    public ClusterPoller(ClusterConfig cluster, ProcessSupervisor fleet, NodeClient http) {
+    public ClusterPoller(ClusterConfig cluster, ProcessSupervisor supervisor, NodeClient http) {
         this.ring = new Ring(cluster);
-        this.fleet = fleet;
+        this.supervisor = supervisor;
         this.http = http;
         this.copies = new CopyPoller(http);
         this.snapshot = new ClusterSnapshot(0, ring, List.of(), List.of());
         this.snapshot = assemble();
-        fleet.onEvent(event -> lookSoon());
+        supervisor.onEvent(event -> lookSoon());
     }
 
     /** Calls {@code listener} with each new snapshot. The listener must not block. */
@@ -112,7 +112,7 @@ public final class ClusterPoller {
     synchronized void look() {
         soon.set(false);
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            for (NodeProcessView node : fleet.views()) {
+            for (NodeProcessView node : supervisor.views()) {
                 threads.execute(() -> ask(node));
                 threads.execute(() -> askForCopies(node));
             }
@@ -128,11 +128,11 @@ public final class ClusterPoller {
         Membership now = ring.members();
         NodeProcessView newest = null;
         long epoch = now.changes();
-        for (NodeProcessView node : fleet.views()) {
-            LastReport told = told(node.id());
-            if (told.answering() && told.report().ringEpoch() > epoch) {
+        for (NodeProcessView node : supervisor.views()) {
+            LastReport last = told(node.id());
+            if (last.answering() && last.report().ringEpoch() > epoch) {
                 newest = node;
-                epoch = told.report().ringEpoch();
+                epoch = last.report().ringEpoch();
             }
         }
         if (newest == null) {
@@ -143,7 +143,7 @@ public final class ClusterPoller {
                     http.ask(newest.address(), "/debug/ring", RingReport.class, TIMEOUT).members();
             if (next.config().cluster().equals(now.config().cluster())) {
                 ring.become(new Ring(next));
-                fleet.follow(next.config());
+                supervisor.follow(next.config());
             }
         } catch (IOException | IllegalArgumentException e) {
             LOG.debug("{} did not report its ring.", newest.id(), e); // the next look() asks again
@@ -153,7 +153,7 @@ public final class ClusterPoller {
     private void ask(NodeProcessView node) {
         NodeReport report = http.status(node.address(), TIMEOUT);
         LastReport before = told(node.id());
-        told.put(
+        lastReports.put(
                 node.id(),
                 report == null
                         ? new LastReport(before.report(), before.atMillis(), false)
@@ -161,12 +161,12 @@ public final class ClusterPoller {
     }
 
     private LastReport told(NodeId node) {
-        return told.getOrDefault(node, LastReport.NOTHING);
+        return lastReports.getOrDefault(node, LastReport.NOTHING);
     }
 
     private ClusterSnapshot assemble() {
         long now = System.currentTimeMillis();
-        List<NodeProcessView> views = fleet.views();
+        List<NodeProcessView> views = supervisor.views();
         List<Link> links = links(views, now);
         List<NodeSnapshot> nodes = new ArrayList<>();
         for (NodeProcessView view : views) {

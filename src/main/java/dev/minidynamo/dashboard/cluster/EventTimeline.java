@@ -69,8 +69,8 @@ public final class EventTimeline {
      */
     private long nextId = System.currentTimeMillis();
 
-    public EventTimeline(ProcessSupervisor fleet) {
-        fleet.onEvent(this::add);
+    public EventTimeline(ProcessSupervisor supervisor) {
+        supervisor.onEvent(this::add);
     }
 
     /** Calls {@code listener} with each new or changed event. The listener must not block. */
@@ -117,10 +117,10 @@ public final class EventTimeline {
     }
 
     private void add(long at, String node, String category, String kind, String text) {
-        Event told = list(at, node, category, kind, text);
+        Event event = list(at, node, category, kind, text);
         // Called without the lock of this object. Otherwise, a deadlock is possible with a thread
         // that holds the lock of a listener and calls newestFirst().
-        listeners.forEach(listener -> listener.accept(told));
+        listeners.forEach(listener -> listener.accept(event));
     }
 
     private synchronized Event list(

@@ -22,14 +22,14 @@ public enum NodeCondition {
      * nodes. A node is cut off if more than half of all nodes believe that it is down. So no node
      * is cut off if the network splits into two equal halves, which may both serve requests.
      */
-    public static NodeCondition of(String id, NodeReport told, Collection<NodeReport> others) {
+    public static NodeCondition of(String id, NodeReport report, Collection<NodeReport> others) {
         if (most(others, other -> other.misses(id))) {
             return CUT_OFF;
         }
         if (most(others, other -> other.doubts(id))) {
             return SUSPECT;
         }
-        return told.store().log().spaceShort() ? DISK_FULL : UP;
+        return report.store().log().spaceShort() ? DISK_FULL : UP;
     }
 
     /**

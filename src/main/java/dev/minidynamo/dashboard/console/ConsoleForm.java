@@ -31,7 +31,7 @@ public record ConsoleForm(
      * The maximum size of a value in the arguments of curl, in bytes. A longer value is piped.
      * Linux refuses arguments of 128 KiB or more.
      */
-    private static final int LONGEST_ARGUMENT_BYTES = 100_000;
+    private static final int MAX_ARGUMENT_BYTES = 100_000;
 
     /** Creates a request from the fields of a form, with defaults for missing fields. */
     public static ConsoleForm of(Map<String, String> given, ClusterConfig config) {
@@ -86,7 +86,7 @@ public record ConsoleForm(
         }
         String put = curl + "-X PUT -H " + quoted("Content-Type: " + format.contentType);
         if (format != ValueFormat.HEX
-                && value.getBytes(StandardCharsets.UTF_8).length < LONGEST_ARGUMENT_BYTES) {
+                && value.getBytes(StandardCharsets.UTF_8).length < MAX_ARGUMENT_BYTES) {
             return put + " --data-raw " + quoted(value) + " " + url;
         }
         String bytes = format == ValueFormat.HEX ? " | xxd -r -p | " : " | ";

@@ -92,8 +92,8 @@ public record ConsoleResult(
     }
 
     /** Returns the fallbacks that have acknowledged a write. They store it as a hint. */
-    private static List<Replica> fallbacks(ExplainResponse told) {
-        return told.replicas().stream()
+    private static List<Replica> fallbacks(ExplainResponse response) {
+        return response.replicas().stream()
                 .filter(one -> one.standsFor() != null && one.answer().equals("ack"))
                 .toList();
     }
@@ -104,46 +104,46 @@ public record ConsoleResult(
     }
 
     static ConsoleResult of(ConsoleForm form, Response answer, String curl, ClusterSnapshot cluster) {
-        ExplainResponse told = answer.as(ExplainResponse.class);
-        if (told == null) {
+        ExplainResponse response = answer.as(ExplainResponse.class);
+        if (response == null) {
             return refused(answer.refusal(form.node()), curl);
         }
         List<String> hidden = cluster.hiddenFrom(form.node());
-        boolean mayBeOld = mayBeOld(told, cluster.config(), hidden.size());
-        String headline = mayBeOld ? oldHeadline(told, form.node(), hidden) : headline(form, told);
+        boolean mayBeOld = mayBeOld(response, cluster.config(), hidden.size());
+        String headline = mayBeOld ? oldHeadline(response, form.node(), hidden) : headline(form, response);
         Map<String, List<Row>> rounds = new LinkedHashMap<>();
-        for (ExplainResponse.Round round : told.rounds()) {
+        for (ExplainResponse.Round round : response.rounds()) {
             rounds.put(
-                    told.rounds().size() == 1 ? "" : title(form, told, round.round()),
-                    asked(told, round).map(one -> row(form, told, one, cluster)).toList());
+                    response.rounds().size() == 1 ? "" : title(form, response, round.round()),
+                    asked(response, round).map(one -> row(form, response, one, cluster)).toList());
         }
-        byte[] value = told.valueBase64();
+        byte[] value = response.valueBase64();
         return new ConsoleResult(
-                answer.ok() || told.siblings().size() > 1,
+                answer.ok() || response.siblings().size() > 1,
                 mayBeOld,
                 headline,
-                told,
-                value == null ? null : form.format().show(value, told.contentType()),
+                response,
+                value == null ? null : form.format().show(value, response.contentType()),
                 rounds,
                 curl,
-                RequestTrace.of(form, told.place(), rounds, headline));
+                RequestTrace.of(form, response.place(), rounds, headline));
     }
 
-    private static boolean isStrict(ExplainResponse told) {
-        return "strict".equals(told.consistency());
+    private static boolean isStrict(ExplainResponse response) {
+        return "strict".equals(response.consistency());
     }
 
     /**
      * Returns the replicas that a round concerns. The first round of a write that keeps siblings
      * needs one replica only, and does not ask the others.
      */
-    private static Stream<Replica> asked(ExplainResponse told, ExplainResponse.Round round) {
-        boolean one = round.round().equals("ask") && "sloppy".equals(told.consistency());
+    private static Stream<Replica> asked(ExplainResponse response, ExplainResponse.Round round) {
+        boolean one = round.round().equals("ask") && "sloppy".equals(response.consistency());
         return round.replicas().stream().filter(each -> !one || !each.answer().equals("unasked"));
     }
 
-    private static String title(ConsoleForm form, ExplainResponse told, String round) {
-        if ("sloppy".equals(told.consistency()) && !form.reads()) {
+    private static String title(ConsoleForm form, ExplainResponse response, String round) {
+        if ("sloppy".equals(response.consistency()) && !form.reads()) {
             return round.equals("ask")
                     ? "First round: one replica adds the change to the values that it has"
                     : "Second round: send the result to all replicas";
@@ -156,8 +156,8 @@ public record ConsoleResult(
                 : "Second round: store a newer version on a quorum";
     }
 
-    private static List<Replica> answered(ExplainResponse told) {
-        return told.replicas().stream()
+    private static List<Replica> answered(ExplainResponse response) {
+        return response.replicas().stream()
                 .filter(replica -> RequestTrace.kind(replica.answer()).equals("answer"))
                 .toList();
     }
@@ -166,8 +166,8 @@ public record ConsoleResult(
         return RequestTrace.kind(replica.answer()).equals("skip");
     }
 
-    private static long good(ExplainResponse told) {
-        return told.acknowledged() != null ? told.acknowledged() : answered(told).size();
+    private static long good(ExplainResponse response) {
+        return response.acknowledged() != null ? response.acknowledged() : answered(response).size();
     }
 
     /**
@@ -175,55 +175,55 @@ public record ConsoleResult(
      * that did not answer, or W running nodes on the other side of a network split. {@code hidden}
      * is the number of the latter.
      */
-    private static boolean mayBeOld(ExplainResponse told, ClusterConfig config, int hidden) {
-        boolean read = List.of("found", "not found").contains(String.valueOf(told.outcome()));
-        long own = answered(told).stream().filter(one -> one.standsFor() == null).count();
-        return read && !isStrict(told) && Math.max(config.n() - own, hidden) >= config.w();
+    private static boolean mayBeOld(ExplainResponse response, ClusterConfig config, int hidden) {
+        boolean read = List.of("found", "not found").contains(String.valueOf(response.outcome()));
+        long own = answered(response).stream().filter(one -> one.standsFor() == null).count();
+        return read && !isStrict(response) && Math.max(config.n() - own, hidden) >= config.w();
     }
 
-    private static String oldHeadline(ExplainResponse told, String node, List<String> hidden) {
-        int count = answered(told).size();
+    private static String oldHeadline(ExplainResponse response, String node, List<String> hidden) {
+        int count = answered(response).size();
         String those = count == 1 ? "the one replica that answered" : "the replicas that answered";
-        boolean late = told.replicas().stream().anyMatch(one -> one.answer().equals("pending"));
+        boolean late = response.replicas().stream().anyMatch(one -> one.answer().equals("pending"));
         String others = late ? "Others had not answered yet" : "Others could not be reached";
         if (!hidden.isEmpty()) {
             others = node + " cannot reach " + DisplayFormat.list(hidden);
         }
-        int values = told.siblings().size();
+        int values = response.siblings().size();
         String found = values > 1 ? values + " concurrent values" : "Newest value";
-        return "found".equals(told.outcome())
+        return "found".equals(response.outcome())
                 ? "%s of %s. %s, so this may be old.".formatted(found, those, others)
                 : "No value on %s. %s, %s may have one."
                         .formatted(those, others, hidden.isEmpty() ? "and" : "which");
     }
 
-    private static String headline(ConsoleForm form, ExplainResponse told) {
+    private static String headline(ConsoleForm form, ExplainResponse response) {
         String done = form.puts() ? "stored" : "deleted";
-        String why = String.valueOf(told.why());
-        String acks = DisplayFormat.count(good(told), fallbacks(told).isEmpty() ? "replica" : "node");
-        return switch (told.outcome()) {
-            case "written" -> "%s on %s (W=%d).".formatted(capital(done), acks, told.required());
+        String why = String.valueOf(response.why());
+        String acks = DisplayFormat.count(good(response), fallbacks(response).isEmpty() ? "replica" : "node");
+        return switch (response.outcome()) {
+            case "written" -> "%s on %s (W=%d).".formatted(capital(done), acks, response.required());
             case "found" ->
-                    told.siblings().size() > 1
-                            ? told.siblings().size() + " concurrent values."
-                            : "Found. %s answered (R=%d).".formatted(acks, told.required());
+                    response.siblings().size() > 1
+                            ? response.siblings().size() + " concurrent values."
+                            : "Found. %s answered (R=%d).".formatted(acks, response.required());
             case "not found" ->
                     "No value is stored under this key. %s answered (R=%d)."
-                            .formatted(acks, told.required());
+                            .formatted(acks, response.required());
             case "conflict", "rejected" -> "Refused: %s. Nothing was %s.".formatted(why, done);
             case "indeterminate" ->
                     "%s on %s, but W=%d. The write may still take effect later."
-                            .formatted(capital(done), acks, told.required());
+                            .formatted(capital(done), acks, response.required());
             case "disk full" ->
                     "%s on %s, but W=%d. The others have no space left."
-                            .formatted(capital(done), acks, told.required());
+                            .formatted(capital(done), acks, response.required());
             case "unavailable" ->
-                    told.replicas().stream().allMatch(ConsoleResult::isSkipped)
+                    response.replicas().stream().allMatch(ConsoleResult::isSkipped)
                             ? "Refused: too few of the key's replicas can be reached (R=%d)."
-                                    .formatted(told.required())
+                                    .formatted(response.required())
                             : "Refused: %s (%s answered, R=%d)."
-                                    .formatted(why, acks, told.required());
-            case null, default -> told.detail() == null ? why : told.detail();
+                                    .formatted(why, acks, response.required());
+            case null, default -> response.detail() == null ? why : response.detail();
         };
     }
 
@@ -231,7 +231,7 @@ public record ConsoleResult(
         return Character.toUpperCase(word.charAt(0)) + word.substring(1);
     }
 
-    private static Row row(ConsoleForm form, ExplainResponse told, Replica replica, ClusterSnapshot cluster) {
+    private static Row row(ConsoleForm form, ExplainResponse response, Replica replica, ClusterSnapshot cluster) {
         String answer = replica.answer();
         if (answer.equals("down") && cluster.runs(replica.node())) {
             String meaning = "from " + form.node() + ", so it was not asked";
@@ -240,8 +240,8 @@ public record ConsoleResult(
         if (answer.equals("ack") && replica.standsFor() != null) {
             return new Row(replica, answer, "stored it on disk as a hint");
         }
-        int answered = answered(told).size();
-        if (answer.equals("newest") && answered < cluster.config().n() && !isStrict(told)) {
+        int answered = answered(response).size();
+        if (answer.equals("newest") && answered < cluster.config().n() && !isStrict(response)) {
             String meaning =
                     answered == 1
                             ? "is the only replica that answered"

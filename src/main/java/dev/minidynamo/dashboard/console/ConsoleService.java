@@ -25,7 +25,7 @@ import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 @Service
 public record ConsoleService(ClusterPoller watch, NodeClient http, Environment settings) {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(8);
+    private static final Duration TIMEOUT = Duration.ofSeconds(8);
     private static final Duration LOOK = Duration.ofSeconds(3);
     private static final int PAGE = 25;
 
@@ -63,7 +63,7 @@ public record ConsoleService(ClusterPoller watch, NodeClient http, Environment s
             curl = form.curl(url(form.node()), http.hasApiToken());
             String path = form.path() + "&explain=true";
             String context = form.reads() ? "" : form.context();
-            Response answer = http.send(form.method(), address, path, body, context, PATIENCE);
+            Response answer = http.send(form.method(), address, path, body, context, TIMEOUT);
             return ConsoleResult.of(form, answer, curl, watch.snapshot());
         } catch (IllegalArgumentException e) {
             return ConsoleResult.refused(String.valueOf(e.getMessage()), "");

@@ -44,56 +44,56 @@ public final class ControlService {
     public static final String ANTI_ENTROPY = "/admin/anti-entropy";
     public static final String HINTS = "/admin/hints";
 
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final Duration CHANGING = Duration.ofSeconds(10);
     private static final Duration JOINING = Duration.ofSeconds(100);
 
-    private final ProcessSupervisor fleet;
+    private final ProcessSupervisor supervisor;
     private final NodeClient http;
     private final EventStreamHub hub;
-    private final ClusterPoller watch;
+    private final ClusterPoller poller;
     private final EventTimeline timeline;
     private final AtomicBoolean healing = new AtomicBoolean();
 
     public ControlService(
-            ProcessSupervisor fleet, NodeClient http, EventStreamHub hub, ClusterPoller watch, EventTimeline timeline) {
-        this.fleet = fleet;
+            ProcessSupervisor supervisor, NodeClient http, EventStreamHub hub, ClusterPoller poller, EventTimeline timeline) {
+        this.supervisor = supervisor;
         this.http = http;
         this.hub = hub;
-        this.watch = watch;
+        this.poller = poller;
         this.timeline = timeline;
-        watch.onSnapshot(this::tellWhenHealed);
+        poller.onSnapshot(this::tellWhenHealed);
     }
 
     /** Whether this action would make the cluster refuse writes, even if only during a restart. */
     public boolean stopsWrites(String node, Action action) {
-        return action != Action.RESUME && watch.snapshot().losesWritesWithout(node);
+        return action != Action.RESUME && poller.snapshot().losesWritesWithout(node);
     }
 
     public boolean stopsWrites(LinkFaultRequest fault) {
         Link cut = Link.cut(fault.a().value(), fault.b().value());
-        return fault.drop() && watch.snapshot().losesWritesWith(List.of(cut));
+        return fault.drop() && poller.snapshot().losesWritesWith(List.of(cut));
     }
 
     /** Carries out an action, waits for its effect, and returns a sentence about the result. */
     public String act(String node, Action action) {
-        NodeId id = fleet.node(new NodeId(node)).id();
+        NodeId id = supervisor.node(new NodeId(node)).id();
         hub.doing(node, action.doing);
-        if (watch.snapshot().runs(node)) { // the table shows these copies while the node is away
-            watch.askForCopies(fleet.node(id).view());
+        if (poller.snapshot().runs(node)) { // the table shows these copies while the node is away
+            poller.askForCopies(supervisor.node(id).view());
         }
         try {
-            Long pid = fleet.act(id, action).pid();
+            Long pid = supervisor.act(id, action).pid();
             return node + action.done + (pid == null ? "." : " (process " + pid + ").");
         } finally {
             hub.doing(node, "");
-            watch.lookSoon();
+            poller.lookSoon();
         }
     }
 
     /** Makes a node run {@code snapshot} or {@code compact}; returns its sentence about it. */
     public String maintain(String node, String command) {
-        String address = fleet.node(new NodeId(node)).view().address();
+        String address = supervisor.node(new NodeId(node)).view().address();
         try {
             Response answer = http.send("POST", address, "/admin/" + command, null, CHANGING);
             JsonNode result = answer.as(JsonNode.class);
@@ -104,22 +104,22 @@ public final class ControlService {
         } catch (IOException e) {
             throw new ControlException(node + " did not answer in time.", e);
         } finally {
-            watch.lookSoon();
+            poller.lookSoon();
         }
     }
 
     public String nextName() {
-        return fleet.nextName(watch.snapshot().config()).value();
+        return supervisor.nextName(poller.snapshot().config()).value();
     }
 
     public RingChangePreview planToAdd() {
-        ClusterSnapshot now = watch.snapshot();
-        return RingChangePreview.join(now, fleet.nextName(now.config()));
+        ClusterSnapshot now = poller.snapshot();
+        return RingChangePreview.join(now, supervisor.nextName(now.config()));
     }
 
     public RingChangePreview planToRemove(String id) {
         try {
-            return RingChangePreview.leave(watch.snapshot(), member(id));
+            return RingChangePreview.leave(poller.snapshot(), member(id));
         } catch (IllegalArgumentException e) {
             throw new ControlException(e.getMessage() + ".", e);
         }
@@ -134,7 +134,7 @@ public final class ControlService {
     }
 
     private boolean isMember(NodeId node) {
-        return watch.snapshot().ring().members().contains(node);
+        return poller.snapshot().ring().members().contains(node);
     }
 
     /**
@@ -142,8 +142,8 @@ public final class ControlService {
      * the next free name.
      */
     public String add(String id) {
-        ClusterSnapshot now = watch.snapshot();
-        NodeId name = id.isEmpty() ? fleet.nextName(now.config()) : new NodeId(id);
+        ClusterSnapshot now = poller.snapshot();
+        NodeId name = id.isEmpty() ? supervisor.nextName(now.config()) : new NodeId(id);
         List<String> missing = missing(now);
         if (!missing.isEmpty()) { // all members must agree to a change of the ring
             throw new ControlException(
@@ -151,13 +151,13 @@ public final class ControlService {
                             + DisplayFormat.list(missing)
                             + ".");
         }
-        NodeControl node = fleet.add(now.config(), name);
-        watch.lookSoon();
+        NodeControl node = supervisor.add(now.config(), name);
+        poller.lookSoon();
         await(() -> isMember(name) || !node.view().state().running());
         if (!isMember(name)) {
-            fleet.dismiss(node);
+            supervisor.dismiss(node);
             node.stop();
-            watch.lookSoon();
+            poller.lookSoon();
             String note = node.view().note();
             throw new ControlException(
                     name
@@ -171,16 +171,16 @@ public final class ControlService {
 
     public String growTo(int count) {
         int now;
-        while ((now = watch.snapshot().config().nodes().size()) < count) {
+        while ((now = poller.snapshot().config().nodes().size()) < count) {
             add("");
             // It takes a moment until the new node is seen as up. Before that, add() refuses.
-            await(() -> missing(watch.snapshot()).isEmpty());
+            await(() -> missing(poller.snapshot()).isEmpty());
         }
         return "The cluster has " + now + " nodes now. Each gets its share of the keys.";
     }
 
     public List<String> addresses() {
-        return watch.snapshot().config().nodes().stream()
+        return poller.snapshot().config().nodes().stream()
                 .map(ClusterConfig.Member::address)
                 .toList();
     }
@@ -205,7 +205,7 @@ public final class ControlService {
      */
     public String remove(String id, boolean dead) {
         leave("/admin/ring/nodes/" + member(id) + (dead ? "?dead=true" : ""));
-        watch.lookSoon();
+        poller.lookSoon();
         String text =
                 dead
                         ? "was removed for good; the others restore its copies"
@@ -221,18 +221,18 @@ public final class ControlService {
      * node that gets the request refuses it or does not answer.
      */
     private void leave(String path) {
-        List<NodeSnapshot> nodes = watch.snapshot().toAsk();
+        List<NodeSnapshot> nodes = poller.snapshot().toAsk();
         if (nodes.isEmpty()) {
             throw new ControlException("No node answers.");
         }
-        NodeProcessView asked = nodes.getFirst().view();
+        NodeProcessView first = nodes.getFirst().view();
         try {
-            Response answer = http.send("DELETE", asked.address(), path, null, CHANGING);
+            Response answer = http.send("DELETE", first.address(), path, null, CHANGING);
             if (!answer.ok()) {
-                throw new ControlException(answer.refusal(asked.id().value()));
+                throw new ControlException(answer.refusal(first.id().value()));
             }
         } catch (IOException e) {
-            throw new ControlException(asked.id() + " did not answer in time.", e);
+            throw new ControlException(first.id() + " did not answer in time.", e);
         }
     }
 
@@ -247,7 +247,7 @@ public final class ControlService {
                                         fault.delayMillis(), fault.lossPercent(), fault.seconds());
         String kind = fault.drop() ? "link cut" : "link slow";
         timeline.add(fault.a().value(), "links", kind, "link to " + fault.b() + " " + words);
-        watch.lookSoon();
+        poller.lookSoon();
         return "The link between " + fault.a() + " and " + fault.b() + " " + words + ".";
     }
 
@@ -256,8 +256,8 @@ public final class ControlService {
      * neither node accepts the fault, because one node disturbs both directions.
      */
     private void put(LinkFaultRequest fault) {
-        NodeProcessView a = fleet.node(fault.a()).view();
-        NodeProcessView b = fleet.node(fault.b()).view();
+        NodeProcessView a = supervisor.node(fault.a()).view();
+        NodeProcessView b = supervisor.node(fault.b()).view();
         String failure = tellOfLinks("POST", a, rule(b, fault));
         String other = tellOfLinks("POST", b, rule(a, fault));
         if (failure != null && other != null) {
@@ -279,7 +279,7 @@ public final class ControlService {
     /** Ends the faults of all links; returns a sentence for each node that did not confirm it. */
     public List<String> mendLinks() {
         List<String> failures = new ArrayList<>();
-        for (NodeProcessView node : fleet.views()) {
+        for (NodeProcessView node : supervisor.views()) {
             String failure = tellOfLinks("DELETE", node, null);
             if (failure != null
                     && node.state() != ProcessState.STARTING) { // a new process has no faults
@@ -295,7 +295,7 @@ public final class ControlService {
      */
     private @Nullable String tellOfLinks(String method, NodeProcessView node, @Nullable Body rule) {
         try {
-            Response answer = http.send(method, node.address(), "/admin/links", rule, PATIENCE);
+            Response answer = http.send(method, node.address(), "/admin/links", rule, TIMEOUT);
             if (answer.ok()) {
                 return null;
             }
@@ -308,7 +308,7 @@ public final class ControlService {
     }
 
     public boolean splitStopsWrites() {
-        ClusterSnapshot now = watch.snapshot();
+        ClusterSnapshot now = poller.snapshot();
         return now.losesWritesWith(now.split());
     }
 
@@ -317,7 +317,7 @@ public final class ControlService {
      * sentence about the result.
      */
     public String split() {
-        ClusterSnapshot now = watch.snapshot();
+        ClusterSnapshot now = poller.snapshot();
         now.split().stream()
                 .filter(link ->
                         now.runs(link.a())
@@ -325,7 +325,7 @@ public final class ControlService {
                 .forEach(link -> put(LinkFaultRequest.cut(link.a(), link.b())));
         String words = ends(now, Link::a) + " on one side, " + ends(now, Link::b) + " on the other";
         timeline.add("all", "links", "network split", words);
-        watch.lookSoon();
+        poller.lookSoon();
         return "The network is split: " + words + ".";
     }
 
@@ -336,7 +336,7 @@ public final class ControlService {
     public String healAll() {
         List<String> failures = endFaults();
         healing.set(failures.isEmpty());
-        watch.lookSoon();
+        poller.lookSoon();
         if (!failures.isEmpty()) {
             throw new ControlException(String.join(" ", failures));
         }
@@ -356,9 +356,9 @@ public final class ControlService {
      */
     public List<String> endFaults() {
         List<String> failures = new ArrayList<>();
-        for (NodeProcessView seen : fleet.views()) {
+        for (NodeProcessView seen : supervisor.views()) {
             try {
-                NodeControl node = fleet.node(seen.id());
+                NodeControl node = supervisor.node(seen.id());
                 switch (node.view().state()) {
                     case PAUSED -> node.act(Action.RESUME);
                     case KILLED, CRASHED, STOPPED -> node.act(Action.RESTART);
@@ -380,10 +380,10 @@ public final class ControlService {
     public List<String> tellNodes(String method, String path, String json) {
         List<String> failures = new ArrayList<>();
         Body body = Body.of("application/json", json);
-        for (NodeProcessView node : fleet.views()) {
+        for (NodeProcessView node : supervisor.views()) {
             if (node.state() == ProcessState.UP) {
                 try {
-                    Response answer = http.send(method, node.address(), path, body, PATIENCE);
+                    Response answer = http.send(method, node.address(), path, body, TIMEOUT);
                     if (!answer.ok()) {
                         failures.add(answer.refusal(node.id().value()));
                     }

@@ -15,7 +15,7 @@ import java.util.Set;
  */
 final class RowSelector {
 
-    static final int USUAL_ROWS = 8;
+    static final int DEFAULT_ROWS = 8;
 
     /** The table grows to this size while the copies of all its keys differ. */
     static final int MAX_ROWS = 12;
@@ -45,7 +45,7 @@ final class RowSelector {
     void update(Observation seen) {
         rows.replaceAll(row -> refreshed(row, seen));
         rows.removeIf(row -> mayGo(row, seen) && !seen.changedMillis.containsKey(row.key));
-        while (rows.size() > USUAL_ROWS && nextToGo(seen).isPresent()) {
+        while (rows.size() > DEFAULT_ROWS && nextToGo(seen).isPresent()) {
             nextToGo(seen).ifPresent(rows::remove);
         }
         List<Key> shown = keys();
@@ -67,7 +67,7 @@ final class RowSelector {
     private void admit(Key key, long changedMillis, Observation seen) {
         long staysUntil = changedMillis == 0 ? 0 : seen.nowMillis + STAY_MILLIS;
         Row row = refreshed(new Row(key, changedMillis, staysUntil), seen);
-        if (rows.size() < USUAL_ROWS) {
+        if (rows.size() < DEFAULT_ROWS) {
             rows.add(row);
             return;
         }

@@ -41,7 +41,7 @@ public final class EventStreamHub {
 
     static final int QUEUE = 256;
 
-    private final ClusterPoller watch;
+    private final ClusterPoller poller;
     private final EventTimeline timeline;
     private final TrafficGenerator traffic;
     private final ChartSeries samples = new ChartSeries();
@@ -56,20 +56,20 @@ public final class EventStreamHub {
      */
     private long lastVersion = System.currentTimeMillis();
 
-    public EventStreamHub(ClusterPoller watch, EventTimeline timeline, ProcessSupervisor fleet, TrafficGenerator traffic) {
-        this.watch = watch;
+    public EventStreamHub(ClusterPoller poller, EventTimeline timeline, ProcessSupervisor supervisor, TrafficGenerator traffic) {
+        this.poller = poller;
         this.timeline = timeline;
         this.traffic = traffic;
-        this.values = valuesOf(watch.snapshot());
-        watch.onSnapshot(this::take);
+        this.values = valuesOf(poller.snapshot());
+        poller.onSnapshot(this::take);
         timeline.onEvent(event -> publish("timeline", event));
-        fleet.onEvent(samples::take);
+        supervisor.onEvent(samples::take);
     }
 
     /** Shows the action in progress on a node; an empty text removes it. */
     public synchronized void doing(String node, String words) {
         pending.put(node, words);
-        refresh(watch.snapshot(), null);
+        refresh(poller.snapshot(), null);
     }
 
     /** Makes every open page reload one of its parts, such as {@code scenario/handoff}. */

@@ -88,9 +88,9 @@ final class LivePageTexts {
         values.put(id + "awaited", RingPicture.awaited(snapshot.ring(), node));
 
         NodeReport report = node.report();
-        long told = node.answering() ? snapshot.atMillis() : node.told().atMillis();
-        Map<String, String> figures = figures(report, told);
-        figures.forEach((name, text) -> values.put(id + name, told > 0 ? text : DisplayFormat.NONE));
+        long reportedAt = node.answering() ? snapshot.atMillis() : node.told().atMillis();
+        Map<String, String> figures = figures(report, reportedAt);
+        figures.forEach((name, text) -> values.put(id + name, reportedAt > 0 ? text : DisplayFormat.NONE));
         long hints = report.hints().count();
         values.put(id + "hint-count", hints == 0 ? "" : DisplayFormat.number(hints));
     }

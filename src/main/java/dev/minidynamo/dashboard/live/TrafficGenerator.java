@@ -68,7 +68,7 @@ public final class TrafficGenerator {
      * The maximum time to wait for an answer. A running node answers every request within two
      * seconds.
      */
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /**
      * The time to live of a key. It removes keys that the dashboard cannot delete: those of a
@@ -77,7 +77,7 @@ public final class TrafficGenerator {
      */
     private static final Duration TTL = Duration.ofMinutes(1);
 
-    private final ClusterPoller watch;
+    private final ClusterPoller poller;
     private final NodeClient http;
     private final int writes;
     private final Duration pause;
@@ -85,13 +85,13 @@ public final class TrafficGenerator {
     private volatile boolean closing;
 
     @Autowired
-    public TrafficGenerator(ClusterPoller watch, NodeClient http, ProcessSupervisor fleet) {
-        this(watch, http, WRITES_IN_TEN_MINUTES, PAUSE);
-        fleet.beforeClose(this::close);
+    public TrafficGenerator(ClusterPoller poller, NodeClient http, ProcessSupervisor supervisor) {
+        this(poller, http, WRITES_IN_TEN_MINUTES, PAUSE);
+        supervisor.beforeClose(this::close);
     }
 
-    TrafficGenerator(ClusterPoller watch, NodeClient http, int writes, Duration pause) {
-        this.watch = watch;
+    TrafficGenerator(ClusterPoller poller, NodeClient http, int writes, Duration pause) {
+        this.poller = poller;
         this.http = http;
         this.writes = writes;
         this.pause = pause;
@@ -102,7 +102,7 @@ public final class TrafficGenerator {
         if (run == null || !run.on) {
             run = new Run();
             run.thread.start();
-            watch.lookSoon();
+            poller.lookSoon();
         }
     }
 
@@ -110,7 +110,7 @@ public final class TrafficGenerator {
     public synchronized void stop() {
         if (run != null) {
             run.on = false;
-            watch.lookSoon();
+            poller.lookSoon();
         }
     }
 
@@ -122,7 +122,7 @@ public final class TrafficGenerator {
         Run last = last();
         try {
             if (last != null) {
-                last.thread.join(PATIENCE.multipliedBy(2));
+                last.thread.join(TIMEOUT.multipliedBy(2));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -254,7 +254,7 @@ public final class TrafficGenerator {
 
     /** Skips the words that nodes have now, because an old copy would then look like a new one. */
     private String nextWord(String key, Subject subject, int round) {
-        ClusterSnapshot now = watch.snapshot();
+        ClusterSnapshot now = poller.snapshot();
         List<String> words = new ArrayList<>(subject.words);
         Collections.rotate(words, -round);
         List<String> held =
@@ -284,14 +284,14 @@ public final class TrafficGenerator {
     private Response send(int turn, String method, String path, @Nullable Body body, String context)
             throws IOException {
         List<NodeSnapshot> nodes =
-                watch.snapshot().nodes().stream()
+                poller.snapshot().nodes().stream()
                         .filter(node -> node.answering() && !node.condition().stopped())
                         .toList();
         for (int i = 0; i < nodes.size(); i++) {
             NodeSnapshot node = nodes.get((turn + i) % nodes.size());
             Response answer;
             try {
-                answer = http.send(method, node.view().address(), path, body, context, PATIENCE);
+                answer = http.send(method, node.view().address(), path, body, context, TIMEOUT);
             } catch (IOException e) {
                 continue;
             }

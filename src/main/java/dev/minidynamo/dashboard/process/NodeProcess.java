@@ -27,14 +27,14 @@ import java.util.function.Predicate;
  *   <li>a node that ended with exit status 0, which means that it has left the ring
  * </ul>
  *
- * <p>A node that was paused with {@link #act} resumes after {@link #LONGEST_PAUSE}. A node that
+ * <p>A node that was paused with {@link #act} resumes after {@link #MAX_PAUSE}. A node that
  * another program paused does not resume by itself.
  */
 public final class NodeProcess implements NodeControl {
 
     static final long FIRST_BACKOFF_MILLIS = 500;
     static final long LAST_BACKOFF_MILLIS = 30_000;
-    static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
+    static final Duration MAX_PAUSE = Duration.ofMinutes(10);
     private static final long STABLE_MILLIS = 30_000;
 
     /** Exit statuses above this value mean that a signal ended the process. */
@@ -288,7 +288,7 @@ public final class NodeProcess implements NodeControl {
         process = null;
         int status = current.exitValue();
         exitStatus = status;
-        String how = "ended by itself, exit status " + status;
+        String cause = "ended by itself, exit status " + status;
         String why = status >= SIGNALS || output == null ? "" : output.reason();
         if (System.currentTimeMillis() - startedMillis >= STABLE_MILLIS) {
             backoffMillis = FIRST_BACKOFF_MILLIS;
@@ -302,11 +302,11 @@ public final class NodeProcess implements NodeControl {
             enter(ProcessState.STOPPED, "It has left the ring.", "has left the ring and ended");
         } else if (!everUp && (status == 1 || status == 2)) {
             wish = ProcessState.STOPPED;
-            String told = why.isEmpty() ? ". See its log for the reason." : ": " + why;
-            enter(ProcessState.CRASHED, "It could not start" + told, how);
+            String detail = why.isEmpty() ? ". See its log for the reason." : ": " + why;
+            enter(ProcessState.CRASHED, "It could not start" + detail, cause);
         } else {
-            String told = why.isEmpty() ? "; it is" : ": " + why + " It is";
-            enter(ProcessState.CRASHED, "It " + how + told + " started again.", how);
+            String detail = why.isEmpty() ? "; it is" : ": " + why + " It is";
+            enter(ProcessState.CRASHED, "It " + cause + detail + " started again.", cause);
         }
     }
 }

@@ -22,7 +22,7 @@ final class ProcessOutput {
     private static final Pattern REASON =
             Pattern.compile("(?:mini-dynamo:|\\S+ ERROR|Error:|Terminating due to) (.+)");
 
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final Thread reader;
     private volatile String reason = "";
@@ -47,7 +47,7 @@ final class ProcessOutput {
     /** Returns the reason for the end of the process as a sentence, or an empty text. */
     String reason() {
         try {
-            boolean _ = reader.join(PATIENCE); // the last lines may not have been read yet
+            boolean _ = reader.join(TIMEOUT); // the last lines may not have been read yet
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 public final class ProcessSupervisor implements AutoCloseable {
 
     private static final Duration TICK = Duration.ofMillis(200);
-    private static final Duration FAREWELL = Duration.ofSeconds(5);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
     private static final int EVENTS_KEPT = 500;
 
     private final List<NodeControl> nodes = new CopyOnWriteArrayList<>();
@@ -57,7 +57,7 @@ public final class ProcessSupervisor implements AutoCloseable {
                         : new NodeProcess.Dependencies(
                                 new ProcessOperations(),
                                 http::answers,
-                                NodeProcess.LONGEST_PAUSE,
+                                NodeProcess.MAX_PAUSE,
                                 log,
                                 this::publish);
     }
@@ -72,16 +72,16 @@ public final class ProcessSupervisor implements AutoCloseable {
             NodeClient http,
             BiConsumer<NodeId, String> log,
             @Nullable NodePlanner planner) {
-        ProcessSupervisor fleet = new ProcessSupervisor(cluster, http, log, planner);
-        plans.forEach(plan -> fleet.nodes.add(fleet.process(plan)));
-        return fleet;
+        ProcessSupervisor supervisor = new ProcessSupervisor(cluster, http, log, planner);
+        plans.forEach(plan -> supervisor.nodes.add(supervisor.process(plan)));
+        return supervisor;
     }
 
     /** Creates a fleet of nodes that are controlled by the agents in nodes.json. */
     public static ProcessSupervisor ofAgents(ClusterConfig cluster, NodeClient http) {
-        ProcessSupervisor fleet = new ProcessSupervisor(cluster, http, null, null);
-        fleet.follow(cluster);
-        return fleet;
+        ProcessSupervisor supervisor = new ProcessSupervisor(cluster, http, null, null);
+        supervisor.follow(cluster);
+        return supervisor;
     }
 
     private NodeControl process(LaunchPlan plan) {
@@ -103,7 +103,7 @@ public final class ProcessSupervisor implements AutoCloseable {
 
     /**
      * Observes a node until it is removed from the fleet. A node that has left the ring usually
-     * ends by itself; if its process still runs after {@link #FAREWELL}, stops it.
+     * ends by itself; if its process still runs after {@link #SHUTDOWN_TIMEOUT}, stops it.
      */
     private void lookAfter(NodeControl node) {
         try {
@@ -112,7 +112,7 @@ public final class ProcessSupervisor implements AutoCloseable {
                 Thread.sleep(TICK);
             }
             if (watching) {
-                Thread.sleep(FAREWELL);
+                Thread.sleep(SHUTDOWN_TIMEOUT);
                 node.stop();
                 dismissed.remove(node);
             }
@@ -135,15 +135,15 @@ public final class ProcessSupervisor implements AutoCloseable {
     }
 
     private void publish(AgentEvent event) {
-        List<Consumer<AgentEvent>> told;
+        List<Consumer<AgentEvent>> toNotify;
         synchronized (events) {
             events.addLast(event);
             if (events.size() > EVENTS_KEPT) {
                 events.removeFirst();
             }
-            told = List.copyOf(listeners);
+            toNotify = List.copyOf(listeners);
         }
-        told.forEach(listener -> listener.accept(event));
+        toNotify.forEach(listener -> listener.accept(event));
     }
 
     /**

@@ -91,21 +91,21 @@ final class RemoteNodeControl implements NodeControl {
      * may use a different one.
      */
     private NodeProcessView parse(Response answer) {
-        NodeProcessView told = answer.as(NodeProcessView.class);
-        if (told == null) {
+        NodeProcessView view = answer.as(NodeProcessView.class);
+        if (view == null) {
             throw new ControlException(
                     "The server at " + member.agent() + " is not an agent of " + id() + ".");
         }
         return new NodeProcessView(
                 member.id(),
                 member.address(),
-                told.state(),
-                told.pid(),
-                told.sinceMillis(),
-                told.exitStatus(),
-                told.restarts(),
-                told.note(),
-                told.pausable());
+                view.state(),
+                view.pid(),
+                view.sinceMillis(),
+                view.exitStatus(),
+                view.restarts(),
+                view.note(),
+                view.pausable());
     }
 
     private static String unexpected(Response answer) {

@@ -20,13 +20,13 @@ import java.util.concurrent.TimeUnit;
  * so would every thread that needs a lock of the first one.
  *
  * <p>A separate thread writes to the terminal. Normally each write waits for it, so that nothing is
- * lost if the process ends. A write that takes longer than {@link #PATIENCE_MILLIS} continues in
+ * lost if the process ends. A write that takes longer than {@link #TIMEOUT_MILLIS} continues in
  * the background, and later writes do not wait until the terminal has accepted everything.
  */
 public final class TerminalOutput extends OutputStream {
 
-    static final int MOST_WAITING_BYTES = 1 << 20;
-    private static final long PATIENCE_MILLIS = 200;
+    static final int MAX_WAITING_BYTES = 1 << 20;
+    private static final long TIMEOUT_MILLIS = 200;
     private static final int BUFFER_BYTES = 8192;
 
     private final OutputStream terminal;
@@ -60,7 +60,7 @@ public final class TerminalOutput extends OutputStream {
 
     @Override
     public synchronized void write(byte[] bytes, int offset, int length) {
-        if (lostBytes > 0 || acceptedBytes - writtenBytes + length > MOST_WAITING_BYTES) {
+        if (lostBytes > 0 || acceptedBytes - writtenBytes + length > MAX_WAITING_BYTES) {
             lostBytes += length;
             return;
         }
@@ -71,7 +71,7 @@ public final class TerminalOutput extends OutputStream {
     }
 
     private void awaitWritten(long end) {
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLIS);
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS);
         try {
             while (!standsStill && writtenBytes < end) {
                 long left = deadline - System.nanoTime();

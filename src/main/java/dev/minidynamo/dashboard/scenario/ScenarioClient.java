@@ -45,18 +45,18 @@ class ScenarioClient {
     /** The sorted values that a read found, and the context for a write that replaces them. */
     record Read(List<String> values, String context) {}
 
-    private final ClusterPoller watch;
-    private final ProcessSupervisor fleet;
+    private final ClusterPoller poller;
+    private final ProcessSupervisor supervisor;
     private final NodeClient http;
 
-    ScenarioClient(ClusterPoller watch, ProcessSupervisor fleet, NodeClient http) {
-        this.watch = watch;
-        this.fleet = fleet;
+    ScenarioClient(ClusterPoller poller, ProcessSupervisor supervisor, NodeClient http) {
+        this.poller = poller;
+        this.supervisor = supervisor;
         this.http = http;
     }
 
     Ring ring() {
-        return watch.ring();
+        return poller.ring();
     }
 
     ClusterConfig config() {
@@ -68,11 +68,11 @@ class ScenarioClient {
     }
 
     NodeControl node(String id) {
-        return fleet.node(new NodeId(id));
+        return supervisor.node(new NodeId(id));
     }
 
     void act(String id, NodeControl.Action action) {
-        fleet.act(new NodeId(id), action);
+        supervisor.act(new NodeId(id), action);
     }
 
     private String address(String node) {
@@ -88,17 +88,17 @@ class ScenarioClient {
         } catch (IOException e) {
             throw new ScenarioFailedException(through + " did not answer a request to " + path + ".");
         }
-        ExplainResponse told = answer.as(ExplainResponse.class);
-        if (told == null || told.outcome() == null || told.outcome().equals("unavailable")) {
+        ExplainResponse response = answer.as(ExplainResponse.class);
+        if (response == null || response.outcome() == null || response.outcome().equals("unavailable")) {
             throw new ScenarioFailedException(answer.refusal(through));
         }
         Stream<byte[]> values =
-                told.siblings().isEmpty()
-                        ? Stream.ofNullable(told.valueBase64())
-                        : told.siblings().stream().map(SiblingValue::bytes);
+                response.siblings().isEmpty()
+                        ? Stream.ofNullable(response.valueBase64())
+                        : response.siblings().stream().map(SiblingValue::bytes);
         return new Read(
                 values.map(value -> ValueFormat.TEXT.show(value, null)).sorted().toList(),
-                Objects.requireNonNullElse(told.context(), ""));
+                Objects.requireNonNullElse(response.context(), ""));
     }
 
     /** Reads the value of a key with the default quorum; returns null if there is none. */
@@ -128,13 +128,13 @@ class ScenarioClient {
         try {
             Response answer = http.send(method, address(through), path, body, context, OPERATION);
             long micros = (System.nanoTime() - start) / 1000;
-            ExplainResponse told = answer.as(ExplainResponse.class);
-            if (told == null) {
+            ExplainResponse response = answer.as(ExplainResponse.class);
+            if (response == null) {
                 return new Write(answer.status(), "", answer.text(), "", micros);
             }
-            String version = Objects.requireNonNullElse(told.version(), "");
-            String outcome = told.outcome() == null ? told.detail() : told.outcome();
-            String counts = told.acknowledged() + " of " + told.required();
+            String version = Objects.requireNonNullElse(response.version(), "");
+            String outcome = response.outcome() == null ? response.detail() : response.outcome();
+            String counts = response.acknowledged() + " of " + response.required();
             return new Write(answer.status(), version, String.valueOf(outcome), counts, micros);
         } catch (IOException e) {
             return new Write(0, "", through + " did not answer", "", 0);
@@ -154,7 +154,7 @@ class ScenarioClient {
     /** Returns the reports of the nodes that answer. */
     Map<String, NodeReport> reports() {
         Map<String, NodeReport> reports = new LinkedHashMap<>();
-        for (NodeProcessView node : fleet.views()) {
+        for (NodeProcessView node : supervisor.views()) {
             boolean asked = node.state() == ProcessState.UP || node.state() == ProcessState.UNKNOWN;
             NodeReport report = asked ? http.status(node.address(), ASK) : null;
             if (report != null) {

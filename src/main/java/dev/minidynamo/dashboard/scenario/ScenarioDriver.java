@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 class ScenarioDriver extends ScenarioClient {
 
     /** The time for which a request is repeated if a node does not accept it. */
-    private static final Duration INSIST = Duration.ofSeconds(5);
+    private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(5);
 
     /**
      * The time after which nodes end the temporary settings of a scenario, even if the dashboard is
@@ -58,10 +58,10 @@ class ScenarioDriver extends ScenarioClient {
     private String newcomer = "";
 
     /** The maximum time to wait for a condition. */
-    Duration patience = Duration.ofSeconds(90);
+    Duration timeout = Duration.ofSeconds(90);
 
-    ScenarioDriver(ClusterPoller watch, ProcessSupervisor fleet, NodeClient http, ControlService control, Log log) {
-        super(watch, fleet, http);
+    ScenarioDriver(ClusterPoller poller, ProcessSupervisor supervisor, NodeClient http, ControlService control, Log log) {
+        super(poller, supervisor, http);
         this.control = control;
         this.log = log;
     }
@@ -87,13 +87,13 @@ class ScenarioDriver extends ScenarioClient {
 
     /**
      * Waits for a condition, which {@code what} describes. Returns the time that it took, in
-     * milliseconds. Fails if the time exceeds {@link #patience}.
+     * milliseconds. Fails if the time exceeds {@link #timeout}.
      */
     long await(String what, BooleanSupplier condition) throws InterruptedException {
         long start = System.nanoTime();
         for (String why = whyNot(condition); why != null; why = whyNot(condition)) {
-            if (System.nanoTime() - start > patience.toNanos()) {
-                String time = DisplayFormat.duration(patience.toMillis());
+            if (System.nanoTime() - start > timeout.toNanos()) {
+                String time = DisplayFormat.duration(timeout.toMillis());
                 throw new ScenarioFailedException(
                         "After " + time + ", still waiting for " + what + "." + why);
             }
@@ -139,10 +139,10 @@ class ScenarioDriver extends ScenarioClient {
 
     /**
      * Repeats an attempt until it returns no failures. Throws {@link ScenarioFailedException} if there are
-     * still failures after {@link #INSIST}.
+     * still failures after {@link #RETRY_TIMEOUT}.
      */
     private static void insist(Supplier<List<String>> attempt) throws InterruptedException {
-        long deadline = System.nanoTime() + INSIST.toNanos();
+        long deadline = System.nanoTime() + RETRY_TIMEOUT.toNanos();
         for (List<String> failures = attempt.get(); !failures.isEmpty(); failures = attempt.get()) {
             if (System.nanoTime() > deadline) {
                 throw new ScenarioFailedException(String.join(" ", failures));

@@ -23,7 +23,7 @@ public final class ScenarioRun implements ScenarioDriver.Log {
      * The maximum time to wait for the user before a step. If it were longer, the temporary
      * settings of the nodes would end meanwhile.
      */
-    private static final int LONGEST_WAIT_MINUTES = 9;
+    private static final int MAX_WAIT_MINUTES = 9;
 
     public enum State {
         RUNNING,
@@ -110,7 +110,7 @@ public final class ScenarioRun implements ScenarioDriver.Log {
             next.drainPermits();
             waiting = true;
             changed.run();
-            boolean _ = next.tryAcquire(LONGEST_WAIT_MINUTES, TimeUnit.MINUTES);
+            boolean _ = next.tryAcquire(MAX_WAIT_MINUTES, TimeUnit.MINUTES);
             waiting = false;
             cluster.repeatOrders();
         }

@@ -33,10 +33,10 @@ public class ScenarioService {
 
     @Autowired
     ScenarioService(
-            ClusterPoller watch, ProcessSupervisor fleet, NodeClient http, ControlService control, EventStreamHub hub) {
+            ClusterPoller poller, ProcessSupervisor supervisor, NodeClient http, ControlService control, EventStreamHub hub) {
         this(
                 ScenarioCatalog.ALL,
-                log -> new ScenarioDriver(watch, fleet, http, control, log),
+                log -> new ScenarioDriver(poller, supervisor, http, control, log),
                 name -> hub.changed("scenario/" + name));
     }
 

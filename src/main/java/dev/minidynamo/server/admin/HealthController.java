@@ -16,13 +16,13 @@ import dev.minidynamo.server.http.EventLoopCaller;
 @RestController public
 class HealthController {
 
-    private static final long PATIENCE_MILLIS = 1000;
+    private static final long TIMEOUT_MILLIS = 1000;
 
     private final EventLoopCaller loop;
     private final @Nullable WalStore store;
 
     HealthController(Scheduler loop, ObjectProvider<WalStore> store) {
-        this.loop = new EventLoopCaller(loop, PATIENCE_MILLIS);
+        this.loop = new EventLoopCaller(loop, TIMEOUT_MILLIS);
         this.store = store.getIfAvailable();
     }
 

@@ -19,16 +19,16 @@ public record DefaultCluster(int size, @Nullable Integer firstPort) {
      * The maximum number of nodes. With nine nodes, each name has one digit, and ten ports are
      * enough for the dashboard and the nodes.
      */
-    static final int LARGEST = 9;
+    static final int MAX_SIZE = 9;
 
     private static final int DASHBOARD = 8080;
     private static final int BEFORE_NODES = 9000;
     private static final int REPLICAS = 3;
 
     public DefaultCluster {
-        requireWithin("nodes", size, 1, LARGEST);
+        requireWithin("nodes", size, 1, MAX_SIZE);
         if (firstPort != null) {
-            requireWithin("port", firstPort, 1, HostPort.LAST - LARGEST);
+            requireWithin("port", firstPort, 1, HostPort.LAST - MAX_SIZE);
         }
     }
 
@@ -50,7 +50,7 @@ public record DefaultCluster(int size, @Nullable Integer firstPort) {
     static @Nullable Integer freeFirstPort() {
         return IntStream.iterate(DASHBOARD + 10, port -> port < BEFORE_NODES, port -> port + 10)
                 .filter(first ->
-                        IntStream.rangeClosed(first, first + LARGEST)
+                        IntStream.rangeClosed(first, first + MAX_SIZE)
                                 .allMatch(port -> new HostPort("127.0.0.1", port).isFree()))
                 .boxed()
                 .findFirst()

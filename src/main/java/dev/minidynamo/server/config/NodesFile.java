@@ -121,18 +121,18 @@ public final class NodesFile {
      */
     public static ClusterConfig read(
             Settings settings, int size, ConfigurableEnvironment environment) {
-        Integer asked = settings.clusterSize();
+        Integer requestedSize = settings.clusterSize();
         if (isDefault(settings.config())) {
             DefaultCluster cluster =
-                    new DefaultCluster(asked == null ? size : asked, settings.firstPort());
+                    new DefaultCluster(requestedSize == null ? size : requestedSize, settings.firstPort());
             return parse(NAME, cluster.json().getBytes(StandardCharsets.UTF_8), environment);
         }
         ClusterConfig cluster = read(settings.config(), environment);
         int nodes = cluster.nodes().size();
-        if (asked != null && asked != nodes) {
+        if (requestedSize != null && requestedSize != nodes) {
             throw new CommandException(
                     "--nodes=%d conflicts with %s, where the number of nodes is %d; edit that file, or start in a folder without one."
-                            .formatted(asked, settings.config(), nodes));
+                            .formatted(requestedSize, settings.config(), nodes));
         }
         if (settings.firstPort() != null) {
             throw new CommandException(

@@ -97,7 +97,7 @@ public record Settings(
 
     private static final int AE_MAX = 20_000;
     private static final int MAX_VALUE_BYTES = 7 << 20;
-    private static final Duration SHORTEST = Duration.ofMillis(10);
+    private static final Duration MIN_DURATION = Duration.ofMillis(10);
 
     public Settings {
         // The binder treats an empty text as not set, so it cannot serve as a default value.
@@ -114,7 +114,7 @@ public record Settings(
                     "a size such as 256m or 1g");
         }
         snapInterval = snapInterval == null || snapInterval.isZero() ? null : snapInterval;
-        requireLong("snap-interval", snapInterval == null ? SHORTEST : snapInterval);
+        requireLong("snap-interval", snapInterval == null ? MIN_DURATION : snapInterval);
         requireLong("ae-interval", aeInterval);
         aeMax = aeMax > 0 ? aeMax : AE_MAX;
         require(
@@ -172,10 +172,10 @@ public record Settings(
 
     private static void requireLong(String name, Duration value) {
         require(
-                value.compareTo(SHORTEST) >= 0,
+                value.compareTo(MIN_DURATION) >= 0,
                 name,
                 value.isZero() ? "0s" : value.toMillis() + "ms",
-                "a duration of at least " + SHORTEST.toMillis() + "ms");
+                "a duration of at least " + MIN_DURATION.toMillis() + "ms");
     }
 
     /**

@@ -8,13 +8,13 @@ import java.util.Optional;
 /** Finds the name that a user has probably mistyped. */
 public final class SpellingSuggester {
 
-    private static final int LETTERS_A_SLIP = 3;
+    private static final int LETTERS_PER_TYPO = 3;
 
     private SpellingSuggester() {}
 
     /** Returns the most similar name; nothing if each differs in many letters. */
     public static Optional<String> nearest(String typed, Collection<String> names) {
-        int most = Math.min(Math.max(2, typed.length() / LETTERS_A_SLIP), typed.length() - 1);
+        int most = Math.min(Math.max(2, typed.length() / LETTERS_PER_TYPO), typed.length() - 1);
         return names.stream()
                 .filter(name -> distance(typed, name) <= most)
                 .min(

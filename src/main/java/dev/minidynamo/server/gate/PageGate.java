@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The gate of a dashboard or agent. It refuses ambiguous paths and reads each body within limits,
- * so that no thread waits for a slow client. The filter {@code ControlGuard} decides who may enter.
+ * so that no thread waits for a slow client. The filter {@code ControlAccessFilter} decides who may enter.
  */
 public final class PageGate extends RequestGate {
 

@@ -21,7 +21,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Sends the result of a controller method that returns {@code CompletableFuture<HttpAnswer>}, on
+ * Sends the result of a controller method that returns {@code CompletableFuture<BufferedResponse>}, on
  * the thread that completes it. Spring's own handler, which takes all other futures, dispatches the
  * request a second time on another thread.
  */

@@ -33,7 +33,7 @@ public final class ConnectionLimiter implements Connection.Listener {
     private final Map<Connection, Use> open = new ConcurrentHashMap<>();
 
     /** Whether a warning about the current excess of connections has been logged. */
-    private boolean told;
+    private boolean warned;
 
     /** The number of requests on a connection, and the time at which this number last changed. */
     private record Use(long requests, long sinceNanos) {}
@@ -68,8 +68,8 @@ public final class ConnectionLimiter implements Connection.Listener {
     }
 
     private void tell() {
-        if (!told) {
-            told = true;
+        if (!warned) {
+            warned = true;
             LOG.warn(
                     "More than {} clients are connected. Each new one takes the place of the one"
                             + " that has been idle for longest. The heap and the limit of open"
@@ -88,18 +88,18 @@ public final class ConnectionLimiter implements Connection.Listener {
      * answers. Runs every second.
      */
     public void sweep() {
-        told &= open.size() > most / 2;
+        warned &= open.size() > most / 2;
         long now = clock.monotonicNanos();
         open.forEach((connection, use) -> {
             if (connection.getMessagesIn() != use.requests) {
                 open.replace(connection, new Use(connection.getMessagesIn(), now));
-            } else if (now - use.sinceNanos > 1_000_000L * patienceMillis(connection, use)) {
+            } else if (now - use.sinceNanos > 1_000_000L * maxWaitMillis(connection, use)) {
                 close(connection);
             }
         });
     }
 
-    private int patienceMillis(Connection connection, Use use) {
+    private int maxWaitMillis(Connection connection, Use use) {
         if (use.requests == 0) {
             return times.headMillis();
         }

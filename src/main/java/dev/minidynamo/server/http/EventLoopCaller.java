@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Runs code on the event loop for other threads, which wait for the result. */
-public record EventLoopCaller(Scheduler loop, long patienceMillis) {
+public record EventLoopCaller(Scheduler loop, long maxWaitMillis) {
 
     public void run(Runnable order) {
         call(() -> {
@@ -48,12 +48,12 @@ public record EventLoopCaller(Scheduler loop, long patienceMillis) {
             }
         });
         try {
-            return answer.get(patienceMillis, TimeUnit.MILLISECONDS);
+            return answer.get(maxWaitMillis, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             throw new ProblemException(
                     503,
                     "the command did not finish within "
-                            + patienceMillis
+                            + maxWaitMillis
                             + " ms; the node continues it");
         } catch (ExecutionException e) {
             throw new CompletionException(e.getCause());

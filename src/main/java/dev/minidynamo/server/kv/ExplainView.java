@@ -47,7 +47,7 @@ public record ExplainView(Ring ring) {
         }
     }
 
-    ExplainResponse explain(KeyRequest asked, WriteOutcome outcome, long micros) {
+    ExplainResponse explain(KeyRequest request, WriteOutcome outcome, long micros) {
         Result result =
                 switch (outcome) {
                     case WriteOutcome.Written is ->
@@ -58,10 +58,10 @@ public record ExplainView(Ring ring) {
                             new Result("indeterminate", null, is.acks());
                     case WriteOutcome.DiskFull is -> new Result("disk full", null, is.acks());
                 };
-        return explained(asked, micros, result, outcome.rounds(), outcome.replicas());
+        return explained(request, micros, result, outcome.rounds(), outcome.replicas());
     }
 
-    ExplainResponse explain(KeyRequest asked, ReadOutcome outcome, long micros) {
+    ExplainResponse explain(KeyRequest request, ReadOutcome outcome, long micros) {
         Result result =
                 switch (outcome) {
                     case ReadOutcome.Value(Cell.Live cell, _) ->
@@ -82,16 +82,16 @@ public record ExplainView(Ring ring) {
                     case ReadOutcome.Unavailable is ->
                             new Result("unavailable", is.why(), is.answered());
                 };
-        return explained(asked, micros, result, outcome.rounds(), outcome.replicas());
+        return explained(request, micros, result, outcome.rounds(), outcome.replicas());
     }
 
     private ExplainResponse explained(
-            KeyRequest asked,
+            KeyRequest request,
             long micros,
             Result result,
             RoundsReport rounds,
             List<ReplicaAnswer> replicas) {
-        boolean reads = asked.what() == KeyRequest.Kind.GET;
+        boolean reads = request.what() == KeyRequest.Kind.GET;
         List<Cell.Live> values = result.values();
         Cell.Live one = values.size() == 1 ? values.getFirst() : null;
         long bytes = values.stream().mapToLong(value -> value.value().length).sum();
@@ -100,9 +100,9 @@ public record ExplainView(Ring ring) {
         Version version = result.version();
         return new ExplainResponse(
                 null,
-                place(asked.key()),
-                asked.how().mode() == QuorumMode.STRICT ? "strict" : "sloppy",
-                asked.how().quorum(),
+                place(request.key()),
+                request.options().mode() == QuorumMode.STRICT ? "strict" : "sloppy",
+                request.options().quorum(),
                 rounds.strict() ? "strict" : "sloppy",
                 micros,
                 result.outcome(),
@@ -113,7 +113,7 @@ public record ExplainView(Ring ring) {
                 one == null || !isShown ? null : one.value(),
                 one == null ? null : SiblingResponses.expiry(one),
                 held == null ? List.of() : SiblingResponses.json(values),
-                held == null ? null : SiblingResponses.context(asked.key(), held),
+                held == null ? null : SiblingResponses.context(request.key(), held),
                 version == null ? null : version.toString(),
                 version == null ? null : version.writer().value(),
                 version == null ? null : (Long) version.wallMillis(),

@@ -47,8 +47,8 @@ public record KeyArgumentResolver(NodeContext node, ApiOptions options)
                 && ListKeysRequest.isAskedFor(request)) {
             return ListKeysRequest.of(request.query(), node.config(QuorumMode.SLOPPY), options);
         }
-        KeyRequest asked = KeyRequest.of(request, node, options);
-        asked.requireContext(node.ring().keepsSiblings(asked.key()));
-        return asked;
+        KeyRequest parsed = KeyRequest.of(request, node, options);
+        parsed.requireContext(node.ring().keepsSiblings(parsed.key()));
+        return parsed;
     }
 }

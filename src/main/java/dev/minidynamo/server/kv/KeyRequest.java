@@ -26,7 +26,7 @@ import dev.minidynamo.server.http.RawRequest;
 public record KeyRequest(
         Kind what,
         Key key,
-        OperationOptions how,
+        OperationOptions options,
         boolean explained,
         String contentType,
         long ttlMillis,
@@ -49,21 +49,21 @@ public record KeyRequest(
     private static final List<String> PARAMETERS =
             List.of("key", "r", "w", "mode", "timeout", "explain");
 
-    static KeyRequest of(RawRequest request, NodeContext node, ApiOptions options) {
+    static KeyRequest of(RawRequest request, NodeContext node, ApiOptions api) {
         HttpFields headers = request.headers();
         Kind what = what(request.method());
         QueryParameters query = new QueryParameters(request.query(), what == Kind.PUT ? PUT_PARAMETERS : PARAMETERS);
         Key key = key(request.path(), query);
-        QuorumMode mode = query.mode(options.defaultMode());
+        QuorumMode mode = query.mode(api.defaultMode());
         ClusterConfig config = node.config(mode);
         // Both quorums are parsed, so that a wrong value is refused in every request.
         int r = (int) query.number("r", 1, config.n(), config.r());
         int w = (int) query.number("w", 1, config.n(), config.w());
-        OperationOptions how =
+        OperationOptions options =
                 new OperationOptions(
                         what == Kind.GET ? r : w,
                         mode,
-                        query.timeoutMillis(options),
+                        query.timeoutMillis(api),
                         what == Kind.GET ? null : SiblingResponses.contextOf(headers, key));
         long ttlSeconds = query.number("ttl", 1, MAX_TTL_SECONDS, 0);
         if (what != Kind.GET) {
@@ -72,7 +72,7 @@ public record KeyRequest(
         return new KeyRequest(
                 what,
                 key,
-                how,
+                options,
                 query.flag("explain"),
                 what == Kind.PUT ? contentType(headers.get(HttpHeader.CONTENT_TYPE)) : "",
                 ttlSeconds * 1000,
@@ -85,12 +85,12 @@ public record KeyRequest(
      * key that does.
      */
     void requireContext(boolean siblings) {
-        if (how.context() != null && !siblings) {
+        if (options.context() != null && !siblings) {
             throw ProblemException.badRequest(
                     "this key does not use Dynamo-Context: the last write wins; only keys with a"
                             + " prefix in siblings of nodes.json keep concurrent values");
         }
-        if (what == Kind.DELETE && how.context() == null && siblings) {
+        if (what == Kind.DELETE && options.context() == null && siblings) {
             throw ProblemException.badRequest(
                     "this key can have several values, and a delete removes only those that you"
                             + " have read; read the key first, and send the Dynamo-Context of the"

@@ -40,17 +40,17 @@ public record KeyResponses(Ring ring, Clock clock) {
      *
      * @param micros the duration of the read, for {@code explain=true}
      */
-    BufferedResponse read(KeyRequest asked, ReadOutcome outcome, long micros) {
-        return asked.explained()
-                ? explained(status(outcome), new ExplainView(ring).explain(asked, outcome, micros))
-                : read(asked, outcome);
+    BufferedResponse read(KeyRequest request, ReadOutcome outcome, long micros) {
+        return request.explained()
+                ? explained(status(outcome), new ExplainView(ring).explain(request, outcome, micros))
+                : read(request, outcome);
     }
 
     /** Returns the answer to a write or a delete. */
-    BufferedResponse written(KeyRequest asked, WriteOutcome outcome, long micros) {
-        return asked.explained()
-                ? explained(status(outcome), new ExplainView(ring).explain(asked, outcome, micros))
-                : written(asked, outcome);
+    BufferedResponse written(KeyRequest request, WriteOutcome outcome, long micros) {
+        return request.explained()
+                ? explained(status(outcome), new ExplainView(ring).explain(request, outcome, micros))
+                : written(request, outcome);
     }
 
     private static BufferedResponse explained(int status, ExplainResponse body) {
@@ -73,10 +73,10 @@ public record KeyResponses(Ring ring, Clock clock) {
         };
     }
 
-    private BufferedResponse read(KeyRequest asked, ReadOutcome outcome) {
+    private BufferedResponse read(KeyRequest request, ReadOutcome outcome) {
         long nowMillis = clock.wallMillis();
-        HttpFields headers = asked.headers();
-        Key key = asked.key();
+        HttpFields headers = request.headers();
+        Key key = request.key();
         BufferedResponse answer =
                 switch (outcome) {
                     case ReadOutcome.Value value -> value(value.cell(), headers, nowMillis);
@@ -177,7 +177,7 @@ public record KeyResponses(Ring ring, Clock clock) {
         };
     }
 
-    private static BufferedResponse written(KeyRequest asked, WriteOutcome outcome) {
+    private static BufferedResponse written(KeyRequest request, WriteOutcome outcome) {
         BufferedResponse answer =
                 switch (outcome) {
                     case WriteOutcome.Written written ->
@@ -196,7 +196,7 @@ public record KeyResponses(Ring ring, Clock clock) {
                             ProblemException.retryLater(
                                             "too few replicas acknowledged the write"
                                                     + mayAppear(again))
-                                    .header(SiblingResponses.CONTEXT, context(asked, again))
+                                    .header(SiblingResponses.CONTEXT, context(request, again))
                                     .after(needed, acks)
                                     .as("indeterminate", replicas(outcome.replicas()))
                                     .answer();
@@ -204,7 +204,7 @@ public record KeyResponses(Ring ring, Clock clock) {
                         String why = whyFull(outcome.replicas());
                         String detail = "too few replicas have space (" + why + ")";
                         yield new ProblemException(status(outcome), detail + mayAppear(again))
-                                .header(SiblingResponses.CONTEXT, context(asked, again))
+                                .header(SiblingResponses.CONTEXT, context(request, again))
                                 .after(needed, acks)
                                 .as("indeterminate", replicas(outcome.replicas()))
                                 .answer();
@@ -224,8 +224,8 @@ public record KeyResponses(Ring ring, Clock clock) {
                         + " this answer, so that the new write replaces it";
     }
 
-    private static @Nullable String context(KeyRequest asked, @Nullable Siblings again) {
-        return again == null ? null : ContextCodec.DEFAULT.ofFailedWrite(asked.key(), again);
+    private static @Nullable String context(KeyRequest request, @Nullable Siblings again) {
+        return again == null ? null : ContextCodec.DEFAULT.ofFailedWrite(request.key(), again);
     }
 
     /** Returns the reason that a replica with a full disk gave. */

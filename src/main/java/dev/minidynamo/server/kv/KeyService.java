@@ -62,29 +62,29 @@ public class KeyService {
 
     public CompletableFuture<BufferedResponse> get(KeyRequest request) {
         return this.<ReadOutcome>run(
-                request.how(),
-                done -> coordinator.get(request.key(), request.how(), done),
+                request.options(),
+                done -> coordinator.get(request.key(), request.options(), done),
                 (outcome, micros) -> answers.read(request, outcome, micros));
     }
 
     public CompletableFuture<BufferedResponse> put(KeyRequest request) {
         return this.<WriteOutcome>run(
-                request.how(),
-                done -> coordinator.put(request.key(), request.value(), request.how(), done),
+                request.options(),
+                done -> coordinator.put(request.key(), request.value(), request.options(), done),
                 (outcome, micros) -> answers.written(request, outcome, micros));
     }
 
     public CompletableFuture<BufferedResponse> delete(KeyRequest request) {
         return this.<WriteOutcome>run(
-                request.how(),
-                done -> coordinator.delete(request.key(), request.how(), done),
+                request.options(),
+                done -> coordinator.delete(request.key(), request.options(), done),
                 (outcome, micros) -> answers.written(request, outcome, micros));
     }
 
     CompletableFuture<BufferedResponse> list(ListKeysRequest request) {
         return this.<ListOutcome>run(
-                request.how(),
-                done -> coordinator.list(request.page(), request.how(), done),
+                request.options(),
+                done -> coordinator.list(request.page(), request.options(), done),
                 (outcome, _) -> answers.page(outcome));
     }
 

@@ -18,7 +18,7 @@ import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.http.RawRequest;
 
 /** A request {@code GET /kv?prefix=}, which lists keys in key order, page by page. */
-record ListKeysRequest(Scan page, OperationOptions how) implements KeyController.ReadRequest {
+record ListKeysRequest(Scan page, OperationOptions options) implements KeyController.ReadRequest {
 
     private static final int MAX_LIMIT = 1000;
     private static final int DEFAULT_LIMIT = 100;

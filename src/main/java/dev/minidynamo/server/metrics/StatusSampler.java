@@ -18,7 +18,7 @@ final class StatusSampler {
 
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long HUNG_NANOS = TimeUnit.SECONDS.toNanos(5);
-    private static final long PATIENCE_MILLIS = 500;
+    private static final long TIMEOUT_MILLIS = 500;
 
     private final EventLoopCaller loop;
     private final Supplier<StatusSample> look;
@@ -29,7 +29,7 @@ final class StatusSampler {
     private long silentSinceNanos;
 
     StatusSampler(Scheduler loop, Supplier<StatusSample> look, LongSupplier nanos) {
-        this.loop = new EventLoopCaller(loop, PATIENCE_MILLIS);
+        this.loop = new EventLoopCaller(loop, TIMEOUT_MILLIS);
         this.look = look;
         this.nanos = nanos;
     }
@@ -40,12 +40,12 @@ final class StatusSampler {
      */
     synchronized @Nullable StatusSample latest() {
         if (last == null || nanos.getAsLong() - takenNanos > FRESH_NANOS) {
-            long asked = nanos.getAsLong();
+            long askedAt = nanos.getAsLong();
             StatusSample fresh = take();
             if (fresh != null) {
                 last = fresh;
             } else if (!silent) {
-                silentSinceNanos = asked;
+                silentSinceNanos = askedAt;
             }
             silent = fresh == null;
             takenNanos = nanos.getAsLong();

@@ -23,7 +23,7 @@ final class RingMismatchTracker {
 
     private final LongSupplier nanos;
     private final Map<NodeId, Long> since = new TreeMap<>();
-    private final Set<NodeId> told = new TreeSet<>();
+    private final Set<NodeId> logged = new TreeSet<>();
 
     RingMismatchTracker(LongSupplier nanos) {
         this.nanos = nanos;
@@ -33,7 +33,7 @@ final class RingMismatchTracker {
     void refused(NodeId peer, String sentence) {
         long now = nanos.getAsLong();
         Long first = since.putIfAbsent(peer, now);
-        if (first != null && now - first >= MOMENT_NANOS && told.add(peer)) {
+        if (first != null && now - first >= MOMENT_NANOS && logged.add(peer)) {
             LOG.warn(
                     "{}. The nodes refuse each other's requests until their rings are equal.",
                     sentence);
@@ -41,14 +41,14 @@ final class RingMismatchTracker {
     }
 
     void accepted(NodeId peer) {
-        if (!since.isEmpty() && since.remove(peer) != null && told.remove(peer)) {
+        if (!since.isEmpty() && since.remove(peer) != null && logged.remove(peer)) {
             LOG.info("{} now has the same ring as this node.", peer);
         }
     }
 
     void forget(NodeId peer) {
         since.remove(peer);
-        told.remove(peer);
+        logged.remove(peer);
     }
 
     Set<NodeId> peers() {

@@ -22,8 +22,8 @@ import java.util.List;
  */
 final class DiskFullDetector {
 
-    private static final long HARDLY_ANY_BYTES = 8 << 20;
-    private static final int LONGEST_WORDS = 1024;
+    private static final long MIN_FREE_BYTES = 8 << 20;
+    private static final int MAX_MESSAGE_LENGTH = 1024;
     private static final String ENGLISH = "No space left on device";
 
     /** The messages for ENOSPC, and for EDQUOT on Linux and macOS. */
@@ -59,7 +59,7 @@ final class DiskFullDetector {
 
     private static boolean hasRoom(Path place) {
         try {
-            return Files.getFileStore(place).getUsableSpace() > HARDLY_ANY_BYTES;
+            return Files.getFileStore(place).getUsableSpace() > MIN_FREE_BYTES;
         } catch (IOException e) {
             return true;
         }
@@ -79,7 +79,7 @@ final class DiskFullDetector {
                                             FunctionDescriptor.of(
                                                     ValueLayout.ADDRESS, ValueLayout.JAVA_INT))
                                     .invokeExact(error);
-            return text.reinterpret(LONGEST_WORDS).getString(0, locale);
+            return text.reinterpret(MAX_MESSAGE_LENGTH).getString(0, locale);
         } catch (Throwable e) {
             return ENGLISH; // native access is not allowed
         }

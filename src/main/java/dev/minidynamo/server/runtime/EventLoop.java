@@ -37,7 +37,7 @@ public final class EventLoop implements Scheduler, AutoCloseable {
      * The number of rounds with other work after which the tasks of {@link #whenIdle(Runnable)} run
      * anyway.
      */
-    private static final int MOST_BUSY_ROUNDS = 8;
+    private static final int MAX_BUSY_ROUNDS = 8;
 
     private final Thread thread;
     private final Consumer<Throwable> fatal;
@@ -183,7 +183,7 @@ public final class EventLoop implements Scheduler, AutoCloseable {
         while (!timers.isEmpty() && timers.element().dueNanos - now <= 0) {
             timers.remove().task.run();
         }
-        if (idle || ++busyRounds >= MOST_BUSY_ROUNDS) {
+        if (idle || ++busyRounds >= MAX_BUSY_ROUNDS) {
             busyRounds = 0;
             for (Runnable task = whenIdle.poll(); task != null; task = whenIdle.poll()) {
                 task.run();

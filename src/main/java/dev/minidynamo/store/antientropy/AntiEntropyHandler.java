@@ -31,8 +31,8 @@ import dev.minidynamo.store.merkle.MerkleSync;
 public record AntiEntropyHandler(
         RepairContext node, MerkleTree tree, StaleDataCheck start, CatchUpManager catchUp, Map<NodeId, Long> given) {
 
-    private static final int MOST_LEAVES = 4_096;
-    private static final int MOST_TOKENS = 4_096;
+    private static final int MAX_LEAVES = 4_096;
+    private static final int MAX_TOKENS = 4_096;
 
     /** The size in bytes at which an answer ends. The last cell may exceed it. */
     private static final long FETCH_BYTES = 1 << 20;
@@ -60,8 +60,8 @@ public record AntiEntropyHandler(
     }
 
     public Reply leafList(Request.LeafList request) {
-        if (request.leaves().size() > MOST_LEAVES) {
-            return unsupported("more than " + MOST_LEAVES + " leaves asked for");
+        if (request.leaves().size() > MAX_LEAVES) {
+            return unsupported("more than " + MAX_LEAVES + " leaves asked for");
         }
         catchUp.partitions.noticeDamage();
         List<LeafEntry> entries = new ArrayList<>();
@@ -88,8 +88,8 @@ public record AntiEntropyHandler(
                     new Reply.Refused(
                             Reason.NOT_SYNCHRONISED,
                             node.self() + " may hold what has been deleted since"));
-        } else if (request.tokens().size() > MOST_TOKENS) {
-            onReply.accept(unsupported("more than " + MOST_TOKENS + " cells asked for"));
+        } else if (request.tokens().size() > MAX_TOKENS) {
+            onReply.accept(unsupported("more than " + MAX_TOKENS + " cells asked for"));
         } else {
             List<KeyCell> cells = new ArrayList<>();
             Runnable done =

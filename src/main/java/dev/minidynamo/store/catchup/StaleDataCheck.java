@@ -112,14 +112,14 @@ public final class StaleDataCheck {
             return;
         }
         List<NodeId> others = node.peers();
-        List<NodeId> told = others.stream().filter(o -> peers.peer(o).markSeen() != null).toList();
-        if (told.stream().anyMatch(this::sawMore)) {
+        List<NodeId> answered = others.stream().filter(o -> peers.peer(o).markSeen() != null).toList();
+        if (answered.stream().anyMatch(this::sawMore)) {
             mayAnswer = ReadEligibility.AWAY;
             writeDown(() -> {});
         } else if (mayAnswer == ReadEligibility.UNCHECKED) {
             boolean late = node.monotonicMillis() - startedMillis >= ASKING_MILLIS;
-            boolean all = others.stream().allMatch(o -> told.contains(o) || isDown(o));
-            if (others.isEmpty() || (!told.isEmpty() && (all || late))) {
+            boolean all = others.stream().allMatch(o -> answered.contains(o) || isDown(o));
+            if (others.isEmpty() || (!answered.isEmpty() && (all || late))) {
                 pass();
             } else if (late) {
                 mayAnswer = ReadEligibility.CUT_OFF;

@@ -3,11 +3,11 @@ package dev.minidynamo.store.coordinator;
 /** Counts the bytes of the values that unfinished requests keep in memory (promise P12). */
 final class BytesInFlight {
 
-    private final long most;
+    private final long max;
     private long total;
 
-    BytesInFlight(long most) {
-        this.most = most;
+    BytesInFlight(long max) {
+        this.max = max;
     }
 
     long total() {
@@ -16,7 +16,7 @@ final class BytesInFlight {
 
     /** Whether new requests have to be refused. */
     boolean isFull() {
-        return total > most;
+        return total > max;
     }
 
     /**
@@ -24,7 +24,7 @@ final class BytesInFlight {
      * they are kept to repair replicas.
      */
     boolean isHalfFull() {
-        return total > most / 2;
+        return total > max / 2;
     }
 
     /** Adds the bytes of a value, or subtracts them if they are negative. */

@@ -267,8 +267,8 @@ abstract class KeyOperation<O> {
 
     /** Whether a healthy node would have answered the last request by now. */
     final boolean isSilent(RoundParticipant node) {
-        long most = coordinator.options.fallbackAfterMillis() * NANOS_PER_MILLI;
-        return coordinator.nanos() - node.sentNanos >= most;
+        long max = coordinator.options.fallbackAfterMillis() * NANOS_PER_MILLI;
+        return coordinator.nanos() - node.sentNanos >= max;
     }
 
     /**
@@ -283,11 +283,11 @@ abstract class KeyOperation<O> {
         if (answered || !isCurrent(sentOn)) {
             return;
         }
-        VersionSource stamps = coordinator.ports.stamps();
-        String refusal = stamps.refusal();
-        Version version = refusal == null && leftMillis() > 0 ? stamps.next() : null;
+        VersionSource versionSource = coordinator.ports.stamps();
+        String refusal = versionSource.refusal();
+        Version version = refusal == null && leftMillis() > 0 ? versionSource.next() : null;
         if (version != null) {
-            stamped.accept(version, stamps.nowMillis());
+            stamped.accept(version, versionSource.nowMillis());
         } else if (refusal != null) {
             refuse(refusal);
         } else if (leftMillis() <= 0) {
@@ -314,8 +314,8 @@ abstract class KeyOperation<O> {
      * only the wall clock shows the time that has passed.
      */
     final boolean isTooOld() {
-        long most = coordinator.options.maxOperationMillis();
-        return elapsedNanos() > most * NANOS_PER_MILLI
-                || coordinator.wallMillis() - startedMillis > most;
+        long max = coordinator.options.maxOperationMillis();
+        return elapsedNanos() > max * NANOS_PER_MILLI
+                || coordinator.wallMillis() - startedMillis > max;
     }
 }

@@ -33,23 +33,23 @@ import java.util.stream.Collectors;
 final class ListOperation {
 
     private final QuorumCoordinator coordinator;
-    private final OperationOptions how;
+    private final OperationOptions options;
     private final Consumer<ListOutcome> done;
     private final long deadlineNanos;
-    private Request.Scan asked;
+    private Request.Scan request;
 
-    private final Map<NodeId, Set<Key>> told = new TreeMap<>();
+    private final Map<NodeId, Set<Key>> listedBy = new TreeMap<>();
 
     ListOperation(
             QuorumCoordinator coordinator,
-            Request.Scan asked,
-            OperationOptions how,
+            Request.Scan request,
+            OperationOptions options,
             Consumer<ListOutcome> done) {
         this.coordinator = coordinator;
-        this.asked = asked;
-        this.how = how;
+        this.request = request;
+        this.options = options;
         this.done = done;
-        this.deadlineNanos = coordinator.nanos() + how.timeoutMillis() * 1_000_000;
+        this.deadlineNanos = coordinator.nanos() + options.timeoutMillis() * 1_000_000;
     }
 
     void start() {
@@ -57,8 +57,8 @@ final class ListOperation {
                 coordinator.ring.nodes().stream()
                         .filter(coordinator.ports.failureDetector()::isUp)
                         .toList();
-        told.clear();
-        coordinator.askAll(up, asked, leftMillis(), this::replied);
+        listedBy.clear();
+        coordinator.askAll(up, request, leftMillis(), this::replied);
     }
 
     private long leftMillis() {
@@ -70,14 +70,14 @@ final class ListOperation {
         replies.forEach((node, reply) -> {
             if (reply instanceof Reply.Page page) {
                 pages.add(page);
-                told.put(
+                listedBy.put(
                         node,
                         page.entries().stream().map(PageEntry::key).collect(Collectors.toSet()));
             }
         });
         int answered = (int) fewestOwners();
-        if (answered < how.quorum()) {
-            done.accept(new ListOutcome.Unavailable(answered, how.quorum()));
+        if (answered < options.quorum()) {
+            done.accept(new ListOutcome.Unavailable(answered, options.quorum()));
         } else {
             confirm(merge(pages));
         }
@@ -86,7 +86,7 @@ final class ListOperation {
     /** Returns the number of owners that answered, for the partition with the fewest answers. */
     private long fewestOwners() {
         return coordinator.ring.preferenceLists().stream()
-                .mapToLong(list -> list.primaries().stream().filter(told::containsKey).count())
+                .mapToLong(list -> list.primaries().stream().filter(listedBy::containsKey).count())
                 .min()
                 .orElse(0);
     }
@@ -103,9 +103,9 @@ final class ListOperation {
         }
         SortedMap<Key, PageEntry> complete = end == null ? newest : newest.headMap(end, true);
         List<PageEntry> alive =
-                complete.values().stream().filter(this::isAlive).limit(asked.limit()).toList();
+                complete.values().stream().filter(this::isAlive).limit(request.limit()).toList();
         boolean isCut =
-                alive.size() == asked.limit() && !alive.getLast().key().equals(complete.lastKey());
+                alive.size() == request.limit() && !alive.getLast().key().equals(complete.lastKey());
         return new ListOutcome.Page(alive, isCut ? alive.getLast().key() : end);
     }
 
@@ -154,7 +154,7 @@ final class ListOperation {
             return List.of();
         }
         return coordinator.ring.preferenceList(key).primaries().stream()
-                .filter(owner -> told.containsKey(owner) && !told.get(owner).contains(key))
+                .filter(owner -> listedBy.containsKey(owner) && !listedBy.get(owner).contains(key))
                 .toList();
     }
 
@@ -168,7 +168,7 @@ final class ListOperation {
     /** Answers the client, or skips an empty page if more keys follow and there is time. */
     private void answer(List<PageEntry> alive, @Nullable Key next) {
         if (alive.isEmpty() && next != null && leftMillis() > 0) {
-            asked = new Request.Scan(asked.prefix(), next, asked.limit());
+            request = new Request.Scan(request.prefix(), next, request.limit());
             start();
         } else {
             done.accept(new ListOutcome.Page(alive, next));

@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 public class QuorumCoordinator {
 
     private static final long LATENCY_WINDOW_MILLIS = 5_000;
-    private static final int MOST_BACKGROUND_REPAIRS = 1_024;
+    private static final int MAX_BACKGROUND_REPAIRS = 1_024;
 
     final NodeId self;
     final Ring ring;
@@ -63,26 +63,26 @@ public class QuorumCoordinator {
     }
 
     /** Stores a value; {@code done} is called once, on the event loop. */
-    public void put(Key key, ClientValue value, OperationOptions how, Consumer<WriteOutcome> done) {
-        write(key, value, how, done);
+    public void put(Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
+        write(key, value, options, done);
     }
 
     /** Deletes a key, whether or not it holds a value. */
-    public void delete(Key key, OperationOptions how, Consumer<WriteOutcome> done) {
-        write(key, null, how, done);
+    public void delete(Key key, OperationOptions options, Consumer<WriteOutcome> done) {
+        write(key, null, options, done);
     }
 
     private void write(
-            Key key, @Nullable ClientValue value, OperationOptions how, Consumer<WriteOutcome> done) {
+            Key key, @Nullable ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
         Supplier<RequiredQuorums> quorums =
-                () -> RequiredQuorums.ofWrite(how, ring.members().config(), ring.keepsSiblings(key));
+                () -> RequiredQuorums.ofWrite(options, ring.members().config(), ring.keepsSiblings(key));
         int bytes = key.bytes().length + (value == null ? 0 : value.bytes().length);
         ObjLongConsumer<WriteOutcome> counted =
                 (outcome, nanos) -> {
-                    counters.wrote(how.mode(), outcome, nanos);
+                    counters.wrote(options.mode(), outcome, nanos);
                     done.accept(outcome);
                 };
-        KeyOperation.Call<WriteOutcome> call = new KeyOperation.Call<>(key, how, quorums, counted);
+        KeyOperation.Call<WriteOutcome> call = new KeyOperation.Call<>(key, options, quorums, counted);
         Put put =
                 ring.keepsSiblings(key)
                         ? new SiblingPut(this, value, call)
@@ -90,15 +90,15 @@ public class QuorumCoordinator {
         put.start(bytes);
     }
 
-    public void get(Key key, OperationOptions how, Consumer<ReadOutcome> done) {
+    public void get(Key key, OperationOptions options, Consumer<ReadOutcome> done) {
         Supplier<RequiredQuorums> quorums =
-                () -> RequiredQuorums.ofRead(how, ring.members().config(), ring.keepsSiblings(key));
+                () -> RequiredQuorums.ofRead(options, ring.members().config(), ring.keepsSiblings(key));
         ObjLongConsumer<ReadOutcome> counted =
                 (outcome, nanos) -> {
-                    counters.read(how.mode(), outcome, nanos);
+                    counters.read(options.mode(), outcome, nanos);
                     done.accept(outcome);
                 };
-        new Get(this, new KeyOperation.Call<>(key, how, quorums, counted)).start(0);
+        new Get(this, new KeyOperation.Call<>(key, options, quorums, counted)).start(0);
     }
 
     /**
@@ -106,27 +106,27 @@ public class QuorumCoordinator {
      * version is very young, because its write may still be under way, or if too many repairs are
      * under way.
      */
-    void repair(NodeId stale, Request.Write newest, OperationOptions how) {
+    void repair(NodeId stale, Request.Write newest, OperationOptions ofRead) {
         long age = wallMillis() - newest.cell().version().wallMillis();
         if (Math.abs(age) < options.youngMillis()) {
             return;
         }
-        if (counters.backgroundRepairs >= MOST_BACKGROUND_REPAIRS) {
+        if (counters.backgroundRepairs >= MAX_BACKGROUND_REPAIRS) {
             counters.repairsSkipped++;
             return;
         }
         counters.repairs++;
         counters.backgroundRepairs++;
         Consumer<Reply> onReply = _ -> counters.backgroundRepairs--;
-        ports.transport().send(stale, newest, Priority.CLIENT, how.timeoutMillis(), onReply);
+        ports.transport().send(stale, newest, Priority.CLIENT, ofRead.timeoutMillis(), onReply);
     }
 
-    ReplicaSelector replicas(Key key, OperationOptions how) {
+    ReplicaSelector replicas(Key key, OperationOptions options) {
         return new ReplicaSelector(
                 self,
                 ring.preferenceList(key),
                 ring.members().leaving(),
-                how.mode() == QuorumMode.STRICT,
+                options.mode() == QuorumMode.STRICT,
                 ports.failureDetector());
     }
 
@@ -160,8 +160,8 @@ public class QuorumCoordinator {
         return new Reply.Found(named);
     }
 
-    public void list(Request.Scan page, OperationOptions how, Consumer<ListOutcome> done) {
-        new ListOperation(this, page, how, done).start();
+    public void list(Request.Scan page, OperationOptions options, Consumer<ListOutcome> done) {
+        new ListOperation(this, page, options, done).start();
     }
 
     public CoordinatorStatus status() {

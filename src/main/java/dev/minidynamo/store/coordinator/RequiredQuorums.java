@@ -15,16 +15,16 @@ import dev.minidynamo.store.model.ClusterConfig;
  */
 record RequiredQuorums(int r, int w, boolean strict, boolean siblings) {
 
-    static RequiredQuorums ofWrite(OperationOptions how, ClusterConfig cluster, boolean siblings) {
+    static RequiredQuorums ofWrite(OperationOptions options, ClusterConfig cluster, boolean siblings) {
         int meetsAllWrites = cluster.n() - cluster.w() + 1;
         boolean strict =
-                how.quorum() >= cluster.w() && isStrict(how, cluster.r(), cluster, siblings);
-        return new RequiredQuorums(meetsAllWrites, how.quorum(), strict, siblings);
+                options.quorum() >= cluster.w() && isStrict(options, cluster.r(), cluster, siblings);
+        return new RequiredQuorums(meetsAllWrites, options.quorum(), strict, siblings);
     }
 
-    static RequiredQuorums ofRead(OperationOptions how, ClusterConfig cluster, boolean siblings) {
-        boolean strict = isStrict(how, cluster.w(), cluster, siblings);
-        return new RequiredQuorums(how.quorum(), cluster.w(), strict, siblings);
+    static RequiredQuorums ofRead(OperationOptions options, ClusterConfig cluster, boolean siblings) {
+        boolean strict = isStrict(options, cluster.w(), cluster, siblings);
+        return new RequiredQuorums(options.quorum(), cluster.w(), strict, siblings);
     }
 
     /**
@@ -33,7 +33,7 @@ record RequiredQuorums(int r, int w, boolean strict, boolean siblings) {
      * for a read, and its R for a write.
      */
     private static boolean isStrict(
-            OperationOptions how, int otherQuorum, ClusterConfig cluster, boolean siblings) {
-        return how.mode() == QuorumMode.STRICT && how.quorum() + otherQuorum > cluster.n() && !siblings;
+            OperationOptions options, int otherQuorum, ClusterConfig cluster, boolean siblings) {
+        return options.mode() == QuorumMode.STRICT && options.quorum() + otherQuorum > cluster.n() && !siblings;
     }
 }

@@ -94,9 +94,9 @@ final class RoundParticipant {
                 refusal = reason;
                 detail = reason + ": " + why;
             }
-            case Reply.Failed(Reply.Failure how, String why) -> {
-                failure = how;
-                detail = how + ": " + why;
+            case Reply.Failed(Reply.Failure kind, String why) -> {
+                failure = kind;
+                detail = kind + ": " + why;
             }
             default -> detail = "unexpected answer " + reply;
         }

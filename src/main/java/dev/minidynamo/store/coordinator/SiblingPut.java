@@ -29,13 +29,13 @@ final class SiblingPut extends Put {
 
     @Override
     void prepare() {
-        VersionSource stamps = coordinator.ports.stamps();
+        VersionSource versionSource = coordinator.ports.stamps();
         if (!quorums.siblings() || cell != null) {
             super.prepare();
-        } else if (stamps.isTooFarAhead(context.version())) {
+        } else if (versionSource.isTooFarAhead(context.version())) {
             answer(new WriteOutcome.Conflict(FOREIGN_CONTEXT, rounds()));
         } else {
-            stamps.observe(context.version());
+            versionSource.observe(context.version());
             findChain();
         }
     }

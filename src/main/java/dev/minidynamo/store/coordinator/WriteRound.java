@@ -117,16 +117,16 @@ sealed class WriteRound extends RequestRound permits SiblingWriteRound {
     }
 
     private boolean fillsPlace(RoundParticipant one) {
-        RoundParticipant told = before == null ? null : before.of(one.node);
-        return told == null
+        RoundParticipant earlier = before == null ? null : before.of(one.node);
+        return earlier == null
                 ? one.hasStored()
-                : told.hasTold() && (one.hasStored() || told.holds(cell()));
+                : earlier.hasTold() && (one.hasStored() || earlier.holds(cell()));
     }
 
     private boolean mayFillPlace(RoundParticipant one) {
-        RoundParticipant told = before == null ? null : before.of(one.node);
+        RoundParticipant earlier = before == null ? null : before.of(one.node);
         boolean open = !one.hasFailed() || mayBeReplaced(one);
-        return open && (told == null || !told.hasFailed());
+        return open && (earlier == null || !earlier.hasFailed());
     }
 
     /**

@@ -11,15 +11,15 @@ package dev.minidynamo.store.hints;
  */
 final class DeliveryWindow {
 
-    private static final int LEAST = 64;
-    private static final int MOST = 256;
+    private static final int MIN_SIZE = 64;
+    private static final int MAX_SIZE = 256;
     private static final int STEP = 32;
     private static final long SLOW_MILLIS = 20;
-    private static final long MOST_PER_SECOND = 10_000;
-    private static final long LEAST_PAUSE_MILLIS = 100;
-    private static final long MOST_PAUSE_MILLIS = 5_000;
+    private static final long MAX_PER_SECOND = 10_000;
+    private static final long MIN_PAUSE_MILLIS = 100;
+    private static final long MAX_PAUSE_MILLIS = 5_000;
 
-    private int size = LEAST;
+    private int size = MIN_SIZE;
     private long pauseMillis;
 
     int size() {
@@ -32,19 +32,19 @@ final class DeliveryWindow {
      */
     long answered(int taken, boolean turnedAway, long elapsedMillis) {
         if (turnedAway && taken == 0) {
-            size = LEAST;
-            pauseMillis = Math.clamp(pauseMillis * 2, LEAST_PAUSE_MILLIS, MOST_PAUSE_MILLIS);
+            size = MIN_SIZE;
+            pauseMillis = Math.clamp(pauseMillis * 2, MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS);
             return pauseMillis;
         }
         pauseMillis = 0;
         boolean slow = turnedAway || elapsedMillis > SLOW_MILLIS;
         if (slow) {
-            size = Math.max(LEAST, size / 2);
+            size = Math.max(MIN_SIZE, size / 2);
         } else if (taken >= size) {
-            size = Math.min(MOST, size + STEP);
+            size = Math.min(MAX_SIZE, size + STEP);
         }
-        long pace = taken * 1_000L / MOST_PER_SECOND - elapsedMillis;
-        return Math.max(pace, slow ? Math.min(elapsedMillis / 2, LEAST_PAUSE_MILLIS) : 0);
+        long pace = taken * 1_000L / MAX_PER_SECOND - elapsedMillis;
+        return Math.max(pace, slow ? Math.min(elapsedMillis / 2, MIN_PAUSE_MILLIS) : 0);
     }
 
     /** Resets the pause, which grows with each failure. Called when the target has just come up. */

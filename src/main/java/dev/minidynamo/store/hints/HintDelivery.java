@@ -127,11 +127,11 @@ final class HintDelivery {
         sentNanos = node.clock().monotonicNanos();
         outstanding += cells.size();
         for (KeyCell hint : cells) {
-            Disposal how = hints.endingOf(hint.key(), hint.cell().version());
-            switch (how) {
+            Disposal disposal = hints.endingOf(hint.key(), hint.cell().version());
+            switch (disposal) {
                 case DELIVERED -> deliver(hint);
-                case ADOPTED -> node.take(hint.key(), hint.cell(), held -> endIf(held, hint, how));
-                case DROPPED -> endIf(true, hint, how);
+                case ADOPTED -> node.take(hint.key(), hint.cell(), held -> endIf(held, hint, disposal));
+                case DROPPED -> endIf(true, hint, disposal);
             }
         }
         oneLess(false);
@@ -172,17 +172,17 @@ final class HintDelivery {
      * is on disk, a crash can bring the hint back. So the hint stays in the index until then, which
      * prevents the removal of newer tombstones of its key (P7).
      */
-    private void endIf(boolean may, KeyCell hint, Disposal how) {
+    private void endIf(boolean may, KeyCell hint, Disposal disposal) {
         if (may) {
-            hints.cells.giveUp(hint, gone -> ended(gone, hint.key(), how));
+            hints.cells.giveUp(hint, gone -> ended(gone, hint.key(), disposal));
         } else {
             oneLess(true);
         }
     }
 
-    private void ended(boolean gone, Key key, Disposal how) {
+    private void ended(boolean gone, Key key, Disposal disposal) {
         if (gone) {
-            hints.ended(key, how);
+            hints.ended(key, disposal);
             taken++;
         }
         aside.remove(key);

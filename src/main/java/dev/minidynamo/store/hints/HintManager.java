@@ -229,7 +229,7 @@ public final class HintManager {
             hints.store(key, cell, done);
             return;
         }
-        if (waitingBytes >= TargetHintQueue.MOST_PENDING_BYTES) { // P12
+        if (waitingBytes >= TargetHintQueue.MAX_PENDING_BYTES) { // P12
             lost(target, key, Loss.OVERFLOWED);
             done.accept(new Reply.Refused(Reason.OVERLOADED, "too much waits for the disk"));
             return;

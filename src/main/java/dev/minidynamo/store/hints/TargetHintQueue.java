@@ -41,7 +41,7 @@ final class TargetHintQueue implements HandoffSource {
     }
 
     /** The maximum size of the hints that wait for the disk, in bytes. */
-    static final long MOST_PENDING_BYTES = 16 << 20;
+    static final long MAX_PENDING_BYTES = 16 << 20;
 
     /**
      * The most bytes that a record has besides its key and value, unless its content type is long.
@@ -74,7 +74,7 @@ final class TargetHintQueue implements HandoffSource {
         LogOptions log =
                 LogOptions.defaults(HintManager.directory(target), HintRecord.VERSION)
                         .withSync(options.sync())
-                        .withMaxQueueBytes(MOST_PENDING_BYTES)
+                        .withMaxQueueBytes(MAX_PENDING_BYTES)
                         .withSegments(segment, segment / 4);
         return CellLog.read(node.logPorts(), log, new HintRecord());
     }
@@ -211,12 +211,12 @@ final class TargetHintQueue implements HandoffSource {
                 });
     }
 
-    void ended(Key key, Disposal how) {
-        if (how == Disposal.DELIVERED) {
+    void ended(Key key, Disposal disposal) {
+        if (disposal == Disposal.DELIVERED) {
             delivered++;
-        } else if (how == Disposal.ADOPTED && hasLeft()) {
+        } else if (disposal == Disposal.ADOPTED && hasLeft()) {
             manager.adopted++;
-        } else if (how == Disposal.ADOPTED) {
+        } else if (disposal == Disposal.ADOPTED) {
             lost(key, Loss.EXPIRED);
         }
     }

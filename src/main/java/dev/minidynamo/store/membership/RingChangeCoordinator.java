@@ -43,7 +43,7 @@ public final class RingChangeCoordinator {
     private static final String GONE_TOO = "; if it is gone for good too, take them out together";
 
     private final NodeId self;
-    private final RingGossip keeper;
+    private final RingGossip gossip;
     private Scheduler.Timer timer = () -> {};
     private boolean ordering;
 
@@ -56,10 +56,10 @@ public final class RingChangeCoordinator {
 
     private final RingChangeVoter agreement;
 
-    RingChangeCoordinator(NodeId self, RingGossip keeper) {
+    RingChangeCoordinator(NodeId self, RingGossip gossip) {
         this.self = self;
-        this.keeper = keeper;
-        this.agreement = new RingChangeVoter(self, keeper);
+        this.gossip = gossip;
+        this.agreement = new RingChangeVoter(self, gossip);
     }
 
     public RingChangeVoter agreement() {
@@ -67,8 +67,8 @@ public final class RingChangeCoordinator {
     }
 
     public void start() {
-        keeper.keepQuorums();
-        timer = keeper.own.ports().scheduler().every(TICK_MILLIS, this::tick);
+        gossip.keepQuorums();
+        timer = gossip.own.ports().scheduler().every(TICK_MILLIS, this::tick);
     }
 
     public void stop() {
@@ -77,7 +77,7 @@ public final class RingChangeCoordinator {
 
     private void tick() {
         agreement.noteLeaving();
-        keeper.agree();
+        gossip.agree();
         Membership now = members();
         Membership next = ownChange(now);
         if (next != null && mayOrder(next)) {
@@ -91,7 +91,7 @@ public final class RingChangeCoordinator {
     }
 
     private Membership members() {
-        return keeper.ring.members();
+        return gossip.ring.members();
     }
 
     public void handle(NodeId from, Request.ChangeRing change, Consumer<Reply> onReply) {
@@ -107,7 +107,7 @@ public final class RingChangeCoordinator {
 
     /** Gets the leader's ring first, because a newcomer copies from the owners on that ring. */
     private void agreeToJoin(NodeId leader, Membership next, Consumer<Reply> onReply) {
-        keeper.exchange(
+        gossip.exchange(
                 leader, () -> onReply.accept(answer(agreement.objectionToJoin(leader, next))));
     }
 
@@ -128,7 +128,7 @@ public final class RingChangeCoordinator {
         Part part = lacksAMember(next) ? Part.ORDER_REMOVAL : Part.ORDER;
         Request order = new Request.ChangeRing(next, part);
         Consumer<Reply> answered = reply -> done.accept(objection(leader, reply));
-        keeper.own.transport().send(leader, order, Priority.CLIENT, ORDER_MILLIS, answered);
+        gossip.own.transport().send(leader, order, Priority.CLIENT, ORDER_MILLIS, answered);
     }
 
     /** Whether a member is removed at once, without handing over its data. */
@@ -153,7 +153,7 @@ public final class RingChangeCoordinator {
         }
         ordering = true;
         if (next.hasNewMembers(now)) {
-            keeper.reach(next); // so that requests can be sent to new members
+            gossip.reach(next); // so that requests can be sent to new members
         }
         TreeSet<NodeId> asked = new TreeSet<>(next.config().ids());
         NodeId left = now.leaving();
@@ -185,7 +185,7 @@ public final class RingChangeCoordinator {
                     done.accept(replies);
                 };
         Request prepare = new Request.PrepareChange();
-        keeper.own.transport().sendAll(asked, _ -> prepare, Priority.CLIENT, ANSWER_MILLIS, heard);
+        gossip.own.transport().sendAll(asked, _ -> prepare, Priority.CLIENT, ANSWER_MILLIS, heard);
     }
 
     /** Returns a sentence for each reply that objects, with {@code advice} after a failure. */
@@ -218,7 +218,7 @@ public final class RingChangeCoordinator {
                                 next,
                                 objections(replies, objects, removal ? GONE_TOO : ""),
                                 onReply);
-        keeper.own.transport().sendAll(asked, ask, Priority.CLIENT, ANSWER_MILLIS, heard);
+        gossip.own.transport().sendAll(asked, ask, Priority.CLIENT, ANSWER_MILLIS, heard);
     }
 
     private void decide(Membership next, Set<String> objections, Consumer<Reply> onReply) {
@@ -228,12 +228,12 @@ public final class RingChangeCoordinator {
         }
         if (!objections.isEmpty()) {
             ordering = false;
-            keeper.reach(now);
+            gossip.reach(now);
             onReply.accept(answer(String.join("; ", objections)));
             return;
         }
         Membership outranking = next.outranking(now, possible);
-        keeper.learn(outranking, () -> tellAll(outranking, onReply));
+        gossip.learn(outranking, () -> tellAll(outranking, onReply));
     }
 
     /**
@@ -244,7 +244,7 @@ public final class RingChangeCoordinator {
     private void tellAll(Membership next, Consumer<Reply> onReply) {
         ordering = false;
         List<NodeId> others = next.config().ids().stream().filter(o -> !o.equals(self)).toList();
-        Scheduler.forEach(others, keeper::exchange, () -> onReply.accept(answer(whatKept(next))));
+        Scheduler.forEach(others, gossip::exchange, () -> onReply.accept(answer(whatKept(next))));
     }
 
     private String whatKept(Membership next) {
@@ -276,8 +276,8 @@ public final class RingChangeCoordinator {
         if (left != null) {
             return now.without(left).ofFiles(now.ofFiles());
         }
-        boolean allUp = now.config().ids().stream().allMatch(keeper.own.failureDetector()::isUp);
-        return keeper.quorumsDiffer() && now.epoch() >= 0 && allUp
+        boolean allUp = now.config().ids().stream().allMatch(gossip.own.failureDetector()::isUp);
+        return gossip.quorumsDiffer() && now.epoch() >= 0 && allUp
                 ? new Membership(now.changes() + 1, now.config(), null, now.ofFiles())
                 : null;
     }
@@ -290,7 +290,7 @@ public final class RingChangeCoordinator {
      * is part of the ring, so the members that the file lacks are then removed first.
      */
     private void followFiles(Membership now) {
-        NodesFileChange file = keeper.nodesFile;
+        NodesFileChange file = gossip.nodesFile;
         Membership next = file.next(now);
         if (next == null || !mayOrder(next)) {
             return;
@@ -302,7 +302,7 @@ public final class RingChangeCoordinator {
                 replies -> {
                     if (replies.values().stream().allMatch(sameFile) && members().equals(now)) {
                         Membership step =
-                                keeper.isChanging()
+                                gossip.isChanging()
                                         ? NodesFileChange.removalFirst(now, next)
                                         : next;
                         order(step, lacksAMember(step), _ -> {});

@@ -15,7 +15,7 @@ public final class RingChangeVoter {
     private static final long PROMISE_MILLIS = 4_000;
 
     private final NodeId self;
-    private final RingGossip keeper;
+    private final RingGossip gossip;
     private @Nullable Promise promise;
     private long farewellMillis;
 
@@ -31,9 +31,9 @@ public final class RingChangeVoter {
     /** The agreement of this node to a change that a leader has proposed. */
     private record Promise(NodeId leader, Membership next, long millis) {}
 
-    RingChangeVoter(NodeId self, RingGossip keeper) {
+    RingChangeVoter(NodeId self, RingGossip gossip) {
         this.self = self;
-        this.keeper = keeper;
+        this.gossip = gossip;
     }
 
     /** Sets how long a leaving node at least stays a member, so that clients can move away. */
@@ -43,19 +43,19 @@ public final class RingChangeVoter {
 
     /** Returns what a leader has to know before it changes the ring. */
     public Reply prepared() {
-        return new Reply.Prepared(Membership.of(keeper.nodesFile.file()), possible);
+        return new Reply.Prepared(Membership.of(gossip.nodesFile.file()), possible);
     }
 
     String objectionToJoin(NodeId leader, Membership next) {
-        if (!keeper.own.store().isEmpty()) {
+        if (!gossip.own.store().isEmpty()) {
             return self
                     + " holds data of an earlier life, which would bring deleted values back;"
                     + " start it with an empty data folder";
         }
-        if (keeper.ring.members().epoch() != next.epoch() - 1 && next.epoch() > 1) {
+        if (gossip.ring.members().epoch() != next.epoch() - 1 && next.epoch() > 1) {
             return self + " does not know the ring of the cluster yet; ask again";
         }
-        promise = new Promise(leader, next, keeper.own.monotonicMillis());
+        promise = new Promise(leader, next, gossip.own.monotonicMillis());
         return "";
     }
 
@@ -74,8 +74,8 @@ public final class RingChangeVoter {
      * time, so it must have given up the first one.
      */
     String objection(NodeId leader, Membership next, boolean removal) {
-        Membership now = keeper.ring.members();
-        long millis = keeper.own.monotonicMillis();
+        Membership now = gossip.ring.members();
+        long millis = gossip.own.monotonicMillis();
         if (next.epoch() != now.changes() + 1) {
             return self + " has another ring; it will have the cluster's in a moment";
         }
@@ -101,31 +101,31 @@ public final class RingChangeVoter {
      * n5, and then answer without the data (P5).
      */
     private String objectionToRemoval(Membership now, Membership next) {
-        return next.hasNewMembers(now) && keeper.isChanging() && keeper.pending() > 0
-                ? self + " has yet to copy " + keeper.pending() + " partitions"
+        return next.hasNewMembers(now) && gossip.isChanging() && gossip.pending() > 0
+                ? self + " has yet to copy " + gossip.pending() + " partitions"
                 : "";
     }
 
     private String whatIsUnfinished(Membership now) {
-        if (!keeper.own.mayAnswer()) {
+        if (!gossip.own.mayAnswer()) {
             return self + " has yet to catch up after its start";
         }
-        if (keeper.pending() > 0) {
-            return self + " has yet to compare " + keeper.pending() + " partitions";
+        if (gossip.pending() > 0) {
+            return self + " has yet to compare " + gossip.pending() + " partitions";
         }
         if (isSayingFarewell(now)) {
             return self + " still gives its clients time to ask another node";
         }
-        long hints = self.equals(now.leaving()) ? keeper.hints.status().count() : 0;
-        long keys = keeper.toHandOver() + hints;
+        long hints = self.equals(now.leaving()) ? gossip.hints.status().count() : 0;
+        long keys = gossip.toHandOver() + hints;
         return keys > 0 ? self + " has yet to hand over " + keys + " keys" : "";
     }
 
     void noteLeaving() {
-        if (!self.equals(keeper.ring.members().leaving())) {
+        if (!self.equals(gossip.ring.members().leaving())) {
             leavingSinceMillis = null;
         } else if (leavingSinceMillis == null) {
-            leavingSinceMillis = keeper.own.monotonicMillis();
+            leavingSinceMillis = gossip.own.monotonicMillis();
         }
     }
 
@@ -133,6 +133,6 @@ public final class RingChangeVoter {
         return farewellMillis > 0
                 && self.equals(now.leaving())
                 && (leavingSinceMillis == null
-                        || keeper.own.monotonicMillis() - leavingSinceMillis < farewellMillis);
+                        || gossip.own.monotonicMillis() - leavingSinceMillis < farewellMillis);
     }
 }

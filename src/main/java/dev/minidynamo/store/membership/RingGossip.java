@@ -241,10 +241,10 @@ public final class RingGossip {
                     stuck = true;
                     learnNext();
                 };
-        Scheduler.Timer patience = own.ports().scheduler().after(TIMEOUT_MILLIS, giveUp);
+        Scheduler.Timer timeoutTimer = own.ports().scheduler().after(TIMEOUT_MILLIS, giveUp);
         Runnable over =
                 () -> {
-                    patience.cancel();
+                    timeoutTimer.cancel();
                     writing = false;
                     stuck = false;
                     learnNext();
@@ -297,13 +297,13 @@ public final class RingGossip {
             return;
         }
         exchanges.put(peer, new ArrayList<>(List.of(done)));
-        Runnable told = () -> exchanges.remove(peer).forEach(Runnable::run);
+        Runnable finish = () -> exchanges.remove(peer).forEach(Runnable::run);
         Consumer<Reply> heard =
                 reply -> {
                     if (reply instanceof Reply.SharedRing shared) {
-                        learn(shared.members(), told);
+                        learn(shared.members(), finish);
                     } else {
-                        told.run();
+                        finish.run();
                     }
                 };
         Request share = new Request.ShareRing(ring.members());

@@ -117,8 +117,8 @@ public final class MerkleSync {
 
     /** Returns the pause to make after the round, so that repair does not slow down clients. */
     public long pauseMillis() {
-        long least = pulled * 1_000 / node.options().maxKeysPerSecond();
-        return Math.max(0, least - durationMillis());
+        long min = pulled * 1_000 / node.options().maxKeysPerSecond();
+        return Math.max(0, min - durationMillis());
     }
 
     /** Whether the peer has let this round wait for an answer, now or earlier. */

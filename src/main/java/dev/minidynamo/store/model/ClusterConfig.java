@@ -149,8 +149,8 @@ public record ClusterConfig(
         return loopback ? address.substring(colon) : address;
     }
 
-    private static void requireWithin(String field, int value, int most) {
-        require(value >= 1 && value <= most, field + " is " + value + "; it must be 1 to " + most);
+    private static void requireWithin(String field, int value, int max) {
+        require(value >= 1 && value <= max, field + " is " + value + "; it must be 1 to " + max);
     }
 
     private static void require(boolean holds, String sentence) {

@@ -53,8 +53,8 @@ public record Membership(
      */
     public Membership outranking(Membership before, long possible) {
         long gone = before.staying().stream().filter(member -> !contains(member)).count();
-        long least = gone == 0 ? epoch : possible + 1;
-        return new Membership(Math.max(epoch + gone, least), config, leaving, ofFiles);
+        long min = gone == 0 ? epoch : possible + 1;
+        return new Membership(Math.max(epoch + gone, min), config, leaving, ofFiles);
     }
 
     /** Returns this ring with the {@code r} and {@code w} of a {@code nodes.json}. */

@@ -10,9 +10,9 @@ import java.util.Arrays;
 public final class LatencyWindow {
 
     private static final int EXACT_BITS = 8;
-    private static final int MOST_BITS = 32; // 2^32 microseconds are 71 minutes
+    private static final int MAX_BITS = 32; // 2^32 microseconds are 71 minutes
     private static final int HALF = 1 << (EXACT_BITS - 1);
-    private static final int BUCKETS = (MOST_BITS - EXACT_BITS + 2) * HALF;
+    private static final int BUCKETS = (MAX_BITS - EXACT_BITS + 2) * HALF;
 
     private int[] running = new int[BUCKETS];
     private int[] last = new int[BUCKETS];
@@ -24,7 +24,7 @@ public final class LatencyWindow {
     private long countBeforeLast;
 
     public void record(long nanos) {
-        long micros = Math.clamp(nanos / 1_000, 0, (1L << MOST_BITS) - 1);
+        long micros = Math.clamp(nanos / 1_000, 0, (1L << MAX_BITS) - 1);
         int shift = Math.max(0, Long.SIZE - EXACT_BITS - Long.numberOfLeadingZeros(micros));
         running[shift * HALF + (int) (micros >>> shift)]++;
         count++;

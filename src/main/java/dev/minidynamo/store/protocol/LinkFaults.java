@@ -87,10 +87,10 @@ public final class LinkFaults {
         return live;
     }
 
-    private static void requireWithin(String field, int value, int least, int most) {
-        if (value < least || value > most) {
+    private static void requireWithin(String field, int value, int min, int max) {
+        if (value < min || value > max) {
             throw new IllegalArgumentException(
-                    field + " is " + value + "; it must be " + least + " to " + most);
+                    field + " is " + value + "; it must be " + min + " to " + max);
         }
     }
 }

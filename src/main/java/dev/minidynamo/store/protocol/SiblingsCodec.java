@@ -15,7 +15,7 @@ import java.util.List;
 public final class SiblingsCodec {
 
     /** The size of a version whose writer has a name of one character. */
-    public static final int LEAST_VERSION_BYTES = 8 + 4 + 1 + 1;
+    public static final int MIN_VERSION_BYTES = 8 + 4 + 1 + 1;
 
     private SiblingsCodec() {}
 

@@ -132,16 +132,16 @@ final class WireReader {
         return list(Integer.MAX_VALUE, item);
     }
 
-    /** Reads a list of at most {@code most} items. */
-    <T> List<T> list(int most, Supplier<T> item) {
+    /** Reads a list of at most {@code max} items. */
+    <T> List<T> list(int max, Supplier<T> item) {
         int count = i32();
         if (count < 0 || count > bytes.remaining()) {
             throw new IllegalArgumentException(
                     "a list of " + count + " items does not fit into the message");
         }
-        if (count > most) {
+        if (count > max) {
             throw new IllegalArgumentException(
-                    "at most " + most + " items are allowed, not " + count);
+                    "at most " + max + " items are allowed, not " + count);
         }
         List<T> items = new ArrayList<>();
         for (int i = 0; i < count; i++) {

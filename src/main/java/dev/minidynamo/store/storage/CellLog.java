@@ -48,7 +48,7 @@ public final class CellLog {
     final SegmentedLog log;
     final KeyIndex index;
     final CellRecord.Form form;
-    final CellWriter applier = new CellWriter(this);
+    final CellWriter cellWriter = new CellWriter(this);
     final Compactor compactor = new Compactor(this);
     private Consumer<IndexEntry> damaged = entry -> {};
     boolean closed;
@@ -128,7 +128,7 @@ public final class CellLog {
 
     public void apply(Key key, Cell cell, Consumer<Reply> done) {
         if (!closed) {
-            applier.apply(key, cell, done);
+            cellWriter.apply(key, cell, done);
         }
     }
 
@@ -140,7 +140,7 @@ public final class CellLog {
      */
     public void giveUp(Key key, Version version, Consumer<Boolean> done) {
         if (!closed) {
-            applier.giveUp(key, version, 0, done);
+            cellWriter.giveUp(key, version, 0, done);
         }
     }
 
@@ -152,7 +152,7 @@ public final class CellLog {
         if (!closed) {
             boolean siblings = cell.cell() instanceof Siblings;
             long hash = siblings ? CellRecord.of(cell.key(), cell.cell()).hash() : 0;
-            applier.giveUp(cell.key(), cell.cell().version(), hash, done);
+            cellWriter.giveUp(cell.key(), cell.cell().version(), hash, done);
         }
     }
 
@@ -163,7 +163,7 @@ public final class CellLog {
      */
     public boolean holdsOlderThan(Key key, Version delete) {
         IndexEntry held = meta(key);
-        return (held != null && held.mayBeHiddenBy(delete)) || applier.holdsOlderThan(key, delete);
+        return (held != null && held.mayBeHiddenBy(delete)) || cellWriter.holdsOlderThan(key, delete);
     }
 
     /** Returns the entry of a key in the index, or null. */
@@ -181,7 +181,7 @@ public final class CellLog {
 
     /** Like {@link #read(Key)}, but includes cells that are not on disk yet. */
     public @Nullable Cell readNewest(Key key) {
-        Cell queued = applier.queued(key);
+        Cell queued = cellWriter.queued(key);
         return queued == null ? read(key) : queued;
     }
 
@@ -316,7 +316,7 @@ public final class CellLog {
 
     /** Returns the size of the live records and of those that are still being written, in bytes. */
     public long bytes() {
-        return index.liveBytes + applier.queuedBytes;
+        return index.liveBytes + cellWriter.queuedBytes;
     }
 
     public LogStatus log() {

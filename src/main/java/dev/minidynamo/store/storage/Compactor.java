@@ -29,7 +29,7 @@ final class Compactor {
 
     private static final int CHUNK_BYTES = 256 << 10;
     private static final int LEAVES_PER_STEP = 2048;
-    private static final double MOST_DEAD = 0.4;
+    private static final double MAX_DEAD_SHARE = 0.4;
     private static final String DISK_FULL = "Compaction stopped because the disk is full.";
 
     private final CellLog cells;
@@ -78,7 +78,7 @@ final class Compactor {
 
     private boolean tooMuchIsDead() {
         long total = cells.log.recordBytes();
-        return total - cells.index.liveBytes > MOST_DEAD * total;
+        return total - cells.index.liveBytes > MAX_DEAD_SHARE * total;
     }
 
     void runAll(Consumer<String> done) {
@@ -173,7 +173,7 @@ final class Compactor {
         if (slot != null && records.isEmpty()) {
             cells.meetDamage(slot);
         }
-        if (records.isEmpty() || cells.applier.isBusy(records.getFirst().key())) {
+        if (records.isEmpty() || cells.cellWriter.isBusy(records.getFirst().key())) {
             ended.run();
             return;
         }
@@ -213,8 +213,8 @@ final class Compactor {
         running = false;
         lastAtMillis = cells.ports.node().clock().wallMillis();
         lastOutcome = outcome;
-        List<Consumer<String>> told = List.copyOf(waiting);
+        List<Consumer<String>> callbacks = List.copyOf(waiting);
         waiting.clear();
-        told.forEach(listener -> listener.accept(outcome));
+        callbacks.forEach(listener -> listener.accept(outcome));
     }
 }

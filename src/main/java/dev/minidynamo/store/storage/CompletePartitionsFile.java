@@ -15,12 +15,12 @@ public final class CompletePartitionsFile {
 
     private static final int MAGIC = 0x4d444350; // MDCP
 
-    private final StateFileWriter keeper;
+    private final StateFileWriter fileWriter;
     private BitSet partitions;
 
     CompletePartitionsFile(CellLog.Ports ports, StoreOptions options, BitSet atStart) {
         this.partitions = atStart;
-        this.keeper =
+        this.fileWriter =
                 new StateFileWriter(
                         ports,
                         file(ports.node().disk(), options)::write,
@@ -41,12 +41,12 @@ public final class CompletePartitionsFile {
             durable.run();
         } else {
             partitions = (BitSet) others.clone();
-            keeper.write(durable);
+            fileWriter.write(durable);
         }
     }
 
     public void write(Runnable durable) {
-        keeper.write(durable);
+        fileWriter.write(durable);
     }
 
     /**
@@ -56,7 +56,7 @@ public final class CompletePartitionsFile {
     public void add(BitSet more) {
         if (!more.isEmpty()) {
             partitions.or(more);
-            keeper.writeSoon();
+            fileWriter.writeSoon();
         }
     }
 

@@ -258,7 +258,7 @@ final class IndexBucket {
         /** See {@link WalStore#siblings}. */
         boolean isWorthPruning(long beforeMillis) {
             int vectorBytes = frameBytes() - valueBytes();
-            boolean isLong = vectorBytes > 50 * SiblingsCodec.LEAST_VERSION_BYTES;
+            boolean isLong = vectorBytes > 50 * SiblingsCodec.MIN_VERSION_BYTES;
             return siblings() && (isLong || wallMillis() < beforeMillis);
         }
 

@@ -20,11 +20,11 @@ public final class IndexMemory {
                     Reply.Reason.DISK_FULL,
                     "the memory for keys is full; the setting heap gives a node more");
 
-    private final long most;
+    private final long max;
     private final List<KeyIndex> indexes = new ArrayList<>();
 
-    public IndexMemory(long most) {
-        this.most = most;
+    public IndexMemory(long max) {
+        this.max = max;
     }
 
     void include(KeyIndex index) {
@@ -40,7 +40,7 @@ public final class IndexMemory {
     }
 
     public long most() {
-        return most;
+        return max;
     }
 
     /**
@@ -50,6 +50,6 @@ public final class IndexMemory {
      *     itself holds
      */
     boolean isFull(boolean urgent) {
-        return bytes() >= (urgent ? most + most / 8 : most);
+        return bytes() >= (urgent ? max + max / 8 : max);
     }
 }

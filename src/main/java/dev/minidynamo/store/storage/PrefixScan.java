@@ -20,14 +20,14 @@ final class PrefixScan {
 
     private final Scheduler scheduler;
     private final KeyIndex index;
-    private final Request.Scan asked;
+    private final Request.Scan request;
     private final long nowMillis;
     private final TreeMap<Key, Reply.PageEntry> smallest = new TreeMap<>();
 
-    PrefixScan(Scheduler scheduler, KeyIndex index, Request.Scan asked, long nowMillis) {
+    PrefixScan(Scheduler scheduler, KeyIndex index, Request.Scan request, long nowMillis) {
         this.scheduler = scheduler;
         this.index = index;
-        this.asked = asked;
+        this.request = request;
         this.nowMillis = nowMillis;
     }
 
@@ -38,8 +38,8 @@ final class PrefixScan {
             index.slots(leaf).forEach(this::add);
         }
         if (to == KeyIndex.LEAVES) {
-            boolean more = smallest.size() > asked.limit();
-            List<Reply.PageEntry> page = smallest.values().stream().limit(asked.limit()).toList();
+            boolean more = smallest.size() > request.limit();
+            List<Reply.PageEntry> page = smallest.values().stream().limit(request.limit()).toList();
             done.accept(new Reply.Page(page, more));
         } else {
             scheduler.execute(() -> run(to, done));
@@ -47,16 +47,16 @@ final class PrefixScan {
     }
 
     private void add(Slot slot) {
-        if (!slot.keyStartsWith(asked.prefix()) || slot.deadSinceMillis() <= nowMillis) {
+        if (!slot.keyStartsWith(request.prefix()) || slot.deadSinceMillis() <= nowMillis) {
             return;
         }
         Key key = slot.key();
-        if (asked.after() == null || key.compareTo(asked.after()) > 0) {
+        if (request.after() == null || key.compareTo(request.after()) > 0) {
             // 0, because a delete takes effect at once, even if its timestamp is in the future.
             long deadSinceMillis = slot.tombstone() ? 0 : slot.deadSinceMillis();
             smallest.put(key, index.meta(slot).entry(deadSinceMillis));
         }
-        if (smallest.size() > asked.limit() + 1) {
+        if (smallest.size() > request.limit() + 1) {
             smallest.pollLastEntry();
         }
     }

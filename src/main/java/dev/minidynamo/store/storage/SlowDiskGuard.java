@@ -17,7 +17,7 @@ import java.util.List;
 final class SlowDiskGuard {
 
     private static final long SLOW_WRITE_NANOS = 100_000_000;
-    private static final long PATIENCE_MILLIS = 200;
+    private static final long TIMEOUT_MILLIS = 200;
 
     private final StateFileWriter clockFile;
     private final CellLog cells;
@@ -53,9 +53,9 @@ final class SlowDiskGuard {
     private void await(List<Place> records, Runnable read, Runnable givenUp) {
         boolean[] late = {false};
         Scheduler scheduler = cells.ports.node().scheduler();
-        Scheduler.Timer patience =
+        Scheduler.Timer timeoutTimer =
                 scheduler.after(
-                        PATIENCE_MILLIS,
+                        TIMEOUT_MILLIS,
                         () -> {
                             late[0] = true;
                             stuck++;
@@ -64,7 +64,7 @@ final class SlowDiskGuard {
         cells.cacheRecords(
                 records,
                 () -> {
-                    patience.cancel();
+                    timeoutTimer.cancel();
                     if (late[0]) {
                         stuck--;
                     } else {

@@ -200,8 +200,8 @@ final class Snapshotter {
 
     private void end(String sentence) {
         running = false;
-        List<Consumer<String>> told = List.copyOf(waiting);
+        List<Consumer<String>> callbacks = List.copyOf(waiting);
         waiting.clear();
-        told.forEach(listener -> listener.accept(sentence));
+        callbacks.forEach(listener -> listener.accept(sentence));
     }
 }

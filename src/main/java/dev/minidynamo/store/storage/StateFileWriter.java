@@ -65,7 +65,7 @@ final class StateFileWriter {
         writing = true;
         soon = false;
         sinceNanos = ports.clock().monotonicNanos();
-        List<Runnable> told = waiting;
+        List<Runnable> callbacks = waiting;
         waiting = new ArrayList<>();
         byte[] now = contents.get();
         space.writeUrgently(
@@ -79,10 +79,10 @@ final class StateFileWriter {
                     if (!waiting.isEmpty()) {
                         write();
                     }
-                    told.forEach(Runnable::run);
+                    callbacks.forEach(Runnable::run);
                 },
                 failure -> {
-                    waiting.addAll(0, told);
+                    waiting.addAll(0, callbacks);
                     ports.scheduler().after(SOON_MILLIS, this::write);
                 });
     }

@@ -206,7 +206,7 @@ public final class WalStore {
      * present value needs this.
      */
     public Reply readNewest(Key key) {
-        Cell queued = cells.applier.queued(key);
+        Cell queued = cells.cellWriter.queued(key);
         return queued == null ? read(key) : new Reply.Found(queued);
     }
 
@@ -244,7 +244,7 @@ public final class WalStore {
     public void apply(Key key, Cell cell, Consumer<Reply> done) {
         if (memory.isFull(!cell.hasValue())
                 && index.find(key) == null
-                && cells.applier.queued(key) == null) {
+                && cells.cellWriter.queued(key) == null) {
             done.accept(IndexMemory.FULL);
         } else {
             cells.apply(key, cell, done);
@@ -326,8 +326,8 @@ public final class WalStore {
     }
 
     /** Finds one page of the keys with a prefix, in key order, without deleted and expired keys. */
-    public void scan(Request.Scan asked, Consumer<Reply.Page> done) {
-        new PrefixScan(ports.scheduler(), index, asked, expiryMillis.getAsLong()).run(0, done);
+    public void scan(Request.Scan request, Consumer<Reply.Page> done) {
+        new PrefixScan(ports.scheduler(), index, request, expiryMillis.getAsLong()).run(0, done);
     }
 
     public long liveKeys() {

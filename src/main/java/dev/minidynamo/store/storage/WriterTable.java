@@ -19,7 +19,7 @@ import java.util.Map;
  */
 final class WriterTable {
 
-    static final int MOST = 1 << 20;
+    static final int MAX_WRITERS = 1 << 20;
 
     private final List<Writer> writers = new ArrayList<>();
     private final Map<Writer, Integer> numbers = new HashMap<>();
@@ -48,7 +48,7 @@ final class WriterTable {
         int number = free.nextSetBit(0);
         if (number < 0) {
             number = writers.size();
-            Invariants.check(number < MOST, "a store knows at most 1,048,576 writers");
+            Invariants.check(number < MAX_WRITERS, "a store knows at most 1,048,576 writers");
             writers.add(writer);
         } else {
             free.clear(number);
@@ -59,7 +59,7 @@ final class WriterTable {
     }
 
     boolean isFilling() {
-        return writers.size() >= MOST / 16;
+        return writers.size() >= MAX_WRITERS / 16;
     }
 
     /**

@@ -48,8 +48,8 @@ public final class TombstoneReaper {
     /** Few, because pruning keeps several copies of each key in memory. */
     private static final int PRUNED_AT_ONCE = 4;
 
-    private static final int MOST_PARTITIONS_SHOWN = 100;
-    private static final int MOST_TOMBSTONES_SHOWN = 10_000;
+    private static final int MAX_PARTITIONS_SHOWN = 100;
+    private static final int MAX_TOMBSTONES_SHOWN = 10_000;
 
     private final RepairContext node;
     private final WalStore store;
@@ -307,8 +307,8 @@ public final class TombstoneReaper {
         Map<Integer, List<IndexEntry>> byPartition = new TreeMap<>();
         long now = node.clock().wallMillis();
         int held = 0;
-        for (int leaf = 0; leaf != EntryPage.END && held < MOST_TOMBSTONES_SHOWN; ) {
-            EntryPage page = store.tombstones(now, leaf, MOST_TOMBSTONES_SHOWN);
+        for (int leaf = 0; leaf != EntryPage.END && held < MAX_TOMBSTONES_SHOWN; ) {
+            EntryPage page = store.tombstones(now, leaf, MAX_TOMBSTONES_SHOWN);
             for (IndexEntry dead : page.entries()) {
                 byPartition
                         .computeIfAbsent(partitionOf(dead.key()), _ -> new ArrayList<>())
@@ -323,7 +323,7 @@ public final class TombstoneReaper {
                 reaped,
                 blocked,
                 byPartition.entrySet().stream()
-                        .limit(MOST_PARTITIONS_SHOWN)
+                        .limit(MAX_PARTITIONS_SHOWN)
                         .map(of -> status(of.getKey(), of.getValue()))
                         .toList());
     }

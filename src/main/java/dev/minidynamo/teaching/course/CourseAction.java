@@ -11,7 +11,7 @@ package dev.minidynamo.teaching.course;
 record CourseAction(int pauseMillis, Kind kind, int node, int other, String key, long seed) {
 
     /** Long enough for a write to try all fallbacks. */
-    private static final int USUAL_PAUSE_MILLIS = 400;
+    private static final int DEFAULT_PAUSE_MILLIS = 400;
 
     enum Kind {
         PUT,
@@ -32,7 +32,7 @@ record CourseAction(int pauseMillis, Kind kind, int node, int other, String key,
 
         CourseAction between(int node, int other) {
             String key = CourseCluster.KEYS.getFirst();
-            return new CourseAction(USUAL_PAUSE_MILLIS, this, node, other, key, 0);
+            return new CourseAction(DEFAULT_PAUSE_MILLIS, this, node, other, key, 0);
         }
 
         boolean isRequest() {

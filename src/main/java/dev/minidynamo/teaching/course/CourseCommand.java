@@ -154,10 +154,10 @@ final class CourseCommand {
     }
 
     private void explain(CourseCheck check) throws InterruptedException {
-        StoryPrinter story = new StoryPrinter(out);
+        StoryPrinter printer = new StoryPrinter(out);
         try {
-            Optional<BrokenPromise> broken = code.supervise(() -> showRun(check, story));
-            story.finish(broken.orElseGet(CourseCommand::notRepeatable));
+            Optional<BrokenPromise> broken = code.supervise(() -> showRun(check, printer));
+            printer.finish(broken.orElseGet(CourseCommand::notRepeatable));
             if (broken.isPresent() && check instanceof ClusterCheck run) {
                 code.supervise(() -> RunRecorder.replayOf(run, code))
                         .map(RecordFields::json)
@@ -165,15 +165,15 @@ final class CourseCommand {
                         .ifPresent(this::save);
             }
         } catch (BrokenPromise stuck) {
-            story.finish(stuck);
+            printer.finish(stuck);
         }
     }
 
     /** Repeats the run that is shown. docs/course.md names this method for a breakpoint. */
-    private Optional<BrokenPromise> showRun(CourseCheck check, StoryPrinter story) {
+    private Optional<BrokenPromise> showRun(CourseCheck check, StoryPrinter printer) {
         showsStudentOutput = true;
         try {
-            return check.failure(code, story);
+            return check.failure(code, printer);
         } finally {
             showsStudentOutput = false;
         }

@@ -38,14 +38,14 @@ final class RunRecorder implements RunObserver {
     private final VersionTable versions = new VersionTable();
     private final Map<ClientRequest, ClientView.Request> requests = new LinkedHashMap<>();
     private final List<String> story = new ArrayList<>();
-    private final RecordingBuilder reel;
+    private final RecordingBuilder builder;
     private String shownKey = KEYS.getFirst();
 
     private RunRecorder(CourseCluster cluster) {
         this.cluster = cluster;
         List<Key> keys = KEYS.stream().map(Key::utf8).toList();
-        reel = new RecordingBuilder(cluster.names, keys, new StateChangeText(cluster.names, KEYS, versions));
-        reel.showMessages();
+        builder = new RecordingBuilder(cluster.names, keys, new StateChangeText(cluster.names, KEYS, versions));
+        builder.showMessages();
     }
 
     /** Runs a check, and returns its replay if it fails. */
@@ -70,8 +70,8 @@ final class RunRecorder implements RunObserver {
     }
 
     private void beginStep(String text, String event) {
-        reel.step(text, reel.events.size(), Key.utf8(shownKey), false);
-        reel.tell(event);
+        builder.step(text, builder.events.size(), Key.utf8(shownKey), false);
+        builder.tell(event);
         eventEnded();
     }
 
@@ -81,17 +81,17 @@ final class RunRecorder implements RunObserver {
         String label = request.value != null ? request.value : request.isWrite ? "delete" : "?";
         MessageLabel words =
                 new MessageLabel(request.isWrite ? MessageLabel.WRITE : MessageLabel.ASK, label, request.command());
-        int question = reel.fly(CLIENT, request.coordinator.number, words);
+        int question = builder.fly(CLIENT, request.coordinator.number, words);
         requests.put(request, new ClientView.Request(question, Recording.NEVER));
     }
 
     @Override
     public void answered(ClientRequest request, boolean success, String text) {
-        MessageLabel words = new MessageLabel(success ? MessageLabel.YES : MessageLabel.NO, VersionTable.label(text), text);
-        int answer = reel.fly(request.coordinator.number, CLIENT, words);
+        MessageLabel label = new MessageLabel(success ? MessageLabel.YES : MessageLabel.NO, VersionTable.label(text), text);
+        int answer = builder.fly(request.coordinator.number, CLIENT, label);
         requests.computeIfPresent(request, (_, open) -> new ClientView.Request(open.question(), answer));
         eventEnded();
-        reel.land(answer);
+        builder.land(answer);
     }
 
     /** Labels a message with the value in it, or else with its beginning. */
@@ -99,7 +99,7 @@ final class RunRecorder implements RunObserver {
     public Runnable sent(CourseNetwork.Transfer transfer) {
         MessageContent content = transfer.content();
         if (transfer.from() == transfer.to()) { // the picture has no way from a node to itself
-            return () -> reel.tell(transfer.to() + " gets “" + content + "” from itself");
+            return () -> builder.tell(transfer.to() + " gets “" + content + "” from itself");
         }
         Optional<String> value = content.firstCopy().map(RunRecorder::valueOf);
         String kind =
@@ -108,14 +108,14 @@ final class RunRecorder implements RunObserver {
                         : value.isPresent() ? MessageLabel.WRITE : MessageLabel.ASK;
         String label = value.orElseGet(() -> content.toString().replaceFirst("(?<=\\w)\\[.*", ""));
         MessageLabel words = new MessageLabel(kind, VersionTable.label(label), content.toString());
-        int message = reel.fly(transfer.from().number, transfer.to().number, words);
-        return () -> reel.land(message);
+        int message = builder.fly(transfer.from().number, transfer.to().number, words);
+        return () -> builder.land(message);
     }
 
     @Override
     public void eventEnded() {
         List<RecordedNodeState> states = cluster.machines.stream().map(this::stateOf).toList();
-        reel.next(cluster.loop.nowNanos() / 1_000, states);
+        builder.next(cluster.loop.nowNanos() / 1_000, states);
     }
 
     private RecordedNodeState stateOf(SimulatedMachine machine) {
@@ -179,9 +179,9 @@ final class RunRecorder implements RunObserver {
     /** Adds a last step, which has the whole story and begins with the broken promise. */
     private Replay finish(Recording.Ring ring, BrokenPromise broken) {
         beginStep(story.isEmpty() ? broken.situation : String.join(" ", story), "the run ends");
-        RunVerdict finding = new RunVerdict(reel.events.size() - 1, broken.sentence());
+        RunVerdict finding = new RunVerdict(builder.events.size() - 1, broken.sentence());
         cluster.end(); // or the messages that are on their way would look lost
-        reel.end(reel.events.size() - 1, "");
+        builder.end(builder.events.size() - 1, "");
         Recording recording =
                 new Recording(
                         cluster.names,
@@ -189,14 +189,14 @@ final class RunRecorder implements RunObserver {
                         List.of(ring),
                         KEYS.stream().map(RunRecorder::placeOf).toList(),
                         versions.list(),
-                        List.copyOf(reel.states.keySet()),
-                        reel.events,
-                        reel.messages,
+                        List.copyOf(builder.states.keySet()),
+                        builder.events,
+                        builder.messages,
                         List.of(),
-                        reel.steps,
+                        builder.steps,
                         new ClientView(List.copyOf(requests.values()), List.of()),
                         finding);
-        return new Replay(Replay.FORMAT, 0, reel.scenes, recording);
+        return new Replay(Replay.FORMAT, 0, builder.scenes, recording);
     }
 
     private static Recording.Place placeOf(String key) {

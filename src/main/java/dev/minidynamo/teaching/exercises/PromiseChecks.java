@@ -15,16 +15,16 @@ final class PromiseChecks {
      * Checks that all nodes hold the same value in the end, and that this value is not older than
      * an acknowledged write.
      */
-    static RunVerdict latestWriteIsKept(RecordingQueries life) {
-        RunVerdict difference = copiesBecomeEqual(life);
+    static RunVerdict latestWriteIsKept(RecordingQueries run) {
+        RunVerdict difference = copiesBecomeEqual(run);
         if (!difference.equals(RunVerdict.NONE)) {
             return difference;
         }
-        String kept = life.valueOf(life.lastEvent(), 0);
-        return life.writes().stream()
-                .filter(write -> write.done() && !write.leaves(kept) && life.isOlder(kept, write))
+        String kept = run.valueOf(run.lastEvent(), 0);
+        return run.writes().stream()
+                .filter(write -> write.done() && !write.leaves(kept) && run.isOlder(kept, write))
                 .findFirst()
-                .map(write -> lost(life, write, kept))
+                .map(write -> lost(run, write, kept))
                 .orElse(RunVerdict.NONE);
     }
 
@@ -32,21 +32,21 @@ final class PromiseChecks {
      * Finds the event at which a node first replaces an acknowledged write with an older value. If
      * there is none, returns the event at which the client received its answer.
      */
-    private static RunVerdict lost(RecordingQueries life, Write write, String kept) {
+    private static RunVerdict lost(RecordingQueries run, Write write, String kept) {
         String lost = write.inWords() + " is lost: ";
-        String older = life.inWords(kept) + ", which is older.";
-        int event = life.first(write.asked(), at -> life.whoReplaces(write, at, kept) >= 0);
+        String older = run.inWords(kept) + ", which is older.";
+        int event = run.first(write.asked(), at -> run.whoReplaces(write, at, kept) >= 0);
         if (event == Recording.NEVER) {
             String text = "the client is told that it is written, but all nodes keep ";
             return new RunVerdict(write.event(), capitalised(lost + text + older));
         }
-        int node = life.whoReplaces(write, event, kept);
-        String who = life.name(node);
-        String how =
-                life.valueOf(event - 1, node).isEmpty()
+        int node = run.whoReplaces(write, event, kept);
+        String who = run.name(node);
+        String manner =
+                run.valueOf(event - 1, node).isEmpty()
                         ? "the nodes have forgotten it, and here " + who + " takes back "
                         : "here " + who + " replaces it with ";
-        return new RunVerdict(event, capitalised(lost + how + older));
+        return new RunVerdict(event, capitalised(lost + manner + older));
     }
 
     private static String capitalised(String sentence) {
@@ -54,26 +54,26 @@ final class PromiseChecks {
     }
 
     /** Checks that a delete is not lost, and that its tombstone is removed in the end. */
-    static RunVerdict deleteIsForgotten(RecordingQueries life) {
-        RunVerdict lost = latestWriteIsKept(life);
-        int end = life.lastEvent();
-        return lost.equals(RunVerdict.NONE) && life.holds(end, 0, "deleted")
+    static RunVerdict deleteIsForgotten(RecordingQueries run) {
+        RunVerdict lost = latestWriteIsKept(run);
+        int end = run.lastEvent();
+        return lost.equals(RunVerdict.NONE) && run.holds(end, 0, "deleted")
                 ? new RunVerdict(end, "All nodes have the delete, but they never forget it.")
                 : lost;
     }
 
-    private static RunVerdict copiesBecomeEqual(RecordingQueries life) {
-        int end = life.lastEvent();
-        for (int node : life.nodes()) {
-            if (!life.holds(end, node, life.valueOf(end, 0))) {
+    private static RunVerdict copiesBecomeEqual(RecordingQueries run) {
+        int end = run.lastEvent();
+        for (int node : run.nodes()) {
+            if (!run.holds(end, node, run.valueOf(end, 0))) {
                 return new RunVerdict(
-                        Math.max(life.since(0), life.since(node)),
+                        Math.max(run.since(0), run.since(node)),
                         "All copies must become equal, but in the end "
-                                + keeps(life, 0)
+                                + keeps(run, 0)
                                 + " and "
-                                + keeps(life, node)
-                                + (life.areOfOneMillisecond(
-                                                life.valueOf(end, 0), life.valueOf(end, node))
+                                + keeps(run, node)
+                                + (run.areOfOneMillisecond(
+                                                run.valueOf(end, 0), run.valueOf(end, node))
                                         ? ". Both were written in the same millisecond."
                                         : "."));
             }
@@ -81,31 +81,31 @@ final class PromiseChecks {
         return RunVerdict.NONE;
     }
 
-    private static String keeps(RecordingQueries life, int node) {
-        return life.name(node) + " keeps " + life.inWords(life.valueOf(life.lastEvent(), node));
+    private static String keeps(RecordingQueries run, int node) {
+        return run.name(node) + " keeps " + run.inWords(run.valueOf(run.lastEvent(), node));
     }
 
     /**
      * Checks the answers to writes. After a success, at least W nodes must have the write on disk
      * and keep it. After a failure, the coordinator must not know of W such nodes.
      */
-    static RunVerdict copiesAreOnDisk(RecordingQueries life) {
-        for (Write write : life.writes()) {
-            if (!write.done() && life.knownKeepersOf(write) >= life.w()) {
-                String text = " failed, although W = " + life.w() + " nodes keep it.";
+    static RunVerdict copiesAreOnDisk(RecordingQueries run) {
+        for (Write write : run.writes()) {
+            if (!write.done() && run.knownKeepersOf(write) >= run.w()) {
+                String text = " failed, although W = " + run.w() + " nodes keep it.";
                 return new RunVerdict(
                         write.sent(),
-                        life.name(write.node()) + " says that " + write.inWords() + text);
+                        run.name(write.node()) + " says that " + write.inWords() + text);
             }
-            if (write.done() && life.keepersOf(write).size() < life.w()) {
-                String told =
-                        life.name(write.node()) + " says that " + write.inWords() + " is written";
-                List<String> keepers = life.keepersOf(write);
+            if (write.done() && run.keepersOf(write).size() < run.w()) {
+                String sentence =
+                        run.name(write.node()) + " says that " + write.inWords() + " is written";
+                List<String> keepers = run.keepersOf(write);
                 String who =
                         keepers.isEmpty() ? "no node" : "only " + String.join(" and ", keepers);
                 return new RunVerdict(
                         write.sent(),
-                        told + ". W = " + life.w() + ", but " + who + " will keep it.");
+                        sentence + ". W = " + run.w() + ", but " + who + " will keep it.");
             }
         }
         return RunVerdict.NONE;
@@ -115,17 +115,17 @@ final class PromiseChecks {
      * Checks that in the end all nodes hold the same cart. It must contain every acknowledged value
      * that no client has replaced, and no value that an acknowledged write has replaced.
      */
-    static RunVerdict cartIsRight(RecordingQueries life) {
-        RunVerdict difference = copiesBecomeEqual(life);
+    static RunVerdict cartIsRight(RecordingQueries run) {
+        RunVerdict difference = copiesBecomeEqual(run);
         if (!difference.equals(RunVerdict.NONE)) {
             return difference;
         }
-        for (Write write : life.writes()) {
-            boolean left = life.includes(life.lastEvent(), 0, write.value());
-            List<Write> after = life.replacing(write);
+        for (Write write : run.writes()) {
+            boolean left = run.includes(run.lastEvent(), 0, write.value());
+            List<Write> after = run.replacing(write);
             if (write.done() && after.isEmpty() && !left) {
                 String text = write.value() + " is lost, although no client has replaced it.";
-                return new RunVerdict(life.lost(write), text);
+                return new RunVerdict(run.lost(write), text);
             }
             for (Write later : after) {
                 if (later.done() && left) {
@@ -133,7 +133,7 @@ final class PromiseChecks {
                             " is in the cart again, although "
                                     + later.value()
                                     + " had replaced it.";
-                    int event = life.comesBack(later.event(), write.value());
+                    int event = run.comesBack(later.event(), write.value());
                     return new RunVerdict(Math.max(event, later.event()), write.value() + text);
                 }
             }

@@ -110,26 +110,26 @@ public final class PuzzleCatalog {
 
     // ---- scripts that run before the visitor takes over
 
-    private static void soup(LessonScript story) {
-        story.put(1, "soup");
+    private static void soup(LessonScript script) {
+        script.put(1, "soup");
     }
 
-    private static void oneDown(LessonScript story) {
-        story.kill(3);
-        story.wait3Seconds();
+    private static void oneDown(LessonScript script) {
+        script.kill(3);
+        script.wait3Seconds();
     }
 
-    private static void apart(LessonScript story) {
-        story.cut(1, 2, true);
-        oneDown(story);
+    private static void apart(LessonScript script) {
+        script.cut(1, 2, true);
+        oneDown(script);
     }
 
-    private static void split(LessonScript story) {
-        soup(story);
+    private static void split(LessonScript script) {
+        soup(script);
         for (int other : List.of(2, 4, 5)) {
-            story.cut(1, other, true);
-            story.cut(3, other, true);
+            script.cut(1, other, true);
+            script.cut(3, other, true);
         }
-        story.wait3Seconds();
+        script.wait3Seconds();
     }
 }

@@ -16,11 +16,11 @@ final class PuzzleGoals {
     private PuzzleGoals() {}
 
     /** Finds a write that fails on a running node while exactly two nodes are up. */
-    static RunVerdict refused(RecordingQueries life) {
-        for (Write write : life.writes()) {
-            long up = life.nodes().stream().filter(n -> life.isUp(write.event(), n)).count();
-            if (!write.done() && life.isUp(write.event(), write.node()) && up == 2) {
-                String node = life.name(write.node());
+    static RunVerdict refused(RecordingQueries run) {
+        for (Write write : run.writes()) {
+            long up = run.nodes().stream().filter(n -> run.isUp(write.event(), n)).count();
+            if (!write.done() && run.isUp(write.event(), write.node()) && up == 2) {
+                String node = run.name(write.node());
                 return new RunVerdict(
                         write.event(), node + " refuses the write: " + write.answer() + ".");
             }
@@ -28,25 +28,25 @@ final class PuzzleGoals {
         return RunVerdict.NONE;
     }
 
-    static RunVerdict both(RecordingQueries life) {
-        for (int node : life.nodes()) {
-            int event = life.first(0, at -> life.valueOf(at, node).contains(" + "));
+    static RunVerdict both(RecordingQueries run) {
+        for (int node : run.nodes()) {
+            int event = run.first(0, at -> run.valueOf(at, node).contains(" + "));
             if (event != Recording.NEVER) {
-                String both = life.valueOf(event, node);
-                return new RunVerdict(event, life.name(node) + " holds " + both + ".");
+                String both = run.valueOf(event, node);
+                return new RunVerdict(event, run.name(node) + " holds " + both + ".");
             }
         }
         return RunVerdict.NONE;
     }
 
-    static RunVerdict caughtUp(RecordingQueries life) {
-        for (Write write : life.writes()) {
-            for (int node : life.nodes()) {
-                int event = life.first(write.event(), at -> life.holds(at, node, write.value()));
-                if (!life.hasReads()
+    static RunVerdict caughtUp(RecordingQueries run) {
+        for (Write write : run.writes()) {
+            for (int node : run.nodes()) {
+                int event = run.first(write.event(), at -> run.holds(at, node, write.value()));
+                if (!run.hasReads()
                         && event != Recording.NEVER
-                        && life.millisBetween(write.event(), event) > MISSED_MILLIS) {
-                    String who = life.name(node);
+                        && run.millisBetween(write.event(), event) > MISSED_MILLIS) {
+                    String who = run.name(node);
                     return new RunVerdict(
                             event, who + " missed " + write.value() + ", and has it now.");
                 }
@@ -55,15 +55,15 @@ final class PuzzleGoals {
         return RunVerdict.NONE;
     }
 
-    static RunVerdict back(RecordingQueries life) {
-        for (Write write : life.writes()) {
-            if (!write.done() || !write.value().equals("delete") || life.isReplaced(write)) {
+    static RunVerdict back(RecordingQueries run) {
+        for (Write write : run.writes()) {
+            if (!write.done() || !write.value().equals("delete") || run.isReplaced(write)) {
                 continue;
             }
-            for (int node : life.nodes()) {
-                int event = life.first(write.event(), at -> life.gets(at, node, "soup"));
+            for (int node : run.nodes()) {
+                int event = run.first(write.event(), at -> run.gets(at, node, "soup"));
                 if (event != Recording.NEVER) {
-                    String who = life.name(node);
+                    String who = run.name(node);
                     return new RunVerdict(event, who + " had deleted soup, and has it again.");
                 }
             }
@@ -71,12 +71,12 @@ final class PuzzleGoals {
         return RunVerdict.NONE;
     }
 
-    static RunVerdict lost(RecordingQueries life) {
-        for (Write write : life.writes()) {
-            int event = life.first(write.event(), at -> !life.isAnywhere(at, write.value()));
+    static RunVerdict lost(RecordingQueries run) {
+        for (Write write : run.writes()) {
+            int event = run.first(write.event(), at -> !run.isAnywhere(at, write.value()));
             if (write.done()
                     && !write.value().equals("delete")
-                    && !life.isReplaced(write)
+                    && !run.isReplaced(write)
                     && event != Recording.NEVER) {
                 String what = "The client was told that " + write.value() + " is written.";
                 return new RunVerdict(event, what + " No node has it any more.");
@@ -89,28 +89,28 @@ final class PuzzleGoals {
      * Finds two successful writes of which the nodes hold only one value in the end. Neither
      * coordinator had the other value when its client sent the write.
      */
-    static RunVerdict oneLeft(RecordingQueries life) {
-        int end = life.lastEvent();
-        for (Write kept : life.writes()) {
-            for (Write gone : life.writes()) {
+    static RunVerdict oneLeft(RecordingQueries run) {
+        int end = run.lastEvent();
+        for (Write kept : run.writes()) {
+            for (Write gone : run.writes()) {
                 int event =
-                        life.first(
+                        run.first(
                                 Math.max(kept.event(), gone.event()),
                                 at ->
-                                        life.holds(at, kept.node(), kept.value())
-                                                && life.holds(at, gone.node(), kept.value()));
+                                        run.holds(at, kept.node(), kept.value())
+                                                && run.holds(at, gone.node(), kept.value()));
                 if (kept.done()
                         && gone.done()
                         && kept.node() != gone.node()
-                        && !life.holds(kept.asked(), kept.node(), gone.value())
-                        && !life.holds(gone.asked(), gone.node(), kept.value())
+                        && !run.holds(kept.asked(), kept.node(), gone.value())
+                        && !run.holds(gone.asked(), gone.node(), kept.value())
                         && event != Recording.NEVER
-                        && life.holds(end, kept.node(), kept.value())
-                        && life.nodes().stream().noneMatch(n -> life.holds(end, n, gone.value()))) {
+                        && run.holds(end, kept.node(), kept.value())
+                        && run.nodes().stream().noneMatch(n -> run.holds(end, n, gone.value()))) {
                     String both = gone.value() + " and " + kept.value() + " were both written. ";
-                    String nodes = life.name(kept.node()) + " and " + life.name(gone.node());
+                    String nodes = run.name(kept.node()) + " and " + run.name(gone.node());
                     String hint =
-                            life.isAnywhere(end, gone.value())
+                            run.isAnywhere(end, gone.value())
                                     ? " The hint with " + gone.value() + " is older and loses."
                                     : "";
                     return new RunVerdict(

@@ -67,20 +67,20 @@ record RecordingQueries(Recording life) {
     }
 
     private Write write(ClientView.Request request) {
-        Recording.Message asked = question(request);
+        Recording.Message question = question(request);
         if (request.answer() == Recording.NEVER) {
             int never = Recording.NEVER;
-            return new Write(asked.to(), asked.label(), asked.sent(), false, "", never, never);
+            return new Write(question.to(), question.label(), question.sent(), false, "", never, never);
         }
-        Recording.Message told = life.messages().get(request.answer());
+        Recording.Message response = life.messages().get(request.answer());
         return new Write(
-                asked.to(),
-                asked.label(),
-                asked.sent(),
-                told.kind().equals(MessageLabel.YES),
-                told.text(),
-                told.sent(),
-                told.arrived());
+                question.to(),
+                question.label(),
+                question.sent(),
+                response.kind().equals(MessageLabel.YES),
+                response.text(),
+                response.sent(),
+                response.arrived());
     }
 
     /**

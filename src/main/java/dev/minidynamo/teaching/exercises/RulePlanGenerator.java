@@ -33,14 +33,14 @@ final class RulePlanGenerator {
 
     private final long seed;
     private final SimRandom random;
-    private final ClusterSpec shape;
+    private final ClusterSpec spec;
     private final List<PlanStep> steps = new ArrayList<>();
     private int requests;
 
-    private RulePlanGenerator(long seed, ClusterSpec shape) {
+    private RulePlanGenerator(long seed, ClusterSpec spec) {
         this.seed = seed;
         this.random = new SimRandom(seed);
-        this.shape = shape;
+        this.spec = spec;
     }
 
     private static ClusterSpec shape(int nodes, int r, int w, long activeMillis, Comparison comparison) {
@@ -62,7 +62,7 @@ final class RulePlanGenerator {
 
     private SimulationPlan scenario() {
         steps.sort(Comparator.comparingLong(PlanStep::atMillis));
-        return new SimulationPlan(seed, shape, steps);
+        return new SimulationPlan(seed, spec, steps);
     }
 
     private int request(long at, Verb verb, int node, int bytes, int after) {
@@ -76,7 +76,7 @@ final class RulePlanGenerator {
     }
 
     private int another(int node) {
-        return (node + 1 + random.nextInt(shape.nodes() - 1)) % shape.nodes();
+        return (node + 1 + random.nextInt(spec.nodes() - 1)) % spec.nodes();
     }
 
     /**
@@ -136,8 +136,8 @@ final class RulePlanGenerator {
     }
 
     private List<Integer> owners() {
-        List<Integer> order = ClusterSpec.order(SimCluster.ring(shape.config()), Key.utf8(LessonScript.KEY));
-        return new ArrayList<>(order.subList(0, shape.n()));
+        List<Integer> order = ClusterSpec.order(SimCluster.ring(spec.config()), Key.utf8(LessonScript.KEY));
+        return new ArrayList<>(order.subList(0, spec.n()));
     }
 
     /**

@@ -14,18 +14,18 @@ import java.util.StringTokenizer;
  */
 public record Intervention(String text, long micros, List<String> words) {
 
-    private static final int MOST = 60;
+    private static final int MAX_PER_RUN = 60;
     private static final long LATEST_MICROS = 300_000_000;
-    private static final int LONGEST_WORD = 12;
+    private static final int MAX_WORD_LENGTH = 12;
     private static final String UNIT = "ms";
 
     /** Parses the acts in a URL, which are separated by commas. */
     public static List<Intervention> all(List<String> texts) {
-        List<Intervention> acts = split(String.join(",", texts), ",").stream().map(Intervention::of).toList();
-        if (acts.size() > MOST) {
-            throw new IllegalArgumentException("A run can have at most " + MOST + " changes.");
+        List<Intervention> interventions = split(String.join(",", texts), ",").stream().map(Intervention::of).toList();
+        if (interventions.size() > MAX_PER_RUN) {
+            throw new IllegalArgumentException("A run can have at most " + MAX_PER_RUN + " changes.");
         }
-        return acts;
+        return interventions;
     }
 
     /** Splits a text at each character that occurs in {@code between}, and omits empty parts. */
@@ -41,8 +41,8 @@ public record Intervention(String text, long micros, List<String> words) {
     private static Intervention of(String text) {
         List<String> words = split(text, ":");
         boolean clean = text.chars().allMatch(c -> c >= ' ' && !Character.isSurrogate((char) c));
-        if (!clean || words.stream().anyMatch(word -> word.length() > LONGEST_WORD)) {
-            throw wrong(text, "each part can have at most " + LONGEST_WORD + " characters");
+        if (!clean || words.stream().anyMatch(word -> word.length() > MAX_WORD_LENGTH)) {
+            throw wrong(text, "each part can have at most " + MAX_WORD_LENGTH + " characters");
         } else if (words.size() < 2 || !words.getFirst().endsWith(UNIT)) {
             throw wrong(text, "it must begin with a time and a verb, such as 44ms:kill:n3");
         }

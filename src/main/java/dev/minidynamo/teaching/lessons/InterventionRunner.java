@@ -33,12 +33,12 @@ final class InterventionRunner {
     }
 
     /** Returns the keys that the page shows: the given ones, and those in the acts. */
-    static List<Key> keys(List<Key> first, List<Intervention> acts) {
+    static List<Key> keys(List<Key> first, List<Intervention> interventions) {
         List<Key> keys = new ArrayList<>(first);
-        for (Intervention act : acts) {
-            String verb = act.word(0);
+        for (Intervention intervention : interventions) {
+            String verb = intervention.word(0);
             if (verb.equals("key") || REQUESTS.contains(verb)) {
-                Key key = Key.utf8(act.word(verb.equals("key") ? 1 : 2));
+                Key key = Key.utf8(intervention.word(verb.equals("key") ? 1 : 2));
                 if (!keys.contains(key)) {
                     keys.add(key);
                 }
@@ -50,34 +50,34 @@ final class InterventionRunner {
     /** Schedules all acts. Each one runs after all other tasks of the same microsecond. */
     void plan() {
         long began = cluster.loop.nowNanos();
-        for (Intervention act : change.acts()) {
-            cluster.loop.at(began + act.micros() * 1_000 + 999, deed(act));
+        for (Intervention intervention : change.acts()) {
+            cluster.loop.at(began + intervention.micros() * 1_000 + 999, deed(intervention));
         }
     }
 
-    private Runnable deed(Intervention act) {
-        return switch (act.word(0)) {
-            case "kill" -> to(act, "is killed", n -> n.endFor(SimNode.End.KILL, FOR_EVER));
-            case "start" -> to(act, "is restarted", SimNode::boot);
-            case "pause" -> to(act, "is paused", node -> node.pause(FOR_EVER));
-            case "resume" -> to(act, "is resumed", SimNode::resume);
-            case "wipe" -> to(act, "gets a new, empty disk", InterventionRunner::wipe);
-            case "ahead" -> to(act, "has a wrong clock", node -> node.clock.jump(HOUR_MILLIS));
-            case "behind" -> to(act, "has a wrong clock", node -> node.clock.jump(-1_000));
-            case "correct" -> to(act, "gets the correct time", node -> node.clock.correct());
-            case "leave" -> leave(act);
+    private Runnable deed(Intervention intervention) {
+        return switch (intervention.word(0)) {
+            case "kill" -> to(intervention, "is killed", n -> n.endFor(SimNode.End.KILL, FOR_EVER));
+            case "start" -> to(intervention, "is restarted", SimNode::boot);
+            case "pause" -> to(intervention, "is paused", node -> node.pause(FOR_EVER));
+            case "resume" -> to(intervention, "is resumed", SimNode::resume);
+            case "wipe" -> to(intervention, "gets a new, empty disk", InterventionRunner::wipe);
+            case "ahead" -> to(intervention, "has a wrong clock", node -> node.clock.jump(HOUR_MILLIS));
+            case "behind" -> to(intervention, "has a wrong clock", node -> node.clock.jump(-1_000));
+            case "correct" -> to(intervention, "gets the correct time", node -> node.clock.correct());
+            case "leave" -> leave(intervention);
             case "join" -> this::join;
-            case "cut" -> between(act, "is cut", (a, b) -> links().cut(a, b, 1));
-            case "slow" -> between(act, "is slow", (a, b) -> links().slow(a, b, SLOW_MILLIS));
-            case "mend" -> between(act, "is healed", (a, b) -> links().mend(a, b));
-            case "put", "get", "delete" -> request(act);
+            case "cut" -> between(intervention, "is cut", (a, b) -> links().cut(a, b, 1));
+            case "slow" -> between(intervention, "is slow", (a, b) -> links().slow(a, b, SLOW_MILLIS));
+            case "mend" -> between(intervention, "is healed", (a, b) -> links().mend(a, b));
+            case "put", "get", "delete" -> request(intervention);
             case "key" -> () -> {};
-            default -> throw act.wrong("there is no such change");
+            default -> throw intervention.wrong("there is no such change");
         };
     }
 
-    private Runnable to(Intervention act, String what, Consumer<SimNode> deed) {
-        SimNode node = node(act, 1);
+    private Runnable to(Intervention intervention, String what, Consumer<SimNode> deed) {
+        SimNode node = node(intervention, 1);
         return () -> {
             recorder.tell(node.id + " " + what);
             deed.accept(node);
@@ -89,9 +89,9 @@ final class InterventionRunner {
         node.disk().lose();
     }
 
-    private Runnable between(Intervention act, String what, BiConsumer<Integer, Integer> deed) {
-        SimNode a = node(act, 1);
-        SimNode b = node(act, 2);
+    private Runnable between(Intervention intervention, String what, BiConsumer<Integer, Integer> deed) {
+        SimNode a = node(intervention, 1);
+        SimNode b = node(intervention, 2);
         return () -> {
             recorder.tell("the link between " + a.id + " and " + b.id + " " + what);
             deed.accept(a.index, b.index);
@@ -103,19 +103,19 @@ final class InterventionRunner {
         return cluster.network.links();
     }
 
-    private SimNode node(Intervention act, int place) {
+    private SimNode node(Intervention intervention, int place) {
         return cluster.nodes.stream()
-                .filter(node -> node.id.value().equals(act.word(place)))
+                .filter(node -> node.id.value().equals(intervention.word(place)))
                 .findFirst()
-                .orElseThrow(() -> act.wrong("there is no node " + act.word(place)));
+                .orElseThrow(() -> intervention.wrong("there is no node " + intervention.word(place)));
     }
 
-    private Runnable leave(Intervention act) {
+    private Runnable leave(Intervention intervention) {
         return to(
-                act,
+                intervention,
                 "is asked to leave the ring",
                 node -> {
-                    if (cluster.members().size() > cluster.shape.n()) {
+                    if (cluster.members().size() > cluster.spec.n()) {
                         cluster.operator.wishOther(node);
                     } else {
                         recorder.tell("it cannot leave, because N copies need N nodes");
@@ -134,16 +134,16 @@ final class InterventionRunner {
         recorder.tell("there is no other node to join");
     }
 
-    private Runnable request(Intervention act) {
-        SimNode node = node(act, 1);
-        LessonClient client = new LessonClient(cluster, recorder, Key.utf8(act.word(2)));
-        boolean puts = act.word(0).equals("put");
-        String value = puts ? act.word(3) : "";
+    private Runnable request(Intervention intervention) {
+        SimNode node = node(intervention, 1);
+        LessonClient client = new LessonClient(cluster, recorder, Key.utf8(intervention.word(2)));
+        boolean puts = intervention.word(0).equals("put");
+        String value = puts ? intervention.word(3) : "";
         boolean strict =
-                act.words().getLast().equals("strict") && act.words().size() > (puts ? 4 : 3);
-        QuorumMode mode = change.mode(strict, !act.word(0).equals("get"));
+                intervention.words().getLast().equals("strict") && intervention.words().size() > (puts ? 4 : 3);
+        QuorumMode mode = change.mode(strict, !intervention.word(0).equals("get"));
         return () -> {
-            switch (act.word(0)) {
+            switch (intervention.word(0)) {
                 case "put" -> client.put(node, value, mode, _ -> {});
                 case "delete" -> client.delete(node, mode, _ -> {});
                 default -> client.get(node, mode, _ -> {});

@@ -32,8 +32,8 @@ public record Lesson(
      */
     public record Trial(Feature part, String sentence, String acts) {}
 
-    public static Lesson of(String name, String section, LessonSetup stage, Consumer<LessonScript> script) {
-        return new Lesson(name, "", "", section, "/", List.of(), stage, script, null);
+    public static Lesson of(String name, String section, LessonSetup setup, Consumer<LessonScript> script) {
+        return new Lesson(name, "", "", section, "/", List.of(), setup, script, null);
     }
 
     Lesson about(String newTitle, String sentence) {

@@ -9,7 +9,7 @@ import dev.minidynamo.teaching.recording.MessageTopic;
 public final class LessonCatalog {
 
     private static final long HOUR_MILLIS = 3_600_000;
-    private static final long LITTLE_MILLIS = 400;
+    private static final long SHORT_WAIT_MILLIS = 400;
     private static final long STANDSTILL_MILLIS = 3_200;
 
     private static final Lesson KEYS =
@@ -26,33 +26,33 @@ public final class LessonCatalog {
                                     + " for it?",
                             "0ms:kill:n5");
 
-    private static void keys(LessonScript story) {
-        story.marks(
+    private static void keys(LessonScript script) {
+        script.marks(
                 0,
                 "Each node has several positions on the ring, its virtual nodes. Hashes of the"
                         + " node's name determine them.");
-        story.marks(1, "The key is hashed too. This is the position of “lunch”.");
-        story.marks(
+        script.marks(1, "The key is hashed too. This is the position of “lunch”.");
+        script.marks(
                 2,
                 "Go clockwise from there. The first node is {1}: it is the first owner of the"
                         + " key.");
-        story.marks(
+        script.marks(
                 4,
                 "Continue until you have N = {n} different nodes: {owners}. They come first in the"
                         + " key's preference list, and each stores a copy, called a replica.");
-        story.step(
+        script.step(
                 "Every node knows the ring, so a client can ask any node. {5} is the coordinator of"
                         + " this write: it sends the write to the owners.");
-        story.guess(
+        script.guess(
                 "{5} does not own “lunch”. What does it do when a client writes this key?",
                 "Refuse the write", "Store it itself", "Send it to the owners");
-        story.put(5, "soup");
-        story.step(
+        script.put(5, "soup");
+        script.step(
                 "Reads work the same way. No node is special, and there is no central table of"
                         + " keys.");
-        story.get(4);
-        story.settle();
-        story.step(
+        script.get(4);
+        script.settle();
+        script.step(
                 "Each node's share of all copies: {shares}. Give the nodes more positions with the"
                         + " slider, and the shares become more even.");
     }
@@ -70,44 +70,44 @@ public final class LessonCatalog {
                                     + " for it?",
                             "2ms:kill:n5,60ms:start:n5");
 
-    private static void quorums(LessonScript story) {
-        story.step("“lunch” is stored on N = {n} nodes: {owners}. Its value is soup.");
-        story.put(1, "soup");
-        story.step(
+    private static void quorums(LessonScript script) {
+        script.step("“lunch” is stored on N = {n} nodes: {owners}. Its value is soup.");
+        script.put(1, "soup");
+        script.step(
                 "Now a client writes fish. The network is slow, but the write succeeds as soon as W"
                         + " = {w} nodes have stored it. This number is the write's quorum.");
         // The owners get the write, and answer the later read, one after the other.
-        for (int place = 2; place <= story.owns(); place++) {
-            story.slow(1, place, 40L * (place - 1));
-            story.slow(place, story.owns(), 2L * (story.owns() - place));
+        for (int place = 2; place <= script.owns(); place++) {
+            script.slow(1, place, 40L * (place - 1));
+            script.slow(place, script.owns(), 2L * (script.owns() - place));
         }
-        story.tell(1, "fish");
-        story.run(1);
-        story.step(
+        script.tell(1, "fish");
+        script.run(1);
+        script.step(
                 "Immediately afterwards, a client reads through {last}. It gets the newest of the"
                         + " first R = {r} answers.");
-        story.guess(
+        script.guess(
                 "The write has succeeded. What does a read through {last} return now?",
                 "soup",
                 "fish");
-        story.get(story.owns());
-        story.run(1);
-        story.step(meeting(story));
-        story.step(
+        script.get(script.owns());
+        script.run(1);
+        script.step(meeting(script));
+        script.step(
                 "A moment later, the slow messages arrive, and all copies are the same. The paper"
                         + " calls such a store eventually consistent.");
-        story.settle();
-        story.step(
+        script.settle();
+        script.step(
                 "Go back to the read, and set R = 1 and W = 1: it returns the old value. And what"
                         + " does R = 3 cost?");
     }
 
-    private static String meeting(LessonScript story) {
-        if (story.mustMeet()) {
+    private static String meeting(LessonScript script) {
+        if (script.mustMeet()) {
             return "The read returns {answer}. R + W = {r+w} is more than N = {n}, so at least one"
                     + " of the answers includes the write.";
         }
-        return story.answer().equals("soup")
+        return script.answer().equals("soup")
                 ? "The read returns soup, the old value! R + W = {r+w} is not more than N = {n}, so"
                         + " a read can miss the write."
                 : "The read returns {answer}, but only by luck: R + W = {r+w} is not more than N ="
@@ -126,32 +126,32 @@ public final class LessonCatalog {
                             "Without hints, the node keeps its old copy until the nodes compare"
                                     + " their copies.");
 
-    private static void sloppyQuorum(LessonScript story) {
-        story.step("{owners} own “lunch”. Its value is soup.");
-        story.put(1, "soup");
-        story.step("{2} is killed. The other nodes notice this.");
-        story.kill(2);
-        story.run(3_000);
-        story.step(
+    private static void sloppyQuorum(LessonScript script) {
+        script.step("{owners} own “lunch”. Its value is soup.");
+        script.put(1, "soup");
+        script.step("{2} is killed. The other nodes notice this.");
+        script.kill(2);
+        script.run(3_000);
+        script.step(
                 "A client writes fish. {4} is next on the ring, so it takes the write instead of"
                         + " {2}. A quorum that counts such a substitute is a sloppy quorum.");
-        story.guess(
+        script.guess(
                 "{2} owns “lunch”, but is down. What happens to a write?",
                 "It fails", "It waits for {2}", "Another node takes it");
-        story.deliverHints(false);
-        story.put(1, "fish");
-        story.step(
+        script.deliverHints(false);
+        script.put(1, "fish");
+        script.step(
                 "{4} stores the write on its disk as a hint for {2}. So there are {n} copies,"
                         + " although an owner is down.");
-        story.step("{2} is back, but its copy is old.");
-        story.start(2);
-        story.run(200);
-        story.step(
+        script.step("{2} is back, but its copy is old.");
+        script.start(2);
+        script.run(200);
+        script.step(
                 "{4} notices this, sends the write to {2} and deletes the hint. This is called"
                         + " hinted handoff.");
-        story.deliverHints(true);
-        story.await(() -> story.holds(2, "fish") && !story.hasHints());
-        story.settle();
+        script.deliverHints(true);
+        script.await(() -> script.holds(2, "fish") && !script.hasHints());
+        script.settle();
     }
 
     private static final Lesson FAILURE_DETECTION =
@@ -167,36 +167,36 @@ public final class LessonCatalog {
                     .live("/?scenario=gray-failure#scenario-gray-failure")
                     .without(Feature.HEARTBEATS, "Without failure detection, no node notices this.");
 
-    private static void failureDetection(LessonScript story) {
-        story.step(
+    private static void failureDetection(LessonScript script) {
+        script.step(
                 "In the paper, nodes notice when their requests get no answer. The nodes here also"
                         + " send heartbeats: each one asks all others twice a second, “Are you"
                         + " there?”");
-        story.run(600);
-        story.step("{3} is paused. It is still there, but it does not answer.");
-        story.pause(3, STANDSTILL_MILLIS);
-        story.run(700);
-        story.step(
+        script.run(600);
+        script.step("{3} is paused. It is still there, but it does not answer.");
+        script.pause(3, STANDSTILL_MILLIS);
+        script.run(700);
+        script.step(
                 "The longer {3} is silent, the higher the suspicion. Once {1} suspects {3}, it"
                         + " prefers other nodes where it has a choice.");
-        story.guess("Can {1} know whether {3} was killed?", "Yes", "No");
-        story.await(() -> story.believes(1, 3, "suspect"));
-        story.step(
+        script.guess("Can {1} know whether {3} was killed?", "Yes", "No");
+        script.await(() -> script.believes(1, 3, "suspect"));
+        script.step(
                 "After 2.5 seconds without an answer, {3} counts as down. {1} and {2} each decide"
                         + " this on their own.");
-        story.await(() -> story.believes(1, 3, "down") && story.believes(2, 3, "down"));
-        story.step("{3} is resumed. After one answer, the others consider it up again.");
-        story.await(() -> !story.isPaused(3));
-        story.await(() ->
-                story.believes(1, 3, "up")
-                        && story.believes(2, 3, "up")
-                        && story.believes(3, 1, "up"));
-        story.settle();
-        story.step(
+        script.await(() -> script.believes(1, 3, "down") && script.believes(2, 3, "down"));
+        script.step("{3} is resumed. After one answer, the others consider it up again.");
+        script.await(() -> !script.isPaused(3));
+        script.await(() ->
+                script.believes(1, 3, "up")
+                        && script.believes(2, 3, "up")
+                        && script.believes(3, 1, "up"));
+        script.settle();
+        script.step(
                 "Now only the link between {1} and {2} is cut. Each considers the other down, but"
                         + " {3} reaches both.");
-        story.cut(1, 2, true);
-        story.await(() -> story.believes(1, 2, "down") && story.believes(2, 1, "down"));
+        script.cut(1, 2, true);
+        script.await(() -> script.believes(1, 2, "down") && script.believes(2, 1, "down"));
     }
 
     private static final Lesson CLOCK =
@@ -210,48 +210,48 @@ public final class LessonCatalog {
                             "Without the first round of a strict write, Bob's second cake is lost"
                                     + " too.");
 
-    private static void clock(LessonScript story) {
-        story.step(
+    private static void clock(LessonScript script) {
+        script.step(
                 "“lunch” is an ordinary key, so the later timestamp wins. It comes from the clock"
                         + " of the node that takes the write. The value is soup.");
-        story.put(2, "soup");
-        story.step(
+        script.put(2, "soup");
+        script.step(
                 "The clock of {1} is slightly ahead, which no node notices. Ann writes fish through"
                         + " {1}.");
-        story.jump(1, LITTLE_MILLIS);
-        story.put(1, "fish");
-        story.step("A moment later, Bob writes cake through {4}. His write succeeds.");
-        story.put(4, "cake");
-        story.step(
+        script.jump(1, SHORT_WAIT_MILLIS);
+        script.put(1, "fish");
+        script.step("A moment later, Bob writes cake through {4}. His write succeeds.");
+        script.put(4, "cake");
+        script.step(
                 "Lunch is {answer}: it was written first, but has the later timestamp. Bob's cake"
                         + " is lost without an error.");
-        story.guess("Ann wrote fish, then Bob wrote cake. What is lunch now?", "fish", "cake");
-        story.get(2);
-        story.settle();
-        story.step(
+        script.guess("Ann wrote fish, then Bob wrote cake. What is lunch now?", "fish", "cake");
+        script.get(2);
+        script.settle();
+        script.step(
                 "A clock that is an hour ahead would win for an hour. So nodes compare their"
                         + " clocks, and one that is more than 0.5 seconds ahead refuses writes.");
-        story.guess(
+        script.guess(
                 "Now the clock of {1} jumps an hour ahead. What does it do with a write?",
                 "Accept it", "Refuse it");
-        story.jump(1, HOUR_MILLIS);
-        story.run(1_500);
-        story.put(1, "pizza");
-        story.step(
+        script.jump(1, HOUR_MILLIS);
+        script.run(1_500);
+        script.put(1, "pizza");
+        script.step(
                 "The clock is corrected. But a small error can still cost a write. If no write may"
                         + " be lost, use a key that keeps both values, like the shopping cart.");
-        story.jump(1, -HOUR_MILLIS - LITTLE_MILLIS);
-        story.run(1_500);
-        story.put(1, "pizza");
-        story.step(
+        script.jump(1, -HOUR_MILLIS - SHORT_WAIT_MILLIS);
+        script.run(1_500);
+        script.put(1, "pizza");
+        script.step(
                 "Or use strict writes. Ann writes pie, and the clock of {1} is ahead again. Bob's"
                     + " strict write first asks for the newest timestamp and exceeds it: lunch is"
                     + " {answer}.");
-        story.jump(1, LITTLE_MILLIS);
-        story.put(1, "pie");
-        story.putStrictly(4, "cake");
-        story.get(2);
-        story.settle();
+        script.jump(1, SHORT_WAIT_MILLIS);
+        script.put(1, "pie");
+        script.putStrictly(4, "cake");
+        script.get(2);
+        script.settle();
     }
 
     private static final Lesson JOIN =
@@ -265,33 +265,33 @@ public final class LessonCatalog {
                             Feature.ANTI_ENTROPY,
                             "Without anti-entropy, the new node never gets its data.");
 
-    private static void join(LessonScript story) {
-        story.step("Four nodes share the ring. {owners} own “lunch”.");
-        story.put(1, "soup");
-        story.step(
+    private static void join(LessonScript script) {
+        script.step("Four nodes share the ring. {owners} own “lunch”.");
+        script.put(1, "soup");
+        script.step(
                 "A fifth node starts and asks to join. The nodes agree on a new ring and pass it on"
                         + " to each other. This is called gossip.");
-        story.join();
-        story.await(story::hasGrown);
-        story.step(
+        script.join();
+        script.await(script::hasGrown);
+        script.step(
                 "The new node owns parts of its neighbours' ranges and fetches the data in them. No"
                         + " other data moves, thanks to consistent hashing.");
-        story.guess(
+        script.guess(
                 "How much of the stored data has to move?",
                 "All of it",
                 "Only what the new node owns",
                 "None of it");
-        story.await(() -> story.holds(5, "soup"));
-        story.step(
+        script.await(() -> script.holds(5, "soup"));
+        script.step(
                 "{3} no longer owns “lunch”. It checks that all owners have a copy, and then"
                         + " deletes its own.");
-        story.await(() -> story.holds(3, ""));
-        story.settle();
-        story.step(
+        script.await(() -> script.holds(3, ""));
+        script.settle();
+        script.step(
                 "Clients could read and write all the time. With the new ring, a read returns"
                         + " {answer}.");
-        story.get(1);
-        story.settle();
+        script.get(1);
+        script.settle();
     }
 
     /** A lesson without a script, for the experiments of visitors. */

@@ -27,7 +27,7 @@ import dev.minidynamo.teaching.recording.ClusterRecorder;
 final class LessonClient {
 
     private static final long TIMEOUT_MILLIS = 2_000;
-    private static final long PATIENCE_MILLIS = 2_500;
+    private static final long MAX_WAIT_MILLIS = 2_500;
 
     private final SimCluster cluster;
     private final ClusterRecorder recorder;
@@ -41,18 +41,18 @@ final class LessonClient {
     }
 
     void put(SimNode at, String value, QuorumMode mode, Consumer<MessageLabel> answered) {
-        put(at, value, options(cluster.shape.w(), mode, null), answered);
+        put(at, value, options(cluster.spec.w(), mode, null), answered);
     }
 
     /** Writes a value that replaces all siblings that the last read has found. */
     void merge(SimNode at, String value, Consumer<MessageLabel> answered) {
-        put(at, value, options(cluster.shape.w(), QuorumMode.SLOPPY, seen), answered);
+        put(at, value, options(cluster.spec.w(), QuorumMode.SLOPPY, seen), answered);
     }
 
-    private void put(SimNode at, String value, OperationOptions how, Consumer<MessageLabel> answered) {
+    private void put(SimNode at, String value, OperationOptions options, Consumer<MessageLabel> answered) {
         byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
         ClientValue what = new ClientValue(bytes, Cell.DEFAULT_CONTENT_TYPE, 0);
-        String note = how.context() == null ? "" : ", in place of what I have read";
+        String note = options.context() == null ? "" : ", in place of what I have read";
         ask(
                 at,
                 new MessageLabel(
@@ -60,35 +60,35 @@ final class LessonClient {
                         VersionTable.label(value),
                         key + " = " + VersionTable.text(value) + note),
                 answered,
-                (node, told) ->
-                        node.put(key, what, how, outcome -> told.accept(ClientResult.of(outcome))));
+                (node, onResult) ->
+                        node.put(key, what, options, outcome -> onResult.accept(ClientResult.of(outcome))));
     }
 
     void delete(SimNode at, QuorumMode mode, Consumer<MessageLabel> answered) {
-        OperationOptions how = options(cluster.shape.w(), mode, null);
-        recorder.book.mayForget(key);
+        OperationOptions options = options(cluster.spec.w(), mode, null);
+        recorder.clientHistory.mayForget(key);
         ask(
                 at,
                 new MessageLabel(MessageLabel.WRITE, "delete", "delete " + key),
                 answered,
-                (node, told) -> node.delete(key, how, outcome -> told.accept(ClientResult.of(outcome))));
+                (node, onResult) -> node.delete(key, options, outcome -> onResult.accept(ClientResult.of(outcome))));
     }
 
     void get(SimNode at, QuorumMode mode, Consumer<MessageLabel> answered) {
-        OperationOptions how = options(cluster.shape.r(), mode, null);
+        OperationOptions options = options(cluster.spec.r(), mode, null);
         ask(
                 at,
                 new MessageLabel(MessageLabel.ASK, "?", "what is " + key + "?"),
                 answered,
-                (node, told) ->
+                (node, onResult) ->
                         node.get(
                                 key,
-                                how,
+                                options,
                                 outcome -> {
                                     if (outcome instanceof ReadOutcome.Several found) {
                                         seen = found.held().context();
                                     }
-                                    told.accept(ClientResult.of(key, outcome));
+                                    onResult.accept(ClientResult.of(key, outcome));
                                 }));
     }
 
@@ -98,7 +98,7 @@ final class LessonClient {
 
     /**
      * Sends a request to a node. The client gives up immediately if the node is down, and after
-     * {@link #PATIENCE_MILLIS} if it does not answer.
+     * {@link #MAX_WAIT_MILLIS} if it does not answer.
      */
     private void ask(
             SimNode at,
@@ -120,6 +120,6 @@ final class LessonClient {
             Runnable task = () -> call.accept(node.coordinator(), hear);
             cluster.loop.at(cluster.loop.nowNanos(), at.life(), task);
         }
-        cluster.after(node == null ? 0 : PATIENCE_MILLIS, () -> hear.accept(ClientResult.SILENCE));
+        cluster.after(node == null ? 0 : MAX_WAIT_MILLIS, () -> hear.accept(ClientResult.SILENCE));
     }
 }

@@ -40,9 +40,9 @@ public class LessonCluster {
     private static final long SEED = 1;
     private static final long FOR_EVER = 100_000_000;
     private static final long WARM_UP_MILLIS = 6_000;
-    private static final long PATIENCE_MILLIS = 90_000;
+    private static final long MAX_WAIT_MILLIS = 90_000;
     private static final long TIMEOUT_MILLIS = 2_000;
-    private static final long BREATH_MILLIS = 3;
+    private static final long SHORT_PAUSE_MILLIS = 3;
     private static final long LOOK_MILLIS = 100;
     private static final long REST_NANOS = 5_000_000_000L;
 
@@ -58,31 +58,31 @@ public class LessonCluster {
      * The maximum time to wait for an event that may not happen, because a visitor has changed the
      * lesson. Null if the event must happen.
      */
-    @Nullable Long patienceMillis;
+    @Nullable Long maxWaitMillis;
 
     /**
      * Starts the nodes, waits until they have exchanged heartbeats, and writes some keys besides
      * the lesson's key.
      */
-    LessonCluster(LessonSetup stage, RunOverrides change) {
-        ClusterSpec shape = stage.shape();
-        Key key = Key.utf8(stage.key());
+    LessonCluster(LessonSetup setup, RunOverrides change) {
+        ClusterSpec spec = setup.shape();
+        Key key = Key.utf8(setup.key());
         cluster =
                 new SimCluster(
-                        new SimulationPlan(SEED, shape, List.of()), new LongGraceNodeFactory(change.blueprint()));
-        order = new ArrayList<>(ClusterSpec.order(SimCluster.ring(shape.config()), key));
+                        new SimulationPlan(SEED, spec, List.of()), new LongGraceNodeFactory(change.blueprint()));
+        order = new ArrayList<>(ClusterSpec.order(SimCluster.ring(spec.config()), key));
         // The nodes that have not joined the ring yet come last.
-        IntStream.range(order.size(), shape.nodes()).forEach(order::add);
+        IntStream.range(order.size(), spec.nodes()).forEach(order::add);
         cluster.nodes.forEach(SimNode::boot);
         cluster.loop.runFor(WARM_UP_MILLIS);
         for (int i = 1; i <= OTHER_KEYS; i++) {
             ClientValue value = new ClientValue(new byte[1], Cell.DEFAULT_CONTENT_TYPE, 0);
             Key other = Key.utf8("dish-" + i);
-            OperationOptions how = new OperationOptions(shape.n(), QuorumMode.SLOPPY, TIMEOUT_MILLIS);
-            Objects.requireNonNull(node(1).node()).coordinator().put(other, value, how, _ -> {});
-            cluster.loop.runFor(BREATH_MILLIS);
+            OperationOptions options = new OperationOptions(spec.n(), QuorumMode.SLOPPY, TIMEOUT_MILLIS);
+            Objects.requireNonNull(node(1).node()).coordinator().put(other, value, options, _ -> {});
+            cluster.loop.runFor(SHORT_PAUSE_MILLIS);
         }
-        recorder = new ClusterRecorder(cluster, InterventionRunner.keys(List.of(key), change.acts()), stage.topics());
+        recorder = new ClusterRecorder(cluster, InterventionRunner.keys(List.of(key), change.acts()), setup.topics());
         mode = change.mode(true, true);
         client = new LessonClient(cluster, recorder, key);
         beganNanos = cluster.loop.nowNanos();
@@ -132,11 +132,11 @@ public class LessonCluster {
     }
 
     int owns() {
-        return cluster.shape.n();
+        return cluster.spec.n();
     }
 
     boolean mustMeet() {
-        return cluster.shape.r() + cluster.shape.w() > cluster.shape.n();
+        return cluster.spec.r() + cluster.spec.w() > cluster.spec.n();
     }
 
     String answer() {
@@ -157,14 +157,14 @@ public class LessonCluster {
     }
 
     /**
-     * Runs until the condition holds. If this takes too long, returns if {@link #patienceMillis} is
+     * Runs until the condition holds. If this takes too long, returns if {@link #maxWaitMillis} is
      * set, and throws an exception otherwise.
      */
     void await(BooleanSupplier reached) {
-        long end = cluster.loop.nowNanos() + patienceMillis() * 1_000_000;
+        long end = cluster.loop.nowNanos() + maxWaitMillis() * 1_000_000;
         while (!reached.getAsBoolean()) {
             if (!cluster.loop.runNextUntil(end)) {
-                if (patienceMillis != null) {
+                if (maxWaitMillis != null) {
                     return;
                 }
                 throw new IllegalStateException("This does not happen: " + recorder.lastEvent());
@@ -173,8 +173,8 @@ public class LessonCluster {
         }
     }
 
-    private long patienceMillis() {
-        return patienceMillis == null ? PATIENCE_MILLIS : patienceMillis;
+    private long maxWaitMillis() {
+        return maxWaitMillis == null ? MAX_WAIT_MILLIS : maxWaitMillis;
     }
 
     /**
@@ -182,9 +182,9 @@ public class LessonCluster {
      * is over.
      */
     void settle() {
-        long end = cluster.loop.nowNanos() + patienceMillis() * 1_000_000;
+        long end = cluster.loop.nowNanos() + maxWaitMillis() * 1_000_000;
         do {
-            run(BREATH_MILLIS);
+            run(SHORT_PAUSE_MILLIS);
         } while (!recorder.isQuiet() && cluster.loop.nowNanos() < end);
     }
 
@@ -198,13 +198,13 @@ public class LessonCluster {
 
     /** Writes a value that replaces all siblings that the last read has found. */
     void merge(int at, String value) {
-        ask(told -> client.merge(door(at), value, told));
+        ask(onAnswer -> client.merge(door(at), value, onAnswer));
         settle();
     }
 
     /** Writes a value, and waits only until the coordinator sends its answer. */
     void tell(int at, String value) {
-        ask(told -> client.put(door(at), value, QuorumMode.SLOPPY, told));
+        ask(onAnswer -> client.put(door(at), value, QuorumMode.SLOPPY, onAnswer));
     }
 
     /**
@@ -212,18 +212,18 @@ public class LessonCluster {
      * are wrong.
      */
     void putStrictly(int at, String value) {
-        ask(told -> client.put(door(at), value, mode, told));
+        ask(onAnswer -> client.put(door(at), value, mode, onAnswer));
         settle();
     }
 
     void delete(int at) {
-        ask(told -> client.delete(door(at), QuorumMode.SLOPPY, told));
+        ask(onAnswer -> client.delete(door(at), QuorumMode.SLOPPY, onAnswer));
         settle();
     }
 
     /** Reads the key, and waits only until the coordinator sends its answer. */
     void get(int at) {
-        ask(told -> client.get(door(at), QuorumMode.SLOPPY, told));
+        ask(onAnswer -> client.get(door(at), QuorumMode.SLOPPY, onAnswer));
     }
 
     /**
@@ -240,9 +240,9 @@ public class LessonCluster {
 
     private void ask(Consumer<Consumer<MessageLabel>> question) {
         boolean[] waiting = {true};
-        question.accept(words -> {
+        question.accept(label -> {
             waiting[0] = false;
-            answer = words.label();
+            answer = label.label();
         });
         await(() -> !waiting[0]);
     }

@@ -31,8 +31,8 @@ public final class LessonScript extends LessonCluster {
 
     public static final String KEY = "lunch";
 
-    private static final long PATIENCE_MILLIS = 1_500;
-    private static final int MOST_SENTENCES = 3;
+    private static final long TIMEOUT_MILLIS = 1_500;
+    private static final int MAX_SENTENCES = 3;
     private static final String OWN =
             "Click a node, a link between two nodes, or the ring, and choose what happens.";
 
@@ -60,10 +60,10 @@ public final class LessonScript extends LessonCluster {
     private String question = "";
     private List<String> choices = List.of();
 
-    private LessonScript(Lesson lesson, LessonSetup stage, RunOverrides change, @Nullable LessonScript usual) {
-        super(stage, change);
+    private LessonScript(Lesson lesson, LessonSetup setup, RunOverrides change, @Nullable LessonScript usual) {
+        super(setup, change);
         this.usual = usual;
-        allMarks = stage.topics().contains(MessageTopic.DATA) ? Recording.Step.ALL_MARKS : 0;
+        allMarks = setup.topics().contains(MessageTopic.DATA) ? Recording.Step.ALL_MARKS : 0;
         lesson.script().accept(this);
         end();
         if (lesson.equals(LessonCatalog.OWN)) {
@@ -76,11 +76,11 @@ public final class LessonScript extends LessonCluster {
         }
     }
 
-    public static Recording tell(Lesson lesson, LessonSetup stage, RunOverrides change) {
+    public static Recording tell(Lesson lesson, LessonSetup setup, RunOverrides change) {
         boolean asUsual = change.isNothing() || lesson.equals(LessonCatalog.OWN);
-        LessonScript usual = asUsual ? null : new LessonScript(lesson, stage, RunOverrides.NOTHING, null);
-        LessonScript story = new LessonScript(lesson, stage, change, usual);
-        return story.recorder.recording(story.steps);
+        LessonScript usual = asUsual ? null : new LessonScript(lesson, setup, RunOverrides.NOTHING, null);
+        LessonScript script = new LessonScript(lesson, setup, change, usual);
+        return script.recorder.recording(script.steps);
     }
 
     /**
@@ -88,21 +88,21 @@ public final class LessonScript extends LessonCluster {
      * step, and one more for each act.
      */
     public static Recording tellOpen(Lesson lesson, RunOverrides change, String text) {
-        LessonScript story = new LessonScript(lesson, lesson.stage(), change, null);
-        ClusterRecorder recorder = story.recorder;
+        LessonScript script = new LessonScript(lesson, lesson.stage(), change, null);
+        ClusterRecorder recorder = script.recorder;
         List<Integer> ends = new ArrayList<>(List.of(recorder.lastEvent()));
         if (!change.acts().isEmpty()) {
-            story.leaveAlone(change.endMillis());
+            script.leaveAlone(change.endMillis());
             ends.clear();
-            change.acts().forEach(act -> ends.add(recorder.eventBefore(act.micros())));
+            change.acts().forEach(intervention -> ends.add(recorder.eventBefore(intervention.micros())));
             ends.add(recorder.lastEvent());
         }
         int from = 0;
         for (int end : ends) {
-            story.steps.add(new Recording.Step(text, from, Math.max(from, end)));
+            script.steps.add(new Recording.Step(text, from, Math.max(from, end)));
             from = Math.max(from, end);
         }
-        return recorder.recording(story.steps);
+        return recorder.recording(script.steps);
     }
 
     // ---- methods for scripts
@@ -132,7 +132,7 @@ public final class LessonScript extends LessonCluster {
 
     private void begin(String words, int marks, boolean trees) {
         end();
-        patienceMillis = usual == null ? null : usual.millisOf(steps.size()) + PATIENCE_MILLIS;
+        maxWaitMillis = usual == null ? null : usual.millisOf(steps.size()) + TIMEOUT_MILLIS;
         int from = beginEvent();
         open = new Recording.Step(words, from, from, marks, trees, "", List.of(), "");
     }
@@ -168,14 +168,14 @@ public final class LessonScript extends LessonCluster {
      * node whose tree was compared last.
      */
     private String fill(String words) {
-        ClusterSpec shape = cluster.shape;
+        ClusterSpec spec = cluster.spec;
         String filled =
                 words.replace("{owners}", owners())
-                        .replace("{last}", name(shape.n()))
-                        .replace("{n}", Integer.toString(shape.n()))
-                        .replace("{r}", Integer.toString(shape.r()))
-                        .replace("{w}", Integer.toString(shape.w()))
-                        .replace("{r+w}", Integer.toString(shape.r() + shape.w()))
+                        .replace("{last}", name(spec.n()))
+                        .replace("{n}", Integer.toString(spec.n()))
+                        .replace("{r}", Integer.toString(spec.r()))
+                        .replace("{w}", Integer.toString(spec.w()))
+                        .replace("{r+w}", Integer.toString(spec.r() + spec.w()))
                         .replace("{shares}", shares())
                         .replace("{answer}", answer());
         for (int place = 1; place <= order.size(); place++) {
@@ -194,7 +194,7 @@ public final class LessonScript extends LessonCluster {
     }
 
     private String shares() {
-        Ring ring = SimCluster.ring(cluster.shape.config());
+        Ring ring = SimCluster.ring(cluster.spec.config());
         return ring.nodes().stream()
                 .map(node -> node + "\u00a0" + Math.round(100 * ring.ownership(node)) + "\u00a0%")
                 .collect(Collectors.joining(", "));
@@ -212,8 +212,8 @@ public final class LessonScript extends LessonCluster {
     }
 
     private long millisOf(int step) {
-        Recording.Step told = steps.get(step);
-        return (recorder.microsOf(told.to()) - recorder.microsOf(told.from())) / 1_000;
+        Recording.Step current = steps.get(step);
+        return (recorder.microsOf(current.to()) - recorder.microsOf(current.from())) / 1_000;
     }
 
     /**
@@ -226,8 +226,8 @@ public final class LessonScript extends LessonCluster {
         String text =
                 difference("After this step, ", usual.pictures.get(number), pictures.get(number));
         if (text.isEmpty()) {
-            Set<String> told = recorder.told(step.from() + 1, recorder.lastEvent());
-            List<String> untold = without(usual.recorder.told(same.from() + 1, same.to()), told);
+            Set<String> sentences = recorder.told(step.from() + 1, recorder.lastEvent());
+            List<String> untold = without(usual.recorder.told(same.from() + 1, same.to()), sentences);
             if (untold.isEmpty()) {
                 return step;
             }
@@ -287,7 +287,7 @@ public final class LessonScript extends LessonCluster {
     }
 
     private static String some(Collection<String> sentences) {
-        return sentences.stream().limit(MOST_SENTENCES).collect(Collectors.joining("; ", "", "."));
+        return sentences.stream().limit(MAX_SENTENCES).collect(Collectors.joining("; ", "", "."));
     }
 
     private String inTheEnd(Set<String> usually) {
@@ -305,7 +305,7 @@ public final class LessonScript extends LessonCluster {
      * continue in this step, and hint delivery and anti-entropy are enabled again.
      */
     private void goOn(RunOverrides change, String text) {
-        patienceMillis = null;
+        maxWaitMillis = null;
         int from = beginEvent();
         if (!change.isNothing()) {
             leaveAlone(change.endMillis());

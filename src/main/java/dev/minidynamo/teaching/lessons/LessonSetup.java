@@ -16,8 +16,8 @@ import dev.minidynamo.teaching.recording.MessageTopic;
 public record LessonSetup(
         int nodes, int spares, int vnodes, int n, int r, int w, Set<MessageTopic> topics, String key) {
 
-    private static final int MOST_VNODES = 32;
-    public static final int MOST_NODES = 8;
+    private static final int MAX_VNODES = 32;
+    public static final int MAX_NODES = 8;
 
     /** Returns a cluster with N = 3, R = 2 and W = 2. */
     public static LessonSetup of(int nodes) {
@@ -25,8 +25,8 @@ public record LessonSetup(
     }
 
     public LessonSetup withSpares(int more) {
-        if (nodes + more > MOST_NODES) {
-            throw new IllegalArgumentException("This page shows at most " + MOST_NODES + " nodes.");
+        if (nodes + more > MAX_NODES) {
+            throw new IllegalArgumentException("This page shows at most " + MAX_NODES + " nodes.");
         }
         return new LessonSetup(nodes + more, spares + more, vnodes, n, r, w, topics, key);
     }
@@ -51,7 +51,7 @@ public record LessonSetup(
         int newN = within("n", knobs.getOrDefault("n", n), nodes - spares);
         int newR = within("r", knobs.getOrDefault("r", Math.min(r, newN)), newN);
         int newW = within("w", knobs.getOrDefault("w", Math.min(w, newN)), newN);
-        int places = within("vnodes", knobs.getOrDefault("vnodes", vnodes), MOST_VNODES);
+        int places = within("vnodes", knobs.getOrDefault("vnodes", vnodes), MAX_VNODES);
         return new LessonSetup(nodes, spares, places, newN, newR, newW, topics, key);
     }
 

@@ -46,7 +46,7 @@ public final class PlanRecorder implements SimClients.Invoker {
     private static final long TIMEOUT_MILLIS = 1_000;
     private static final long BOOT_MILLIS = 200;
     private static final long LOOK_MILLIS = 500;
-    private static final long LONGEST_AFTERMATH_MILLIS = 90_000;
+    private static final long MAX_AFTERMATH_MILLIS = 90_000;
 
     private final SimulationPlan scenario;
     private final SimCluster cluster;
@@ -97,15 +97,15 @@ public final class PlanRecorder implements SimClients.Invoker {
     }
 
     public Recording record() {
-        ClusterSpec shape = scenario.shape();
+        ClusterSpec spec = scenario.shape();
         chapter =
-                shape.nodes()
+                spec.nodes()
                         + " nodes, N = "
-                        + shape.n()
+                        + spec.n()
                         + ", R = "
-                        + shape.r()
+                        + spec.r()
                         + " and W = "
-                        + shape.w()
+                        + spec.w()
                         + ". Clients write and read.";
         cluster.nodes.forEach(SimNode::boot);
         run(BOOT_MILLIS);
@@ -116,7 +116,7 @@ public final class PlanRecorder implements SimClients.Invoker {
         clients.giveUp();
         chapter = "All faults have ended. Now all copies must become the same.";
         injector.heal();
-        long end = cluster.loop.nowMillis() + LONGEST_AFTERMATH_MILLIS;
+        long end = cluster.loop.nowMillis() + MAX_AFTERMATH_MILLIS;
         do {
             run(LOOK_MILLIS);
         } while (cluster.loop.nowMillis() < leastMillis
@@ -230,28 +230,28 @@ public final class PlanRecorder implements SimClients.Invoker {
         Key key = cluster.keys.get(request.key());
         QuorumMode mode = request.strict() ? QuorumMode.STRICT : QuorumMode.SLOPPY;
         int quorum = request.quorum(node.ring().members().config());
-        OperationOptions how =
+        OperationOptions options =
                 new OperationOptions(quorum, mode, TIMEOUT_MILLIS, read.get(request.node()));
         if (request.verb() == PlanStep.Verb.DELETE || request.ttlMillis() > 0) {
-            recorder.book.mayForget(key);
+            recorder.clientHistory.mayForget(key);
         }
-        ClientHistory.Request asked = recorder.clientAsks(request.node(), key, words(request, key));
+        ClientHistory.Request recorded = recorder.clientAsks(request.node(), key, words(request, key));
         switch (request.verb()) {
             case PUT -> {
                 ClientValue value =
                         new ClientValue(request.value(), Cell.DEFAULT_CONTENT_TYPE, request.ttlMillis());
-                coordinator.put(key, value, how, o -> ended(request, asked, ClientResult.of(o)));
+                coordinator.put(key, value, options, o -> ended(request, recorded, ClientResult.of(o)));
             }
-            case DELETE -> coordinator.delete(key, how, o -> ended(request, asked, ClientResult.of(o)));
+            case DELETE -> coordinator.delete(key, options, o -> ended(request, recorded, ClientResult.of(o)));
             case GET ->
                     coordinator.get(
                             key,
-                            how,
+                            options,
                             found -> {
                                 if (found instanceof ReadOutcome.Several several) {
                                     read.put(request.node(), several.held().context());
                                 }
-                                ended(request, asked, ClientResult.of(key, found));
+                                ended(request, recorded, ClientResult.of(key, found));
                             });
         }
     }
@@ -265,9 +265,9 @@ public final class PlanRecorder implements SimClients.Invoker {
         };
     }
 
-    private void ended(PlanStep.Request request, ClientHistory.Request asked, ClientResult answer) {
+    private void ended(PlanStep.Request request, ClientHistory.Request recorded, ClientResult answer) {
         unanswered.remove(request.id());
-        recorder.clientHears(asked, answer);
+        recorder.clientHears(recorded, answer);
         cluster.loop.at(cluster.loop.nowNanos(), () -> clients.ended(request.id()));
     }
 }

@@ -16,29 +16,29 @@ final class RepairLessons {
                     .live("/?scenario=read-repair#scenario-read-repair")
                     .without(Feature.READ_REPAIR, "Without read repair, the old copy stays.");
 
-    private static void readRepair(LessonScript story) {
-        story.step("{owners} store “lunch”. Its value is soup.");
-        story.put(1, "soup");
-        story.step("{3} cannot be reached for a moment, and misses a write.");
-        story.deliverHints(false);
-        story.cut(3, true);
-        story.put(1, "fish");
-        story.step(
+    private static void readRepair(LessonScript script) {
+        script.step("{owners} store “lunch”. Its value is soup.");
+        script.put(1, "soup");
+        script.step("{3} cannot be reached for a moment, and misses a write.");
+        script.deliverHints(false);
+        script.cut(3, true);
+        script.put(1, "fish");
+        script.step(
                 "{3} can be reached again, but still has soup. In this lesson the hint for {3} is"
                         + " deleted, so only a read can repair the copy.");
-        story.cut(3, false);
-        story.dropHints(3);
-        story.run(1_500);
-        story.step(
+        script.cut(3, false);
+        script.dropHints(3);
+        script.run(1_500);
+        script.step(
                 "A client reads. {1} compares the answers and returns the newest one: {answer}.");
-        story.guess("{1} has fish, {3} has soup. What does a read return?", "fish", "soup", "Both");
-        story.get(1);
-        story.step(
+        script.guess("{1} has fish, {3} has soup. What does a read return?", "fish", "soup", "Both");
+        script.get(1);
+        script.step(
                 "{1} has seen that the copy on {3} is old, and sends {3} the new value. This is"
                         + " called read repair.");
-        story.await(() -> story.holds(3, "fish"));
-        story.settle();
-        story.step(
+        script.await(() -> script.holds(3, "fish"));
+        script.settle();
+        script.step(
                 "So keys that are read often are repaired soon. The next lesson shows how all other"
                         + " keys are repaired.");
     }
@@ -57,38 +57,38 @@ final class RepairLessons {
                             Feature.ANTI_ENTROPY,
                             "Without anti-entropy, no node finds the difference.");
 
-    private static void merkleTrees(LessonScript story) {
-        story.step(
+    private static void merkleTrees(LessonScript script) {
+        script.step(
                 "Three nodes store the same keys, but {3} has missed one write. How can it find out"
                         + " which one?");
-        story.put(1, "soup");
-        story.deliverHints(false);
-        story.cut(3, true);
-        story.put(1, "fish");
-        story.cut(3, false);
-        story.dropHints(3);
-        story.run(1_500);
-        story.trees(
+        script.put(1, "soup");
+        script.deliverHints(false);
+        script.cut(3, true);
+        script.put(1, "fish");
+        script.cut(3, false);
+        script.dropHints(3);
+        script.run(1_500);
+        script.trees(
                 "Each node has a tree of hashes of its keys. {3} asks {peer} for its root hash. The"
                         + " two root hashes differ, so at least one key differs.");
-        story.compare(3);
-        story.await(() -> story.comparedUpTo(0));
-        story.trees("Below the root, there are 128 hashes. Only one of them differs.");
-        story.guess(
+        script.compare(3);
+        script.await(() -> script.comparedUpTo(0));
+        script.trees("Below the root, there are 128 hashes. Only one of them differs.");
+        script.guess(
                 "The roots differ. What should {3} do next?",
                 "Fetch all keys", "Compare the hashes below");
-        story.await(() -> story.comparedUpTo(1));
-        story.trees("{3} continues only below this hash. Again, one of 128 hashes differs.");
-        story.await(() -> story.comparedUpTo(2));
-        story.trees("Below this hash, there are four leaves. One of them differs.");
-        story.await(() -> story.comparedUpTo(3));
-        story.trees("{3} asks for the keys of this leaf only. The key that differs is “lunch”!");
-        story.await(() -> story.comparedUpTo(4));
-        story.step(
+        script.await(() -> script.comparedUpTo(1));
+        script.trees("{3} continues only below this hash. Again, one of 128 hashes differs.");
+        script.await(() -> script.comparedUpTo(2));
+        script.trees("Below this hash, there are four leaves. One of them differs.");
+        script.await(() -> script.comparedUpTo(3));
+        script.trees("{3} asks for the keys of this leaf only. The key that differs is “lunch”!");
+        script.await(() -> script.comparedUpTo(4));
+        script.step(
                 "{3} fetches this one value. More keys do not need more steps. Nodes compare their"
                         + " trees all the time, which is called anti-entropy.");
-        story.await(() -> story.holds(3, "fish"));
-        story.settle();
+        script.await(() -> script.holds(3, "fish"));
+        script.settle();
     }
 
     static final Lesson DELETE =
@@ -103,34 +103,34 @@ final class RepairLessons {
                     .live("/?scenario=tombstone#scenario-tombstone")
                     .without(Feature.TOMBSTONES, "Without tombstones, soup comes back.");
 
-    private static void delete(LessonScript story) {
-        story.step("{owners} store “lunch”. Its value is soup.");
-        story.put(1, "soup");
-        story.step("{3} is killed.");
-        story.kill(3);
-        story.run(3_000);
-        story.step(
+    private static void delete(LessonScript script) {
+        script.step("{owners} store “lunch”. Its value is soup.");
+        script.put(1, "soup");
+        script.step("{3} is killed.");
+        script.kill(3);
+        script.run(3_000);
+        script.step(
                 "A client deletes lunch. The other nodes do not just remove the value. They store a"
                         + " marker that says “deleted”: a tombstone.");
-        story.deliverHints(false);
-        story.delete(1);
-        story.step(
+        script.deliverHints(false);
+        script.delete(1);
+        script.step(
                 "{3} is back and still has soup. If the other nodes had no tombstone, soup would"
                         + " now spread to them again.");
-        story.start(3);
-        story.run(200);
-        story.step("The tombstone is newer than soup, so it wins: {3} stores the tombstone too.");
-        story.guess(
+        script.start(3);
+        script.run(200);
+        script.step("The tombstone is newer than soup, so it wins: {3} stores the tombstone too.");
+        script.guess(
                 "{3} has soup, the other nodes have a tombstone. Which one wins?",
                 "soup", "The tombstone");
-        story.deliverHints(true);
-        story.await(() -> story.holds(3, "deleted") && !story.hasHints());
-        story.settle();
-        story.step(
+        script.deliverHints(true);
+        script.await(() -> script.holds(3, "deleted") && !script.hasHints());
+        script.settle();
+        script.step(
                 "After a grace period, the nodes ask each other whether they have the tombstone."
                         + " All of them do, so all can remove it.");
-        story.await(() -> story.holds(1, "") && story.holds(2, "") && story.holds(3, ""));
-        story.settle();
+        script.await(() -> script.holds(1, "") && script.holds(2, "") && script.holds(3, ""));
+        script.settle();
     }
 
     static final Lesson CART =
@@ -143,48 +143,48 @@ final class RepairLessons {
                             Feature.SIBLINGS,
                             "If only the later write is kept, the milk or the bread is lost.");
 
-    private static void cart(LessonScript story) {
-        story.step(
+    private static void cart(LessonScript script) {
+        script.step(
                 "{owners} own Ann's cart. The network splits: {1} and {4} are cut off from the"
                         + " other three nodes.");
-        split(story, true);
-        story.run(3_000);
-        story.step(
+        split(script, true);
+        script.run(3_000);
+        script.step(
                 "Ann adds milk through {1}. Neither of the other owners can be reached, so {4}"
                         + " takes the write in place of one of them.");
-        story.put(1, "milk");
-        story.step("On the other side, Bob adds bread through {2}. He cannot see the milk.");
-        story.put(2, "bread");
-        story.step(
+        script.put(1, "milk");
+        script.step("On the other side, Bob adds bread through {2}. He cannot see the milk.");
+        script.put(2, "bread");
+        script.step(
                 "The network works again. The versions show that neither write is based on the"
                         + " other, so the owners keep both values.");
-        story.guess(
+        script.guess(
                 "One side has milk, the other has bread. What is in the cart now?",
                 "milk",
                 "bread",
                 "Both");
-        split(story, false);
-        story.await(() -> story.holdAll("milk + bread") && !story.hasHints());
-        story.settle();
-        story.step(
+        split(script, false);
+        script.await(() -> script.holdAll("milk + bread") && !script.hasHints());
+        script.settle();
+        script.step(
                 "A read returns both values. It also returns a context, which says which versions"
                         + " the client has seen.");
-        story.get(3);
-        story.settle();
-        story.step(
+        script.get(3);
+        script.settle();
+        script.step(
                 "The shop merges the two carts and writes the result with this context. So the new"
                         + " value replaces both.");
-        story.merge(3, "milk,bread");
-        story.await(() -> story.holdAll("milk,bread"));
-        story.step(
+        script.merge(3, "milk,bread");
+        script.await(() -> script.holdAll("milk,bread"));
+        script.step(
                 "An ordinary key would have kept only the later write. The file nodes.json lists"
                         + " which keys keep both.");
     }
 
-    private static void split(LessonScript story, boolean cut) {
+    private static void split(LessonScript script, boolean cut) {
         for (int other : List.of(2, 3, 5)) {
-            story.cut(1, other, cut);
-            story.cut(4, other, cut);
+            script.cut(1, other, cut);
+            script.cut(4, other, cut);
         }
     }
 
@@ -203,41 +203,41 @@ final class RepairLessons {
                             Feature.SIBLINGS,
                             "If only the later write is kept, D3 is lost without an error.");
 
-    private static void vectorClocks(LessonScript story) {
-        story.step(
+    private static void vectorClocks(LessonScript script) {
+        script.step(
                 "This is Figure 3 of the paper. {1} takes the first write of a cart, D1, and sets"
                         + " its counter to 1. The counters of all nodes form a vector clock.");
-        story.put(1, "D1");
-        story.step(
+        script.put(1, "D1");
+        script.step(
                 "A client reads D1 and writes D2, again through {1}. The counter is now 2, which"
                         + " shows that D2 is based on D1. So D2 replaces D1.");
-        story.get(1);
-        story.settle();
-        story.merge(1, "D2");
-        story.step(
+        script.get(1);
+        script.settle();
+        script.merge(1, "D2");
+        script.step(
                 "Two clients read D2. Then the link between {2} and {3} is cut, and the first"
                         + " client writes D3 through {2}.");
-        story.get(1);
-        story.settle();
-        story.cut(2, 3, true);
-        story.merge(2, "D3");
-        story.step(
+        script.get(1);
+        script.settle();
+        script.cut(2, 3, true);
+        script.merge(2, "D3");
+        script.step(
                 "The second client writes D4 through {3}. D3 and D4 each have a counter that the"
                         + " other lacks, so neither is based on the other.");
-        story.merge(3, "D4");
-        story.step(
+        script.merge(3, "D4");
+        script.step(
                 "All nodes can reach each other again. Neither D3 nor D4 replaces the other, so the"
                         + " nodes keep both.");
-        story.guess("D3 and D4 meet. Which one replaces the other?", "D3", "D4", "Neither");
-        story.cut(2, 3, false);
-        story.await(() -> story.holdAll("D3 + D4") && !story.hasHints());
-        story.settle();
-        story.step(
+        script.guess("D3 and D4 meet. Which one replaces the other?", "D3", "D4", "Neither");
+        script.cut(2, 3, false);
+        script.await(() -> script.holdAll("D3 + D4") && !script.hasHints());
+        script.settle();
+        script.step(
                 "A client reads both and writes D5. It includes both counters, so it replaces"
                         + " both.");
-        story.get(1);
-        story.settle();
-        story.merge(1, "D5");
-        story.await(() -> story.holdAll("D5"));
+        script.get(1);
+        script.settle();
+        script.merge(1, "D5");
+        script.await(() -> script.holdAll("D5"));
     }
 }

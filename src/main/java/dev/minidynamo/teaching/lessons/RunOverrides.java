@@ -34,7 +34,7 @@ public record RunOverrides(List<Intervention> acts, Set<Feature> without) {
     }
 
     public int newcomers() {
-        return (int) acts.stream().filter(act -> act.word(0).equals("join")).count();
+        return (int) acts.stream().filter(intervention -> intervention.word(0).equals("join")).count();
     }
 
     /**

@@ -20,7 +20,7 @@ final class SlowNodeLesson {
     private static final int READS = 1_000;
     private static final int ONE_IN = 100;
     private static final long SLOW_MILLIS = 40;
-    private static final long BREATH_MILLIS = 3;
+    private static final long SHORT_PAUSE_MILLIS = 3;
     private static final long WARM_UP_MILLIS = 6_000;
     private static final long TIMEOUT_MILLIS = 2_000;
 
@@ -39,38 +39,38 @@ final class SlowNodeLesson {
                 .knobs("r");
     }
 
-    private static void tell(LessonScript story) {
-        story.step(
+    private static void tell(LessonScript script) {
+        script.step(
                 "{owners} store “lunch”. {3} is sometimes busy: one request in "
                         + ONE_IN
                         + " waits "
                         + SLOW_MILLIS
                         + " ms for it.");
-        story.put(1, "soup");
-        story.step(
+        script.put(1, "soup");
+        script.step(
                 "{3} is busy now, and a client reads through {1}. {1} returns the value as soon as"
                         + " R = {r} replicas have answered, itself included.");
-        story.slow(3, 1, SLOW_MILLIS);
-        story.get(1);
-        story.step("The slow answer has arrived too. With R = 3, the client had to wait for it.");
-        story.settle();
-        story.step(
+        script.slow(3, 1, SLOW_MILLIS);
+        script.get(1);
+        script.step("The slow answer has arrived too. With R = 3, the client had to wait for it.");
+        script.settle();
+        script.step(
                 "The simulator makes 1,000 such reads with R = 3. Half of them take at most "
                         + millis(readOften(3)[READS / 2])
                         + ". The average is "
                         + millis(Arrays.stream(readOften(3)).sum() / READS)
                         + ".");
-        story.step(
+        script.step(
                 "But the slowest of them take "
                         + millis(slowest(3))
                         + ". Amazon therefore looks at the 99.9th percentile: only one request in"
                         + " 1,000 takes longer.");
-        story.step(
+        script.step(
                 "With R = 2, a read does not wait for the slowest replica, and the slowest reads"
                         + " take "
                         + millis(slowest(2))
                         + ". Try it with the slider.");
-        story.guess(
+        script.guess(
                 "What changes if two of three answers are enough for a read?",
                 "Nothing: the slowest reads take as long",
                 "No read waits for the slow node");
@@ -96,15 +96,15 @@ final class SlowNodeLesson {
         cluster.loop.runFor(WARM_UP_MILLIS);
         QuorumCoordinator first =
                 Objects.requireNonNull(cluster.nodes.getFirst().node()).coordinator();
-        OperationOptions how = new OperationOptions(r, QuorumMode.SLOPPY, TIMEOUT_MILLIS);
+        OperationOptions options = new OperationOptions(r, QuorumMode.SLOPPY, TIMEOUT_MILLIS);
         long[] nanos = new long[READS];
         for (int i = 0; i < READS; i++) {
             int read = i;
             long start = cluster.loop.nowNanos();
             long slow = i % ONE_IN == 0 ? SLOW_MILLIS : 0;
             cluster.network.links().slow(2, 0, slow);
-            first.get(Key.utf8(LessonScript.KEY), how, _ -> nanos[read] = cluster.loop.nowNanos() - start);
-            cluster.loop.runFor(slow + BREATH_MILLIS);
+            first.get(Key.utf8(LessonScript.KEY), options, _ -> nanos[read] = cluster.loop.nowNanos() - start);
+            cluster.loop.runFor(slow + SHORT_PAUSE_MILLIS);
         }
         Arrays.sort(nanos);
         return nanos;

@@ -18,24 +18,24 @@ import java.util.concurrent.ThreadLocalRandom;
 public final class NodeNotes {
 
     private final LinkFaults faults;
-    private final @Nullable NoteBuffer notebook;
+    private final @Nullable NoteBuffer buffer;
 
     NodeNotes(LinkFaults faults, Clock clock) {
         long process = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
         this.faults = faults;
-        this.notebook = faults.enabled() ? new NoteBuffer(clock, process) : null;
+        this.buffer = faults.enabled() ? new NoteBuffer(clock, process) : null;
     }
 
     /** Returns the notebook, or null if the node takes no notes. */
     @Nullable NoteBuffer notebook() {
-        return notebook;
+        return buffer;
     }
 
     /** Returns the assembly of a node that takes notes or, if they are off, of an ordinary one. */
     public NodeAssembly assembly(NodeOptions options, NodePorts ports) {
-        return notebook == null
+        return buffer == null
                 ? new NodeAssembly(options, ports)
-                : new NoteTakingAssembly(options, ports, notebook, this::linkFaults);
+                : new NoteTakingAssembly(options, ports, buffer, this::linkFaults);
     }
 
     private List<Note.Fault> linkFaults() {

@@ -25,12 +25,12 @@ public record NotesController(NodeNotes notes, EventLoopCaller loop) {
     ResponseEntity<String> since(
             @RequestParam(defaultValue = "0") long process,
             @RequestParam(defaultValue = "0") long after) {
-        NoteBuffer notebook = notes.notebook();
-        if (notebook == null) {
+        NoteBuffer buffer = notes.notebook();
+        if (buffer == null) {
             throw new ProblemException(404, "this node takes no notes; see --fault-injection");
         }
         return ResponseEntity.ok()
                 .contentType(MediaType.APPLICATION_JSON)
-                .body(NotesJson.write(loop.call(() -> notebook.page(process, after))));
+                .body(NotesJson.write(loop.call(() -> buffer.page(process, after))));
     }
 }

@@ -37,17 +37,17 @@ public final class ClientHistory {
         public final int node;
         private final int place = requests.size();
         private final Key key;
-        private final MessageLabel asked;
+        private final MessageLabel requestLabel;
         private final int question;
         private final long began = ++moment;
         private int answer = Recording.NEVER;
         private MessageLabel heard = MessageLabel.SILENCE;
         private long ended;
 
-        private Request(int node, Key key, MessageLabel asked, int question) {
+        private Request(int node, Key key, MessageLabel requestLabel, int question) {
             this.node = node;
             this.key = key;
-            this.asked = asked;
+            this.requestLabel = requestLabel;
             this.question = question;
         }
 
@@ -63,8 +63,8 @@ public final class ClientHistory {
 
         /** Returns a short text for the value that the request wrote or read. */
         private String value() {
-            String written = asked.label().equals("delete") ? "deleted" : asked.label();
-            return asked.kind().equals(MessageLabel.ASK) ? heard.label() : written;
+            String written = requestLabel.label().equals("delete") ? "deleted" : requestLabel.label();
+            return requestLabel.kind().equals(MessageLabel.ASK) ? heard.label() : written;
         }
     }
 
@@ -81,15 +81,15 @@ public final class ClientHistory {
         this.synced = synced;
     }
 
-    public ClientHistory(ClusterSpec shape) {
+    public ClientHistory(ClusterSpec spec) {
         this(
-                IntStream.range(0, shape.nodes()).mapToObj(i -> ClusterSpec.id(i).value()).toList(),
-                new Recording.Quorums(shape.n(), shape.r(), shape.w(), shape.vnodes()),
-                shape.sync() instanceof SyncMode.Always);
+                IntStream.range(0, spec.nodes()).mapToObj(i -> ClusterSpec.id(i).value()).toList(),
+                new Recording.Quorums(spec.n(), spec.r(), spec.w(), spec.vnodes()),
+                spec.sync() instanceof SyncMode.Always);
     }
 
-    public Request asked(int node, Key key, MessageLabel words, int question) {
-        Request request = new Request(node, key, words, question);
+    public Request asked(int node, Key key, MessageLabel label, int question) {
+        Request request = new Request(node, key, label, question);
         requests.add(request);
         return request;
     }

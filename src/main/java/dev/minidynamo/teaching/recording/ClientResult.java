@@ -22,8 +22,8 @@ public record ClientResult(MessageLabel words, boolean known, @Nullable Version 
 
     public static final ClientResult SILENCE = unknown(MessageLabel.SILENCE);
 
-    private static ClientResult unknown(MessageLabel words) {
-        return new ClientResult(words, false, null, false);
+    private static ClientResult unknown(MessageLabel label) {
+        return new ClientResult(label, false, null, false);
     }
 
     private static ClientResult no(String why) {
@@ -33,8 +33,8 @@ public record ClientResult(MessageLabel words, boolean known, @Nullable Version 
     public static ClientResult of(WriteOutcome outcome) {
         return switch (outcome) {
             case WriteOutcome.Written done -> {
-                MessageLabel words = new MessageLabel(MessageLabel.YES, "done", "it is written");
-                yield new ClientResult(words, true, done.version(), done.rounds().strict());
+                MessageLabel label = new MessageLabel(MessageLabel.YES, "done", "it is written");
+                yield new ClientResult(label, true, done.version(), done.rounds().strict());
             }
             case WriteOutcome.Rejected no -> no(no.why());
             case WriteOutcome.Conflict no -> no(no.why());
@@ -50,9 +50,9 @@ public record ClientResult(MessageLabel words, boolean known, @Nullable Version 
             case ReadOutcome.Several several ->
                     unknown(found(key, new Siblings(Siblings.NOTHING, List.of(), several.alive())));
             case ReadOutcome.NotFound(var winner, var rounds) -> {
-                MessageLabel words = new MessageLabel(MessageLabel.YES, "nothing", "there is no " + key);
+                MessageLabel label = new MessageLabel(MessageLabel.YES, "nothing", "there is no " + key);
                 Version version = winner == null ? null : winner.version();
-                yield new ClientResult(words, true, version, rounds.strict());
+                yield new ClientResult(label, true, version, rounds.strict());
             }
             case ReadOutcome.Unavailable no -> no(no.why());
         };

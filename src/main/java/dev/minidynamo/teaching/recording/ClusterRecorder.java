@@ -42,7 +42,7 @@ public class ClusterRecorder implements ClusterObserver {
     /** The time that an answer takes from a node to a client. */
     private static final long TO_CLIENT_NANOS = 200_000;
 
-    private static final int MOST_LOOKS = 1_000_000;
+    private static final int MAX_LOOKS = 1_000_000;
 
     private final SimCluster cluster;
     private final List<String> names;
@@ -52,7 +52,7 @@ public class ClusterRecorder implements ClusterObserver {
     private final VersionTable versions = new VersionTable();
     private final List<NodeStateReader> eyes = new ArrayList<>();
     private final StateChangeText changes;
-    public final ClientHistory book;
+    public final ClientHistory clientHistory;
     private final Map<RecordedNodeState, Integer> states = new LinkedHashMap<>();
     private final Map<Integer, Integer> rings = new LinkedHashMap<>();
     private final List<Recording.Event> events = new ArrayList<>();
@@ -61,7 +61,7 @@ public class ClusterRecorder implements ClusterObserver {
     /** The arrival times of the messages in transit, by their index in {@link #messages}. */
     private final Map<Integer, Long> underWay = new LinkedHashMap<>();
 
-    private final List<String> told = new ArrayList<>();
+    private final List<String> sentences = new ArrayList<>();
     private final MerkleWalkRecorder trees;
     private List<RecordedNodeState> shown = List.of();
     private String objection = "";
@@ -76,7 +76,7 @@ public class ClusterRecorder implements ClusterObserver {
         this.keys = keys;
         this.topics = topics;
         this.beganNanos = cluster.loop.nowNanos();
-        this.book = new ClientHistory(cluster.shape);
+        this.clientHistory = new ClientHistory(cluster.spec);
         this.trees = new MerkleWalkRecorder(keys, versions);
         this.changes = new StateChangeText(names, keys.stream().map(Key::toString).toList(), versions);
         for (SimNode node : cluster.nodes) {
@@ -107,20 +107,20 @@ public class ClusterRecorder implements ClusterObserver {
     public void travels(
             SimNode from, SimNode to, Request request, @Nullable Reply reply, long arrivesNanos) {
         if (topics.contains(MessageTopic.of(request))) {
-            MessageLabel words = reply == null ? MessageLabel.of(request) : MessageLabel.of(reply);
-            fly(from.index, to.index, words, arrivesNanos);
-            told.add(from.id + " to " + to.id + ": " + words.text());
+            MessageLabel label = reply == null ? MessageLabel.of(request) : MessageLabel.of(reply);
+            fly(from.index, to.index, label, arrivesNanos);
+            sentences.add(from.id + " to " + to.id + ": " + label.text());
         }
         if (reply != null && topics.contains(MessageTopic.TREES)) {
             trees.compared(current(), to, from, request, reply);
         }
     }
 
-    private void fly(int from, int to, MessageLabel words, long arrivesNanos) {
+    private void fly(int from, int to, MessageLabel label, long arrivesNanos) {
         if (arrivesNanos != SimNetwork.LOST) {
             underWay.put(messages.size(), arrivesNanos);
         }
-        messages.add(words.message(from, to, current(), Recording.NEVER));
+        messages.add(label.message(from, to, current(), Recording.NEVER));
         moved = true;
     }
 
@@ -128,32 +128,32 @@ public class ClusterRecorder implements ClusterObserver {
      * Records a client's request that has just reached a node. The page shows it as sent one event
      * earlier.
      */
-    public ClientHistory.Request clientAsks(int node, Key key, MessageLabel words) {
+    public ClientHistory.Request clientAsks(int node, Key key, MessageLabel label) {
         clientsWaiting++;
         int event = current();
-        messages.add(words.message(Recording.CLIENT, node, Math.max(0, event - 1), event));
-        told.add("a client to " + names.get(node) + ": " + words.text());
-        return book.asked(node, key, words, messages.size() - 1);
+        messages.add(label.message(Recording.CLIENT, node, Math.max(0, event - 1), event));
+        sentences.add("a client to " + names.get(node) + ": " + label.text());
+        return clientHistory.asked(node, key, label, messages.size() - 1);
     }
 
     public void clientHears(ClientHistory.Request request, ClientResult answer) {
         clientsWaiting--;
-        MessageLabel words = answer.words();
-        boolean silence = words.equals(MessageLabel.SILENCE);
+        MessageLabel label = answer.words();
+        boolean silence = label.equals(MessageLabel.SILENCE);
         long arrives = cluster.loop.nowNanos() + (silence ? 0 : TO_CLIENT_NANOS);
-        fly(request.node, Recording.CLIENT, words, arrives);
-        book.answered(request, answer, messages.size() - 1);
+        fly(request.node, Recording.CLIENT, label, arrives);
+        clientHistory.answered(request, answer, messages.size() - 1);
         cluster.loop.at(arrives, () -> {}); // so that look() runs at the arrival
         String name = names.get(request.node);
-        told.add(
+        sentences.add(
                 silence
                         ? "the client gets no answer from " + name
-                        : name + " to the client: " + words.text());
+                        : name + " to the client: " + label.text());
     }
 
     /** Records a sentence about an action from outside, such as a node being killed. */
     public void tell(String sentence) {
-        told.add(sentence);
+        sentences.add(sentence);
     }
 
     // ---- events
@@ -236,7 +236,7 @@ public class ClusterRecorder implements ClusterObserver {
     }
 
     public void look() {
-        if (++looks > MOST_LOOKS) {
+        if (++looks > MAX_LOOKS) {
             throw new IllegalArgumentException("Too much happens here to be shown.");
         }
         long now = cluster.loop.nowNanos();
@@ -244,15 +244,15 @@ public class ClusterRecorder implements ClusterObserver {
                 .removeIf(flight -> flight.getValue() <= now && arrives(flight.getKey()));
         if (!objection.equals(cluster.operator.objection())) {
             objection = cluster.operator.objection();
-            told.add(objection.isEmpty() ? "the ring can change now" : objection);
+            sentences.add(objection.isEmpty() ? "the ring can change now" : objection);
         }
         List<RecordedNodeState> seen = new ArrayList<>();
-        for (NodeStateReader eye : eyes) {
-            seen.add(eye.look(clientsWaiting > 0));
+        for (NodeStateReader reader : eyes) {
+            seen.add(reader.look(clientsWaiting > 0));
         }
         int ring = rings.computeIfAbsent(cluster.newestRing(), _ -> rings.size());
         boolean sameRing = !events.isEmpty() && events.getLast().ring() == ring;
-        if (moved || !told.isEmpty() || !sameRing || !seen.equals(shown)) {
+        if (moved || !sentences.isEmpty() || !sameRing || !seen.equals(shown)) {
             add(now, ring, seen);
         }
     }
@@ -262,7 +262,7 @@ public class ClusterRecorder implements ClusterObserver {
         messages.set(place, message);
         if (!message.text().equals(MessageLabel.SILENCE.text())) {
             String what = " gets “" + message.text() + "” from ";
-            told.add(nameOf(message.to()) + what + nameOf(message.from()));
+            sentences.add(nameOf(message.to()) + what + nameOf(message.from()));
         }
         moved = true;
         return true;
@@ -274,20 +274,20 @@ public class ClusterRecorder implements ClusterObserver {
 
     private void add(long now, int ring, List<RecordedNodeState> seen) {
         for (int node = 0; node < shown.size(); node++) {
-            told.addAll(changes.between(node, shown.get(node), seen.get(node)));
+            sentences.addAll(changes.between(node, shown.get(node), seen.get(node)));
         }
         List<String> texts = new ArrayList<>();
         if (now == lastNanos) {
             texts.addAll(events.removeLast().texts());
         }
-        texts.addAll(told);
+        texts.addAll(sentences);
         List<Integer> numbers = new ArrayList<>();
         for (RecordedNodeState state : seen) {
             numbers.add(states.computeIfAbsent(state, _ -> states.size()));
         }
         long micros = (now - beganNanos) / 1_000;
         events.add(new Recording.Event(micros, ring, List.copyOf(numbers), List.copyOf(texts)));
-        told.clear();
+        sentences.clear();
         moved = false;
         shown = seen;
         lastNanos = now;
@@ -296,10 +296,10 @@ public class ClusterRecorder implements ClusterObserver {
     // ---- the result
 
     public Recording recording(List<Recording.Step> steps) {
-        ClusterSpec shape = cluster.shape;
+        ClusterSpec spec = cluster.spec;
         return new Recording(
                 names,
-                new Recording.Quorums(shape.n(), shape.r(), shape.w(), shape.vnodes()),
+                new Recording.Quorums(spec.n(), spec.r(), spec.w(), spec.vnodes()),
                 rings.keySet().stream().map(number -> picture(cluster.ring(number))).toList(),
                 keys.stream().map(ClusterRecorder::place).toList(),
                 versions.list(),
@@ -308,7 +308,7 @@ public class ClusterRecorder implements ClusterObserver {
                 List.copyOf(messages),
                 trees.list(),
                 List.copyOf(steps),
-                book.told(),
+                clientHistory.told(),
                 RunVerdict.NONE);
     }
 

@@ -123,7 +123,7 @@ public final class NodeStateReader {
         if (awaited && node.isSyncing()) {
             return "syncing";
         }
-        boolean later = cluster.shape.sync() instanceof SyncMode.Interval;
+        boolean later = cluster.spec.sync() instanceof SyncMode.Interval;
         return later && node.disk().hasUnsynced(LOG) ? "unsynced" : "";
     }
 
@@ -150,16 +150,16 @@ public final class NodeStateReader {
             return last.beliefs();
         }
         believedNanos = now;
-        PeerView[] beliefs = new PeerView[cluster.nodes.size()];
-        Arrays.fill(beliefs, new PeerView("", 0));
+        PeerView[] peerViews = new PeerView[cluster.nodes.size()];
+        Arrays.fill(peerViews, new PeerView("", 0));
         running.status()
                 .failureDetector()
                 .peers()
                 .forEach(peer ->
-                        beliefs[ClusterSpec.index(peer.id())] =
+                        peerViews[ClusterSpec.index(peer.id())] =
                                 new PeerView(
                                         peer.liveness().name().toLowerCase(Locale.ROOT),
                                         Math.floor(2 * Math.min(peer.phi(), 4)) / 2));
-        return List.of(beliefs);
+        return List.of(peerViews);
     }
 }

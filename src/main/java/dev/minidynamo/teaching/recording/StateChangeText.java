@@ -10,36 +10,36 @@ import java.util.List;
 public record StateChangeText(List<String> nodes, List<String> keys, VersionTable versions) {
 
     public List<String> between(int node, RecordedNodeState before, RecordedNodeState now) {
-        List<String> told = new ArrayList<>();
+        List<String> sentences = new ArrayList<>();
         String name = nodes.get(node);
         if (!before.condition().equals(now.condition())) {
-            told.add(name + " is " + now.condition());
+            sentences.add(name + " is " + now.condition());
         }
         if (before.clockMillis() != now.clockMillis()) {
-            told.add("the clock of " + name + " is " + ahead(now.clockMillis()));
+            sentences.add("the clock of " + name + " is " + ahead(now.clockMillis()));
         }
         if (now.condition().equals("down") || now.condition().equals("absent")) {
-            return told;
+            return sentences;
         }
         for (int key = 0; key < keys.size(); key++) {
             int held = now.copies().get(key);
             if (before.copies().isEmpty() ? held >= 0 : held != before.copies().get(key)) {
-                told.add(name + " " + holds(keys.get(key), held));
+                sentences.add(name + " " + holds(keys.get(key), held));
             }
         }
         for (Hint hint : now.hints()) {
             if (!before.hints().contains(hint)) {
-                told.add(name + " keeps a hint for " + nodes.get(hint.target()));
+                sentences.add(name + " keeps a hint for " + nodes.get(hint.target()));
             }
         }
         for (Hint hint : before.hints()) {
             if (now.hints().stream()
                     .noneMatch(h -> h.target() == hint.target() && h.key() == hint.key())) {
-                told.add(name + " no longer has a hint for " + nodes.get(hint.target()));
+                sentences.add(name + " no longer has a hint for " + nodes.get(hint.target()));
             }
         }
-        addBeliefs(name, before.beliefs(), now.beliefs(), told);
-        return told;
+        addBeliefs(name, before.beliefs(), now.beliefs(), sentences);
+        return sentences;
     }
 
     private String holds(String key, int version) {
@@ -52,11 +52,11 @@ public record StateChangeText(List<String> nodes, List<String> keys, VersionTabl
                 : "holds " + key + " = " + value + ", on its disk";
     }
 
-    private void addBeliefs(String name, List<PeerView> before, List<PeerView> now, List<String> told) {
+    private void addBeliefs(String name, List<PeerView> before, List<PeerView> now, List<String> sentences) {
         for (int peer = 0; peer < Math.min(before.size(), now.size()); peer++) {
             String word = now.get(peer).word();
             if (!word.isEmpty() && !word.equals(before.get(peer).word())) {
-                told.add(name + " thinks that " + nodes.get(peer) + " is " + word);
+                sentences.add(name + " thinks that " + nodes.get(peer) + " is " + word);
             }
         }
     }

@@ -23,10 +23,10 @@ import java.util.stream.Stream;
 public final class VersionTable {
 
     /** The maximum length of a value in the picture, in characters. */
-    private static final int LONGEST = 12;
+    private static final int MAX_LENGTH_IN_PICTURE = 12;
 
     /** The maximum length of a value in a sentence, in characters. */
-    public static final int LONGEST_IN_TEXT = 60;
+    public static final int MAX_LENGTH_IN_TEXT = 60;
 
     /** The words that the player shows in the place of a value, with another meaning. */
     private static final List<String> RESERVED =
@@ -104,22 +104,22 @@ public final class VersionTable {
      * that wrote it, which is returned instead.
      */
     public static String label(Cell cell) {
-        return label(cell, LONGEST);
+        return label(cell, MAX_LENGTH_IN_PICTURE);
     }
 
     /** Returns a text like {@link #label(Cell)} for a sentence, which has more room. */
     public static String text(Cell cell) {
-        return label(cell, LONGEST_IN_TEXT);
+        return label(cell, MAX_LENGTH_IN_TEXT);
     }
 
     /** Returns a value as the picture shows it. */
     public static String label(String value) {
-        return shown(value, LONGEST);
+        return shown(value, MAX_LENGTH_IN_PICTURE);
     }
 
     /** Returns a value as a sentence shows it. */
     public static String text(String value) {
-        return shown(value, LONGEST_IN_TEXT);
+        return shown(value, MAX_LENGTH_IN_TEXT);
     }
 
     /**

@@ -33,15 +33,15 @@ final class ClientRequestTracker {
     private static final long MARGIN_MICROS = 10_000;
 
     private final Ring ring;
-    private final RecordingBuilder reel;
-    private final ClientHistory book;
+    private final RecordingBuilder builder;
+    private final ClientHistory clientHistory;
     private final Map<List<Long>, Request> open = new HashMap<>();
     private final List<Request> requests = new ArrayList<>();
 
     private static final class Request {
         private final int node;
-        private final Note.Asked asked;
-        private final MessageLabel words;
+        private final Note.Asked request;
+        private final MessageLabel label;
         private final int question;
         private final long began;
         private long ended;
@@ -49,19 +49,19 @@ final class ClientRequestTracker {
         private @Nullable ClientResult answer;
         private ClientHistory.@Nullable Request noted;
 
-        Request(int node, Note.Asked asked, MessageLabel words, int question, long began) {
+        Request(int node, Note.Asked request, MessageLabel label, int question, long began) {
             this.node = node;
-            this.asked = asked;
-            this.words = words;
+            this.request = request;
+            this.label = label;
             this.question = question;
             this.began = began;
         }
     }
 
-    ClientRequestTracker(List<String> names, Membership members, RecordingBuilder reel) {
+    ClientRequestTracker(List<String> names, Membership members, RecordingBuilder builder) {
         this.ring = new Ring(members);
-        this.reel = reel;
-        this.book = new ClientHistory(names, quorums(members), true);
+        this.builder = builder;
+        this.clientHistory = new ClientHistory(names, quorums(members), true);
     }
 
     static Recording.Quorums quorums(Membership members) {
@@ -69,37 +69,37 @@ final class ClientRequestTracker {
         return new Recording.Quorums(config.n(), config.r(), config.w(), config.vnodes());
     }
 
-    private static MessageLabel words(Note.Asked asked) {
-        return switch (asked.wish()) {
-            case READ -> new MessageLabel(MessageLabel.ASK, "?", "what is " + asked.key() + "?");
-            case DELETE -> new MessageLabel(MessageLabel.WRITE, "delete", "delete " + asked.key());
+    private static MessageLabel words(Note.Asked request) {
+        return switch (request.wish()) {
+            case READ -> new MessageLabel(MessageLabel.ASK, "?", "what is " + request.key() + "?");
+            case DELETE -> new MessageLabel(MessageLabel.WRITE, "delete", "delete " + request.key());
             case WRITE ->
                     new MessageLabel(
                             MessageLabel.WRITE,
-                            VersionTable.label(asked.value()),
-                            asked.key() + " = " + VersionTable.text(asked.value()));
+                            VersionTable.label(request.value()),
+                            request.key() + " = " + VersionTable.text(request.value()));
         };
     }
 
     void asks(MergedHistory.TimedNote dated, int node, Note.Asked asked) {
-        if (reel.showsMessages()) {
-            MessageLabel words = words(asked);
-            int question = reel.fly(Recording.CLIENT, node, words);
-            Request request = new Request(node, asked, words, question, dated.micros());
+        if (builder.showsMessages()) {
+            MessageLabel label = words(asked);
+            int question = builder.fly(Recording.CLIENT, node, label);
+            Request request = new Request(node, asked, label, question, dated.micros());
             open.put(List.of((long) dated.process(), asked.call()), request);
             requests.add(request);
         }
     }
 
     /** Returns the number of the message with the answer. */
-    int hears(MergedHistory.TimedNote dated, Note.Told told) {
-        Request request = open.get(List.of((long) dated.process(), told.call()));
+    int hears(MergedHistory.TimedNote dated, Note.Told response) {
+        Request request = open.get(List.of((long) dated.process(), response.call()));
         if (request == null) {
             return RecordingBuilder.UNSEEN;
         }
         request.ended = dated.micros();
-        request.answer = told.answer();
-        request.flight = reel.fly(request.node, Recording.CLIENT, told.answer().words());
+        request.answer = response.answer();
+        request.flight = builder.fly(request.node, Recording.CLIENT, response.answer().words());
         return request.flight;
     }
 
@@ -115,19 +115,19 @@ final class ClientRequestTracker {
         }
         turns.sort(Comparator.comparingLong(TimedChange::micros));
         turns.forEach(turn -> turn.change().run());
-        return book.told();
+        return clientHistory.told();
     }
 
     private void ask(Request one) {
-        one.noted = book.asked(one.node, one.asked.key(), one.words, one.question);
+        one.noted = clientHistory.asked(one.node, one.request.key(), one.label, one.question);
     }
 
     private void answer(Request one) {
         ClientResult answer = one.answer;
         if (answer != null && one.noted != null) {
-            boolean known = answer.known() && !ring.keepsSiblings(one.asked.key());
+            boolean known = answer.known() && !ring.keepsSiblings(one.request.key());
             ClientResult judged = new ClientResult(answer.words(), known, answer.version(), answer.strict());
-            book.answered(one.noted, judged, one.flight);
+            clientHistory.answered(one.noted, judged, one.flight);
         }
     }
 }

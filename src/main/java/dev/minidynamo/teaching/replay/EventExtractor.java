@@ -41,28 +41,28 @@ final class EventExtractor {
     /**
      * Returns the chapters in the order of their times.
      *
-     * @param lives the events of processes, with their corrected times
+     * @param processEvents the events of processes, with their corrected times
      */
-    static List<ReplayChapter> of(MergedHistory history, List<CollectedNotes.Event> lives, ValueTimeline copies) {
-        EventExtractor story = new EventExtractor(history, copies);
-        story.addProcesses(lives);
-        story.addRequests();
-        story.addHints();
-        story.addSuspicions();
-        story.addRings();
-        story.chapters.addAll(DeliveryFinder.chapters(history, story.copies));
-        story.chapters.addAll(NetworkChangeFinder.chapters(NetworkChangeFinder.of(history.notes(), lives)));
-        story.chapters.sort(Comparator.comparingLong(ReplayChapter::micros));
-        return story.chapters;
+    static List<ReplayChapter> of(MergedHistory history, List<CollectedNotes.Event> processEvents, ValueTimeline copies) {
+        EventExtractor extractor = new EventExtractor(history, copies);
+        extractor.addProcesses(processEvents);
+        extractor.addRequests();
+        extractor.addHints();
+        extractor.addSuspicions();
+        extractor.addRings();
+        extractor.chapters.addAll(DeliveryFinder.chapters(history, extractor.copies));
+        extractor.chapters.addAll(NetworkChangeFinder.chapters(NetworkChangeFinder.of(history.notes(), processEvents)));
+        extractor.chapters.sort(Comparator.comparingLong(ReplayChapter::micros));
+        return extractor.chapters;
     }
 
     private void add(long micros, @Nullable Key key, ReplayEvent what) {
         chapters.add(new ReplayChapter(micros, key, what));
     }
 
-    private void addProcesses(List<CollectedNotes.Event> lives) {
+    private void addProcesses(List<CollectedNotes.Event> processEvents) {
         Map<NodeId, CollectedNotes.State> states = new HashMap<>();
-        for (CollectedNotes.Event event : lives) {
+        for (CollectedNotes.Event event : processEvents) {
             CollectedNotes.State before = states.get(event.node());
             if (event.state() != CollectedNotes.State.STARTING) {
                 states.put(event.node(), event.state());
@@ -79,8 +79,8 @@ final class EventExtractor {
     private void addRequests() {
         Map<List<Long>, TimedNote> answers = new HashMap<>();
         for (TimedNote dated : history.notes()) {
-            if (dated.note() instanceof Note.Told told) {
-                answers.put(List.of((long) dated.process(), told.call()), dated);
+            if (dated.note() instanceof Note.Told response) {
+                answers.put(List.of((long) dated.process(), response.call()), dated);
             }
         }
         WriteLocator writes = new WriteLocator(history, copies);
@@ -91,10 +91,10 @@ final class EventExtractor {
                                 ? key + " = " + VersionTable.text(value)
                                 : key.toString();
                 TimedNote end = answers.get(List.of((long) dated.process(), call));
-                MessageLabel words = null;
+                MessageLabel label = null;
                 ReplayEvent.Storage storage = ReplayEvent.Storage.NOWHERE;
                 if (end != null && end.note() instanceof Note.Told(_, _, ClientResult answer)) {
-                    words = answer.words();
+                    label = answer.words();
                     if (wish != Note.Wish.READ && answer.version() != null) {
                         storage =
                                 writes.locate(
@@ -106,7 +106,7 @@ final class EventExtractor {
                     }
                 }
                 String node = dated.node().value();
-                add(dated.micros(), key, new ReplayEvent.Request(node, wish, what, words, storage));
+                add(dated.micros(), key, new ReplayEvent.Request(node, wish, what, label, storage));
             }
         }
     }

@@ -22,11 +22,11 @@ record LatestFault(long micros, ReplayEvent what) {
     }
 
     /** Returns the latest fault up to a time, or null if there is none. */
-    static @Nullable LatestFault of(List<ReplayChapter> story, long toMicros) {
+    static @Nullable LatestFault of(List<ReplayChapter> chapters, long toMicros) {
         LatestFault latest = null;
         List<ReplayEvent.Link> links = List.of();
         Set<String> leavers = new HashSet<>();
-        for (ReplayChapter one : story) {
+        for (ReplayChapter one : chapters) {
             boolean fault = false;
             switch (one.what()) {
                 case ReplayEvent.ProcessChange(var node, var state, _) ->
@@ -53,9 +53,9 @@ record LatestFault(long micros, ReplayEvent what) {
      * Returns the keys that the fault has affected within a time: first those for which a hint was
      * kept, then those that had to be delivered, then those whose requests have failed.
      */
-    List<Key> affectedKeys(List<ReplayChapter> story, long fromMicros, long toMicros) {
+    List<Key> affectedKeys(List<ReplayChapter> chapters, long fromMicros, long toMicros) {
         List<ReplayChapter> later =
-                story.stream()
+                chapters.stream()
                         .filter(one ->
                                 one.micros() >= Math.max(micros, fromMicros)
                                         && one.micros() <= toMicros)
@@ -73,6 +73,6 @@ record LatestFault(long micros, ReplayEvent what) {
     }
 
     private boolean concerns(String node) {
-        return !(what instanceof ReplayEvent.ProcessChange life) || life.node().equals(node);
+        return !(what instanceof ReplayEvent.ProcessChange change) || change.node().equals(node);
     }
 }

@@ -15,8 +15,8 @@ final class Narrator {
 
     private Narrator() {}
 
-    static String of(ReplayEvent happening) {
-        return switch (happening) {
+    static String of(ReplayEvent event) {
+        return switch (event) {
             case ReplayEvent.Request request -> request(request);
             case ReplayEvent.HintKept(var keeper, var target, var what, var needless) ->
                     (needless

@@ -33,9 +33,9 @@ final class NetworkChangeFinder {
      * Returns the reports in the order of their times. The faults of a process end with it. Those
      * of a silent node count again when it answers, unless it has noted others by then.
      *
-     * @param lives the events of processes, with their corrected times
+     * @param processEvents the events of processes, with their corrected times
      */
-    static List<Report> of(List<TimedNote> notes, List<CollectedNotes.Event> lives) {
+    static List<Report> of(List<TimedNote> notes, List<CollectedNotes.Event> processEvents) {
         List<Report> noted = new ArrayList<>();
         for (TimedNote dated : notes) {
             if (dated.note() instanceof Note.Links(var faults)) {
@@ -44,7 +44,7 @@ final class NetworkChangeFinder {
         }
         List<Report> all = new ArrayList<>(noted);
         Map<NodeId, CollectedNotes.State> states = new HashMap<>();
-        for (CollectedNotes.Event event : lives) {
+        for (CollectedNotes.Event event : processEvents) {
             CollectedNotes.State before = states.put(event.node(), event.state());
             List<Note.Fault> last = lastNoted(noted, event);
             if (!last.isEmpty() && event.state().isDown()) {

@@ -72,7 +72,7 @@ final class ProcessEventAligner {
 
     /** Returns the events of all processes with their corrected times, in the order of these. */
     static List<Event> corrected(MergedHistory history) {
-        ProcessEventAligner lives = new ProcessEventAligner(history);
+        ProcessEventAligner aligner = new ProcessEventAligner(history);
         List<Event> corrected = new ArrayList<>();
         Map<NodeId, Event> last = new HashMap<>();
         for (Event event : history.events()) {
@@ -81,7 +81,7 @@ final class ProcessEventAligner {
                 continue;
             }
             long time =
-                    before == null && lives.isOlder(event) ? UNKNOWN : lives.time(event, before);
+                    before == null && aligner.isOlder(event) ? UNKNOWN : aligner.time(event, before);
             Event right = new Event(time, event.node(), event.state());
             last.put(event.node(), right);
             corrected.add(right);

@@ -31,7 +31,7 @@ public final class RecordingBuilder {
     private final List<String> names;
     private final List<Key> keys;
     private final StateChangeText changes;
-    private final List<String> told = new ArrayList<>();
+    private final List<String> sentences = new ArrayList<>();
     private final List<ReplayChapter> begun = new ArrayList<>();
     private List<RecordedNodeState> shown = List.of();
     private int ring;
@@ -54,15 +54,15 @@ public final class RecordingBuilder {
     }
 
     /** Returns the number of a new message. The question of a client left one event earlier. */
-    public int fly(int from, int to, MessageLabel words) {
+    public int fly(int from, int to, MessageLabel label) {
         if (!showsMessages) {
             return UNSEEN;
         }
         int event = events.size();
         boolean asks = from == Recording.CLIENT;
         messages.add(
-                words.message(from, to, asks ? event - 1 : event, asks ? event : Recording.NEVER));
-        told.add(name(from) + " to " + name(to) + ": " + words.text());
+                label.message(from, to, asks ? event - 1 : event, asks ? event : Recording.NEVER));
+        sentences.add(name(from) + " to " + name(to) + ": " + label.text());
         return messages.size() - 1;
     }
 
@@ -70,7 +70,7 @@ public final class RecordingBuilder {
         if (flight != UNSEEN) {
             Message message = messages.get(flight).arrivedAt(events.size());
             messages.set(flight, message);
-            told.add(
+            sentences.add(
                     name(message.to())
                             + " gets “"
                             + message.text()
@@ -81,7 +81,7 @@ public final class RecordingBuilder {
 
     public void tell(String text) {
         if (showsMessages) {
-            told.add(text);
+            sentences.add(text);
         }
     }
 
@@ -103,10 +103,10 @@ public final class RecordingBuilder {
     public void next(long micros, List<RecordedNodeState> now) {
         boolean first = events.isEmpty();
         for (int node = 0; node < shown.size(); node++) {
-            told.addAll(changes.between(node, shown.get(node), now.get(node)));
+            sentences.addAll(changes.between(node, shown.get(node), now.get(node)));
         }
         boolean sameRing = !first && events.getLast().ring() == ring;
-        if (!first && told.isEmpty() && begun.isEmpty() && sameRing && now.equals(shown)) {
+        if (!first && sentences.isEmpty() && begun.isEmpty() && sameRing && now.equals(shown)) {
             return;
         }
         if (!begun.isEmpty()) {
@@ -128,8 +128,8 @@ public final class RecordingBuilder {
                 now.stream()
                         .map(state -> states.computeIfAbsent(state, _ -> states.size()))
                         .toList();
-        events.add(new Recording.Event(micros, ring, numbers, List.copyOf(told)));
-        told.clear();
+        events.add(new Recording.Event(micros, ring, numbers, List.copyOf(sentences)));
+        sentences.clear();
         shown = now;
     }
 

@@ -65,19 +65,19 @@ final class RepetitionCollapser {
             }
         }
         BitSet single = new BitSet();
-        Set<List<Object>> told = new HashSet<>();
+        Set<List<Object>> described = new HashSet<>();
         for (int i = 0; i < chapters.size(); i++) {
             ReplayChapter one = chapters.get(i);
             Key key = one.key();
             if (key == null) {
                 single.set(i);
                 if (beginsAnotherSituation(one.what())) {
-                    told.clear();
+                    described.clear();
                 }
             } else if (!ShownKeys.isTraffic(key)
                     && requests.getOrDefault(key, 0) <= MAX_SINGLE_REQUESTS) {
                 single.set(i);
-            } else if (told.addAll(kinds(key, one.what()))) {
+            } else if (described.addAll(kinds(key, one.what()))) {
                 single.set(i);
                 single.set(cause(chapters, i));
             }
@@ -86,8 +86,8 @@ final class RepetitionCollapser {
     }
 
     private static boolean beginsAnotherSituation(ReplayEvent what) {
-        return what instanceof ReplayEvent.ProcessChange life
-                ? LatestFault.isFault(life.state())
+        return what instanceof ReplayEvent.ProcessChange change
+                ? LatestFault.isFault(change.state())
                 : !(what instanceof ReplayEvent.Suspicion);
     }
 

@@ -34,20 +34,20 @@ import java.util.stream.Stream;
 public final class ReplayBuilder {
 
     /** The maximum number of moments. If there are more, the replay begins later. */
-    private static final int MOST_CUES = 6_000;
+    private static final int MAX_CUES = 6_000;
 
     /** The key of a replay in which no client has used a key. */
     private static final Key NO_KEY = Key.utf8("-");
 
     private final MergedHistory history;
-    private final List<CollectedNotes.Event> lives;
+    private final List<CollectedNotes.Event> processEvents;
     private final List<RingHistory.TimedRing> rings;
     private final List<NodeId> nodes;
     private final List<String> names;
     private final List<Key> keys;
     private final VersionTable versions = new VersionTable();
-    private final ReplayState stage;
-    private final RecordingBuilder reel;
+    private final ReplayState state;
+    private final RecordingBuilder builder;
     private final ClientRequestTracker clients;
     private final ValueTimeline copies;
     private final List<TimedChange> cues = new ArrayList<>();
@@ -66,17 +66,17 @@ public final class ReplayBuilder {
     private ReplayBuilder(MergedHistory history, List<Key> keys, Membership usual) {
         this.history = history;
         this.keys = keys;
-        this.lives = ProcessEventAligner.corrected(history);
+        this.processEvents = ProcessEventAligner.corrected(history);
         List<RingHistory.TimedRing> known = RingHistory.of(history);
         this.rings = known.isEmpty() ? List.of(new RingHistory.TimedRing(0, usual)) : known;
         this.nodes = nodes(rings, history);
         this.copies = new ValueTimeline(history);
         copies.cells().forEach(one -> versions.learn(one.key(), one.cell()));
-        this.stage = new ReplayState(nodes, keys, versions);
+        this.state = new ReplayState(nodes, keys, versions);
         this.names = nodes.stream().map(NodeId::value).toList();
         List<String> keyNames = keys.stream().map(Key::toString).toList();
-        this.reel = new RecordingBuilder(names, keys, new StateChangeText(names, keyNames, versions));
-        this.clients = new ClientRequestTracker(names, rings.getLast().members(), reel);
+        this.builder = new RecordingBuilder(names, keys, new StateChangeText(names, keyNames, versions));
+        this.clients = new ClientRequestTracker(names, rings.getLast().members(), builder);
     }
 
     private static List<NodeId> nodes(List<RingHistory.TimedRing> rings, MergedHistory history) {
@@ -93,11 +93,11 @@ public final class ReplayBuilder {
      *
      * @param usual the ring, in case that no node has noted one
      */
-    public static Replay of(CollectedNotes past, Choice choice, Membership usual) {
-        MergedHistory all = MergedHistory.of(past, _ -> true);
+    public static Replay of(CollectedNotes collected, Choice choice, Membership usual) {
+        MergedHistory all = MergedHistory.of(collected, _ -> true);
         ShownKeys shown = ShownKeys.of(all, choice);
         Set<Key> keys = new HashSet<>(shown.keys());
-        ReplayBuilder replay = new ReplayBuilder(MergedHistory.of(past, keys::contains), shown.keys(), usual);
+        ReplayBuilder replay = new ReplayBuilder(MergedHistory.of(collected, keys::contains), shown.keys(), usual);
         return replay.make(shown.fromMicros(), choice);
     }
 
@@ -115,16 +115,16 @@ public final class ReplayBuilder {
             at(
                     i == 0 ? Long.MIN_VALUE : rings.get(i).micros(),
                     () -> {
-                        stage.uses(rings.get(ring).members());
-                        reel.use(ring);
+                        state.uses(rings.get(ring).members());
+                        builder.use(ring);
                     });
         }
-        lives.forEach(event -> at(event.micros(), () -> stage.changes(event)));
-        history.runs().forEach(run -> at(run.firstMicros(), () -> stage.beginsProcess(run.node())));
-        NetworkChangeFinder.of(history.notes(), lives)
-                .forEach(one -> at(one.micros(), () -> stage.cuts(one)));
+        processEvents.forEach(event -> at(event.micros(), () -> state.changes(event)));
+        history.runs().forEach(run -> at(run.firstMicros(), () -> state.beginsProcess(run.node())));
+        NetworkChangeFinder.of(history.notes(), processEvents)
+                .forEach(one -> at(one.micros(), () -> state.cuts(one)));
         keys.forEach(this::planUnknownCopies);
-        copies.changes().forEach(change -> at(change.micros(), () -> stage.holds(change)));
+        copies.changes().forEach(change -> at(change.micros(), () -> state.holds(change)));
         history.exchanges().forEach(this::plan);
         planNotes();
     }
@@ -135,7 +135,7 @@ public final class ReplayBuilder {
             new Ring(rings.getFirst().members())
                     .preferenceList(key)
                     .primaries()
-                    .forEach(owner -> at(ValueTimeline.ALWAYS, () -> stage.holdsUnknown(owner, key)));
+                    .forEach(owner -> at(ValueTimeline.ALWAYS, () -> state.holdsUnknown(owner, key)));
         }
     }
 
@@ -147,26 +147,26 @@ public final class ReplayBuilder {
                     if (seen.add(List.of(dated.node(), holds.key()))) {
                         // What a node has at the first look, it has had for longer.
                         List<Note.Hint> earlier = copies.earlierHints(holds);
-                        at(ValueTimeline.ALWAYS, () -> stage.keeps(dated.node(), holds.key(), earlier));
+                        at(ValueTimeline.ALWAYS, () -> state.keeps(dated.node(), holds.key(), earlier));
                     }
-                    at(dated.micros(), () -> stage.keeps(dated.node(), holds.key(), holds.hints()));
+                    at(dated.micros(), () -> state.keeps(dated.node(), holds.key(), holds.hints()));
                 }
                 case Note.Copied(var key, var to, var cell) -> {
                     int from = nodes.indexOf(dated.node());
-                    MessageLabel words = MessageLabel.of(new Reply.Cells(List.of(new Reply.KeyCell(key, cell))));
-                    fly(from, nodes.indexOf(to), words, dated.micros(), dated.micros() + 1);
+                    MessageLabel label = MessageLabel.of(new Reply.Cells(List.of(new Reply.KeyCell(key, cell))));
+                    fly(from, nodes.indexOf(to), label, dated.micros(), dated.micros() + 1);
                 }
-                case Note.Asked asked ->
+                case Note.Asked request ->
                         at(
                                 dated.micros(),
-                                () -> clients.asks(dated, nodes.indexOf(dated.node()), asked));
-                case Note.Told told -> {
+                                () -> clients.asks(dated, nodes.indexOf(dated.node()), request));
+                case Note.Told response -> {
                     int[] flight = {RecordingBuilder.UNSEEN};
-                    at(dated.micros(), () -> flight[0] = clients.hears(dated, told));
-                    at(dated.micros() + ClientRequestTracker.FLIGHT_MICROS, () -> reel.land(flight[0]));
+                    at(dated.micros(), () -> flight[0] = clients.hears(dated, response));
+                    at(dated.micros() + ClientRequestTracker.FLIGHT_MICROS, () -> builder.land(flight[0]));
                 }
                 case Note.Believes belief ->
-                        at(dated.micros(), () -> stage.believes(dated.node(), belief));
+                        at(dated.micros(), () -> state.believes(dated.node(), belief));
                 default -> {}
             }
         }
@@ -179,44 +179,44 @@ public final class ReplayBuilder {
         Reply reply = one.reply();
         if (reply instanceof Reply.Failed failed) {
             String why = one.from() + " gets no answer from " + one.to() + ": " + failed.detail();
-            at(one.heard(), () -> reel.tell(why));
+            at(one.heard(), () -> builder.tell(why));
         } else if (reply != null) {
             fly(to, from, MessageLabel.of(reply), one.replied(), one.heard());
         }
         if (one.isStored()
                 && one.request() instanceof Request.Write(var key, Cell cell, var cause, _)
                 && cause == Request.Cause.HINT) {
-            at(one.heard(), () -> stage.dropsHint(one.from(), key, one.to(), cell));
+            at(one.heard(), () -> state.dropsHint(one.from(), key, one.to(), cell));
         }
     }
 
-    private void fly(int from, int to, MessageLabel words, long sent, long arrived) {
+    private void fly(int from, int to, MessageLabel label, long sent, long arrived) {
         int[] flight = {RecordingBuilder.UNSEEN};
-        at(sent, () -> flight[0] = reel.fly(from, to, words));
-        at(arrived, () -> reel.land(flight[0]));
+        at(sent, () -> flight[0] = builder.fly(from, to, label));
+        at(arrived, () -> builder.land(flight[0]));
     }
 
     // ---- the recording
 
     private Replay make(long fromMicros, Choice choice) {
         long toMicros = choice.toMicros();
-        List<ReplayChapter> story = EventExtractor.of(history, lives, copies);
+        List<ReplayChapter> chapters = EventExtractor.of(history, processEvents, copies);
         plan();
         cues.sort(Comparator.comparingLong(TimedChange::micros));
-        long earliest = cues.get(Math.max(0, cues.size() - MOST_CUES)).micros();
+        long earliest = cues.get(Math.max(0, cues.size() - MAX_CUES)).micros();
         ReplayExcerpt excerpt =
-                ReplayExcerpt.of(story, Math.max(fromMicros, earliest), toMicros, choice.requestMicros());
-        cues.addFirst(new TimedChange(excerpt.fromMicros(), reel::showMessages));
-        LatestFault fault = LatestFault.of(story, toMicros);
+                ReplayExcerpt.of(chapters, Math.max(fromMicros, earliest), toMicros, choice.requestMicros());
+        cues.addFirst(new TimedChange(excerpt.fromMicros(), builder::showMessages));
+        LatestFault fault = LatestFault.of(chapters, toMicros);
         excerpt.all()
                 .forEach(one -> {
                     boolean opens = fault != null && one.micros() == fault.micros();
-                    at(one.micros(), () -> reel.begin(one, opens));
+                    at(one.micros(), () -> builder.begin(one, opens));
                 });
         cues.sort(Comparator.comparingLong(TimedChange::micros));
         play(excerpt, toMicros);
         long begin = excerpt.beginMicros();
-        return new Replay(Replay.FORMAT, begin / 1_000, List.copyOf(reel.scenes), recording());
+        return new Replay(Replay.FORMAT, begin / 1_000, List.copyOf(builder.scenes), recording());
     }
 
     private void play(ReplayExcerpt excerpt, long to) {
@@ -226,11 +226,11 @@ public final class ReplayBuilder {
         while (next < cues.size() && cues.get(next).micros() < begin) {
             cues.get(next++).change().run();
         }
-        reel.next(0, stage.look());
-        reel.step(
+        builder.next(0, state.look());
+        builder.step(
                 empty
                         ? "The nodes have noted nothing about this in the last minutes."
-                        : BoundaryText.opening(names, stage.look()),
+                        : BoundaryText.opening(names, state.look()),
                 0,
                 null,
                 false);
@@ -240,10 +240,10 @@ public final class ReplayBuilder {
                 cues.get(next++).change().run();
             }
             if (excerpt.shows(micros)) {
-                reel.next(micros - begin, stage.look());
+                builder.next(micros - begin, state.look());
             }
         }
-        reel.end(reel.events.size() - 1, empty ? "" : BoundaryText.rest(names, stage.look()));
+        builder.end(builder.events.size() - 1, empty ? "" : BoundaryText.rest(names, state.look()));
     }
 
     private Recording recording() {
@@ -258,11 +258,11 @@ public final class ReplayBuilder {
                                 new Recording.Place(key.toString(), Recording.angle(key.token())))
                         .toList(),
                 versions.list(),
-                List.copyOf(reel.states.keySet()),
-                List.copyOf(reel.events),
-                List.copyOf(reel.messages),
+                List.copyOf(builder.states.keySet()),
+                List.copyOf(builder.events),
+                List.copyOf(builder.messages),
                 List.of(),
-                List.copyOf(reel.steps),
+                List.copyOf(builder.steps),
                 clients.told(),
                 RunVerdict.NONE);
     }

@@ -17,27 +17,27 @@ record ReplayExcerpt(List<ReplayChapter> background, List<ReplayChapter> chapter
     private static final long NOTICED_MICROS = 4_000_000;
 
     /** The maximum number of chapters. If there are more, the replay begins later. */
-    private static final int MOST_CHAPTERS = 200;
+    private static final int MAX_CHAPTERS = 200;
 
     /**
      * Returns the folded chapters of a time.
      *
      * @param requestMicros the last request by this time is not folded
      */
-    static ReplayExcerpt of(List<ReplayChapter> story, long fromMicros, long toMicros, long requestMicros) {
-        boolean calm = EarlierFaults.of(story, fromMicros).isEmpty();
+    static ReplayExcerpt of(List<ReplayChapter> chapters, long fromMicros, long toMicros, long requestMicros) {
+        boolean calm = EarlierFaults.of(chapters, fromMicros).isEmpty();
         List<ReplayChapter> within =
                 RepetitionCollapser.fold(
-                        story.stream()
+                        chapters.stream()
                                 .filter(one ->
                                         one.micros() >= fromMicros && one.micros() <= toMicros)
                                 .dropWhile(one -> calm && EarlierFaults.isOpening(one))
                                 .toList(),
                         requestMicros);
-        int omitted = Math.max(0, within.size() - MOST_CHAPTERS);
+        int omitted = Math.max(0, within.size() - MAX_CHAPTERS);
         List<ReplayChapter> shown = within.subList(omitted, within.size());
         long limit = omitted == 0 ? fromMicros : shown.getFirst().micros();
-        List<ReplayChapter> background = shown.isEmpty() ? List.of() : EarlierFaults.of(story, limit);
+        List<ReplayChapter> background = shown.isEmpty() ? List.of() : EarlierFaults.of(chapters, limit);
         long first = shown.isEmpty() ? toMicros : shown.getFirst().micros();
         return new ReplayExcerpt(background, shown, Math.max(first - LEAD_IN_MICROS, limit));
     }

@@ -38,11 +38,11 @@ final class ReplayState {
         private final Integer[] copies = new Integer[keys.size()];
         private final Map<Integer, List<Note.Hint>> hints = new TreeMap<>();
         private List<Integer> cutOff = List.of();
-        private final PeerView[] beliefs = new PeerView[nodes.size()];
+        private final PeerView[] peerViews = new PeerView[nodes.size()];
 
         ReplayedNode() {
             Arrays.fill(copies, RecordedNodeState.NOTHING);
-            Arrays.fill(beliefs, new PeerView("", 0));
+            Arrays.fill(peerViews, new PeerView("", 0));
         }
 
         private String condition() {
@@ -68,7 +68,7 @@ final class ReplayState {
             }
             RecordedNodeState state =
                     new RecordedNodeState(
-                            condition, List.of(copies), hints(), "", 0, cutOff, List.of(beliefs));
+                            condition, List.of(copies), hints(), "", 0, cutOff, List.of(peerViews));
             boolean running = condition.equals("up") || condition.equals("paused");
             return running ? state : state.without(condition);
         }
@@ -95,7 +95,7 @@ final class ReplayState {
 
     /** Forgets what the earlier process of a node thought of the others. */
     void beginsProcess(NodeId node) {
-        Arrays.fill(actor(node).beliefs, new PeerView("", 0));
+        Arrays.fill(actor(node).peerViews, new PeerView("", 0));
     }
 
     void uses(Membership members) {
@@ -107,7 +107,7 @@ final class ReplayState {
     void believes(NodeId node, Note.Believes belief) {
         if (nodes.contains(belief.peer())) {
             double suspicion = SUSPICIONS.getOrDefault(belief.word(), 0.0);
-            actor(node).beliefs[nodes.indexOf(belief.peer())] =
+            actor(node).peerViews[nodes.indexOf(belief.peer())] =
                     new PeerView(belief.word(), suspicion);
         }
     }

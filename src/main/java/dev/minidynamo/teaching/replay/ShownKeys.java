@@ -17,8 +17,8 @@ import java.util.Set;
  */
 record ShownKeys(List<Key> keys, long fromMicros) {
 
-    private static final int MOST = 4;
-    private static final int MOST_LOOKED_AT = 100;
+    private static final int MAX_SHOWN = 4;
+    private static final int MAX_EXAMINED = 100;
 
     /** The prefix of the keys that the dashboard writes for its steady traffic. */
     private static final String TRAFFIC = "traffic/";
@@ -55,7 +55,7 @@ record ShownKeys(List<Key> keys, long fromMicros) {
                 shown.stream()
                         .filter(one -> one.completeFrom <= from)
                         .map(UsedKey::key)
-                        .limit(MOST)
+                        .limit(MAX_SHOWN)
                         .toList(),
                 from);
     }
@@ -63,11 +63,11 @@ record ShownKeys(List<Key> keys, long fromMicros) {
     private record UsedKey(Key key, long completeFrom) {}
 
     private static List<Key> affected(MergedHistory all, ReplayBuilder.Choice choice) {
-        List<ReplayChapter> story = EventExtractor.of(all, ProcessEventAligner.corrected(all), new ValueTimeline(all));
-        LatestFault fault = LatestFault.of(story, choice.toMicros());
+        List<ReplayChapter> chapters = EventExtractor.of(all, ProcessEventAligner.corrected(all), new ValueTimeline(all));
+        LatestFault fault = LatestFault.of(chapters, choice.toMicros());
         return fault == null
                 ? List.of()
-                : fault.affectedKeys(story, choice.fromMicros(), choice.toMicros());
+                : fault.affectedKeys(chapters, choice.fromMicros(), choice.toMicros());
     }
 
     /** Returns the keys that clients used within a time, the last one first. */
@@ -84,7 +84,7 @@ record ShownKeys(List<Key> keys, long fromMicros) {
     /** Returns those of the first keys about which the nodes have noted everything for a while. */
     private static List<UsedKey> complete(MergedHistory all, List<Key> keys, ReplayBuilder.Choice choice) {
         return keys.stream()
-                .limit(MOST_LOOKED_AT)
+                .limit(MAX_EXAMINED)
                 .map(key -> new UsedKey(key, Math.max(choice.fromMicros(), completeFrom(all, key))))
                 .filter(one -> one.completeFrom <= choice.toMicros())
                 .toList();

@@ -71,7 +71,7 @@ public record ClusterSpec(
     public static final String SIBLINGS = "cart/";
 
     /** The default number of virtual nodes. */
-    public static final int USUAL_VNODES = 8;
+    public static final int DEFAULT_VNODES = 8;
 
     public enum Traffic {
         STRICT,

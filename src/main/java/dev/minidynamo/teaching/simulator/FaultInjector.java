@@ -156,8 +156,8 @@ public final class FaultInjector {
 
     private void split(long group, long millis) {
         List<int[]> pairs = new ArrayList<>();
-        for (int a = 0; a < cluster.shape.nodes(); a++) {
-            for (int b = 0; b < cluster.shape.nodes(); b++) {
+        for (int a = 0; a < cluster.spec.nodes(); a++) {
+            for (int b = 0; b < cluster.spec.nodes(); b++) {
                 if ((group >>> a & 1) != (group >>> b & 1)) {
                     pairs.add(new int[] {a, b});
                 }

@@ -44,14 +44,14 @@ public sealed interface PlanStep {
          */
         public static final int SERVED = 1_000_000;
 
-        private static final int LEAST_BYTES = Integer.BYTES + Long.BYTES;
+        private static final int MIN_BYTES = Integer.BYTES + Long.BYTES;
 
         /**
          * Returns the value that a put writes: the request's id, followed by bytes that differ for
          * each id.
          */
         public byte[] value() {
-            ByteBuffer bytes = ByteBuffer.allocate(Math.max(LEAST_BYTES, valueBytes));
+            ByteBuffer bytes = ByteBuffer.allocate(Math.max(MIN_BYTES, valueBytes));
             bytes.putInt(id);
             bytes.putLong(0x9e3779b97f4a7c15L * (id + 1));
             while (bytes.hasRemaining()) {

@@ -53,7 +53,7 @@ public final class SimClients {
         open.put(request.id(), request);
         SimNode node = cluster.nodes.get(request.node());
         boolean down = node.node() == null;
-        if (down && cluster.shape.patient() && node.isNamed()) {
+        if (down && cluster.spec.patient() && node.isNamed()) {
             waiting.add(request);
         } else if (down) {
             ended(request.id());

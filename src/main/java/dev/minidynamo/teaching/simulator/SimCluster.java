@@ -18,8 +18,8 @@ public final class SimCluster {
     private static final Map<Membership, Ring> RINGS = new ConcurrentHashMap<>();
 
     public final SimLoop loop = new SimLoop();
-    public final ClusterSpec shape;
-    final NodeFactory blueprint;
+    public final ClusterSpec spec;
+    final NodeFactory nodeFactory;
     public final SimulationPlan scenario;
     public final SimNetwork network;
 
@@ -35,19 +35,19 @@ public final class SimCluster {
     public final SimOperator operator = new SimOperator(this);
     public final List<Key> keys = new ArrayList<>();
 
-    public SimCluster(SimulationPlan scenario, NodeFactory blueprint) {
+    public SimCluster(SimulationPlan scenario, NodeFactory nodeFactory) {
         this.scenario = scenario;
-        this.shape = scenario.shape();
-        this.blueprint = blueprint;
-        copies = shape.copies();
-        files.add(shape.config());
-        numberOf(ring(shape.config()));
-        for (int i = 0; i < shape.keys(); i++) {
+        this.spec = scenario.shape();
+        this.nodeFactory = nodeFactory;
+        copies = spec.copies();
+        files.add(spec.config());
+        numberOf(ring(spec.config()));
+        for (int i = 0; i < spec.keys(); i++) {
             keys.add(ClusterSpec.key(i));
         }
         SimRandom random = new SimRandom(scenario.seed() ^ 0x5eed5eed5eedL);
         this.network = new SimNetwork(this, random.split());
-        for (int i = 0; i < shape.nodes(); i++) {
+        for (int i = 0; i < spec.nodes(); i++) {
             nodes.add(new SimNode(this, i, random.split()));
         }
     }
@@ -90,7 +90,7 @@ public final class SimCluster {
      */
     public void restartWith(PlanStep.NewRing change) {
         copies = change.copies() == null ? copies : change.copies();
-        files.add(shape.config(change.members(), copies));
+        files.add(spec.config(change.members(), copies));
         trace.add(34, newestFile(), change::toString);
         long pause = 0;
         for (SimNode node : nodes) {

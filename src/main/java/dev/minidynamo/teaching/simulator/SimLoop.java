@@ -39,8 +39,8 @@ public final class SimLoop {
         return nowNanos / NANOS_PER_MILLI;
     }
 
-    public void at(long nanos, SimProcess life, Runnable task) {
-        queue.add(new Event(Math.max(nanos, nowNanos), sequence++, life, task));
+    public void at(long nanos, SimProcess process, Runnable task) {
+        queue.add(new Event(Math.max(nanos, nowNanos), sequence++, process, task));
     }
 
     /** Schedules a task that belongs to no process. */
@@ -48,12 +48,12 @@ public final class SimLoop {
         at(nanos, eternal, task);
     }
 
-    /** Returns the scheduler for the process of {@code life}. */
-    public Scheduler scheduler(SimProcess life) {
+    /** Returns the scheduler for the process of {@code process}. */
+    public Scheduler scheduler(SimProcess process) {
         return new Scheduler() {
             @Override
             public void execute(Runnable task) {
-                at(nowNanos, life, task);
+                at(nowNanos, process, task);
             }
 
             @Override
@@ -75,12 +75,12 @@ public final class SimLoop {
                                 if (!cancelled[0]) {
                                     task.run();
                                     if (again) {
-                                        at(nowNanos + millis * NANOS_PER_MILLI, life, this);
+                                        at(nowNanos + millis * NANOS_PER_MILLI, process, this);
                                     }
                                 }
                             }
                         };
-                at(nowNanos + millis * NANOS_PER_MILLI, life, once);
+                at(nowNanos + millis * NANOS_PER_MILLI, process, once);
                 return () -> cancelled[0] = true;
             }
         };

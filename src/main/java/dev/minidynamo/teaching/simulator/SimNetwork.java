@@ -76,8 +76,8 @@ public final class SimNetwork {
         this.cluster = cluster;
         this.loop = cluster.loop;
         this.random = random;
-        this.base = cluster.shape.rates();
-        this.links = new Links(cluster.shape.nodes());
+        this.base = cluster.spec.rates();
+        this.links = new Links(cluster.spec.nodes());
     }
 
     public Links links() {
@@ -158,17 +158,17 @@ public final class SimNetwork {
     }
 
     /** Returns the transport for a process of a node. */
-    Transport transport(SimNode self, SimProcess life) {
+    Transport transport(SimNode self, SimProcess process) {
         return (to, request, priority, timeoutMillis, onReply) -> {
             SimNode peer = cluster.node(to);
-            Call call = new Call(self, peer, life, request, onReply);
-            calls.removeIf(c -> c.answered || c.life.ended());
+            Call call = new Call(self, peer, process, request, onReply);
+            calls.removeIf(c -> c.answered || c.process.ended());
             calls.add(call);
             mostCalls = Math.max(mostCalls, calls.size());
             long timeout = Math.max(0, timeoutMillis);
             Reply silence = new Reply.Failed(Reply.Failure.TIMEOUT, "no answer in time");
             long sweep = base.sweepMillis() == 0 ? 0 : random.nextInt(base.sweepMillis());
-            at((timeout + sweep) * NANOS, life, () -> call.answer(silence));
+            at((timeout + sweep) * NANOS, process, () -> call.answer(silence));
             cluster.observer().asked(self, peer, request);
             RequestBatch.Item item = new RequestBatch.Item((int) timeout, priority, request);
             RequestBatch batch = new RequestBatch(last(self).header(), List.of(item));
@@ -190,11 +190,11 @@ public final class SimNetwork {
 
     private void fail(Call call, Reply.Failure failure, String why) {
         Reply reply = new Reply.Failed(failure, why);
-        transmit(call, reply, () -> at(0, call.life, () -> call.answer(reply)));
+        transmit(call, reply, () -> at(0, call.process, () -> call.answer(reply)));
     }
 
-    private void at(long delayNanos, SimProcess life, Runnable task) {
-        loop.at(loop.nowNanos() + delayNanos, life, task);
+    private void at(long delayNanos, SimProcess process, Runnable task) {
+        loop.at(loop.nowNanos() + delayNanos, process, task);
     }
 
     /** Delivers a request or its reply once, twice or never. */
@@ -264,7 +264,7 @@ public final class SimNetwork {
     }
 
     /** Answers at the timeout of the request if the node has not answered until then. */
-    private Consumer<Reply> byDeadline(int millis, SimProcess life, Consumer<Reply> answer) {
+    private Consumer<Reply> byDeadline(int millis, SimProcess process, Consumer<Reply> answer) {
         boolean[] answered = {false};
         Consumer<Reply> first =
                 reply -> {
@@ -273,7 +273,7 @@ public final class SimNetwork {
                         answer.accept(reply);
                     }
                 };
-        at(millis * NANOS, life, () -> first.accept(OVERDUE));
+        at(millis * NANOS, process, () -> first.accept(OVERDUE));
         return first;
     }
 
@@ -303,7 +303,7 @@ public final class SimNetwork {
                 3,
                 Arrays.hashCode(bytes),
                 () -> call.from.id + " <- " + call.to.id + "  " + answer);
-        transmit(call, reply, () -> at(0, call.life, () -> answered(call, bytes)));
+        transmit(call, reply, () -> at(0, call.process, () -> answered(call, bytes)));
     }
 
     private static void answered(Call call, byte[] bytes) {
@@ -326,15 +326,15 @@ public final class SimNetwork {
 
         private final SimNode from;
         private final SimNode to;
-        private final SimProcess life;
+        private final SimProcess process;
         private final Request request;
         private final Consumer<Reply> onReply;
         private boolean answered;
 
-        Call(SimNode from, SimNode to, SimProcess life, Request request, Consumer<Reply> onReply) {
+        Call(SimNode from, SimNode to, SimProcess process, Request request, Consumer<Reply> onReply) {
             this.from = from;
             this.to = to;
-            this.life = life;
+            this.process = process;
             this.request = request;
             this.onReply = onReply;
         }

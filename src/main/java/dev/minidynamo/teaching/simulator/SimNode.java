@@ -32,7 +32,7 @@ public final class SimNode {
     final SimCluster cluster;
     private final SimRandom random;
     private SimDisk disk;
-    private SimProcess life;
+    private SimProcess process;
     private @Nullable Node node;
     private @Nullable Node last;
     private NodeFactory.@Nullable Admission admission;
@@ -61,8 +61,8 @@ public final class SimNode {
         this.random = random;
         this.clock = new SimClock(cluster.loop);
         this.disk = new SimDisk(random.split());
-        this.life = new SimProcess();
-        life.end();
+        this.process = new SimProcess();
+        process.end();
         startWorkers();
     }
 
@@ -72,7 +72,7 @@ public final class SimNode {
 
     /** Returns the node if it is running and ready, or else null. */
     public @Nullable Node node() {
-        return ready && !life.ended() ? node : null;
+        return ready && !process.ended() ? node : null;
     }
 
     /** Returns the node of the current or the last process, or null before the first start. */
@@ -100,11 +100,11 @@ public final class SimNode {
 
     /** Returns the node if its process is running and has opened its files, or else null. */
     public @Nullable Node opened() {
-        return life.ended() ? null : node;
+        return process.ended() ? null : node;
     }
 
     public SimProcess life() {
-        return life;
+        return process;
     }
 
     /** Returns the last time at which the process ended, was paused or resumed; -1 for never. */
@@ -114,18 +114,18 @@ public final class SimNode {
 
     /** Whether the node has yet to write or sync data or hints. */
     public boolean isSyncing() {
-        return !life.ended() && log.backlog() + hints.backlog() > 0;
+        return !process.ended() && log.backlog() + hints.backlog() > 0;
     }
 
     // ---- life and death
 
     public void boot() {
-        if (!life.ended() || gone || !isNamed()) {
+        if (!process.ended() || gone || !isNamed()) {
             return;
         }
         bootedNanos = cluster.loop.nowNanos();
         lives++;
-        life = new SimProcess(() -> ended(crashEnd));
+        process = new SimProcess(() -> ended(crashEnd));
         node = null;
         ready = false;
         disk.setFaults(faults);
@@ -134,23 +134,23 @@ public final class SimNode {
         NodePorts ports =
                 new NodePorts(
                         clock,
-                        cluster.loop.scheduler(life),
+                        cluster.loop.scheduler(process),
                         disk,
                         log,
                         hints,
                         background,
                         worker(),
                         random.split(),
-                        cluster.network.transport(this, life),
+                        cluster.network.transport(this, process),
                         this::fatal,
                         progress -> {});
         cluster.trace.add(10, index, () -> id + " starts, life " + lives);
-        cluster.loop.at(cluster.loop.nowNanos(), life, () -> assemble(config, ports));
+        cluster.loop.at(cluster.loop.nowNanos(), process, () -> assemble(config, ports));
     }
 
     private void assemble(ClusterConfig config, NodePorts ports) {
-        NodeOptions options = SimOptions.node(id, config, comparison(), cluster.shape);
-        cluster.blueprint
+        NodeOptions options = SimOptions.node(id, config, comparison(), cluster.spec);
+        cluster.nodeFactory
                 .assembly(options, ports)
                 .assemble(assembled -> run(assembled, config), this::notStarted);
     }
@@ -177,9 +177,9 @@ public final class SimNode {
 
     private ClusterConfig nodesFile() {
         if (newcomer) {
-            return cluster.shape.config(cluster.shape.firstMembers() | 1L << index);
+            return cluster.spec.config(cluster.spec.firstMembers() | 1L << index);
         }
-        return otherFile ? cluster.shape.otherConfig(index) : cluster.file(file);
+        return otherFile ? cluster.spec.otherConfig(index) : cluster.file(file);
     }
 
     /**
@@ -187,7 +187,7 @@ public final class SimNode {
      * the faults have been healed.
      */
     private ClusterSpec.Comparison comparison() {
-        ClusterSpec.Comparison comparison = cluster.shape.comparison();
+        ClusterSpec.Comparison comparison = cluster.spec.comparison();
         return comparison == ClusterSpec.Comparison.AFTER_HEAL && healed
                 ? ClusterSpec.Comparison.ALWAYS
                 : comparison;
@@ -205,7 +205,7 @@ public final class SimNode {
     }
 
     private SimWorker worker() {
-        return new SimWorker(cluster.loop, life, disk, this::jobNanos);
+        return new SimWorker(cluster.loop, process, disk, this::jobNanos);
     }
 
     private long jobNanos() {
@@ -216,7 +216,7 @@ public final class SimNode {
         node = assembled;
         last = assembled;
         startedWith = config;
-        admission = cluster.blueprint.admission(assembled, config);
+        admission = cluster.nodeFactory.admission(assembled, config);
         cluster.observer().opened(this, assembled);
         assembled.rings().onChange(members -> ring());
         assembled.rings().onLeft(() -> cluster.after(0, this::goAway));
@@ -241,24 +241,24 @@ public final class SimNode {
     }
 
     /** Ends the process after {@code away} further disk operations. */
-    void endAtDiskOperation(long away, End how) {
-        crashEnd = how;
+    void endAtDiskOperation(long away, End end) {
+        crashEnd = end;
         disk.crashAtOperation(disk.operations() + away);
     }
 
     /** Ends the process. It restarts by itself, unless {@link #boot} is called earlier. */
-    void end(End how) {
-        if (!life.ended()) {
-            life.end();
-            ended(how);
+    void end(End end) {
+        if (!process.ended()) {
+            process.end();
+            ended(end);
         }
     }
 
-    private void ended(End how) {
-        cluster.trace.add(14, index, () -> id + " ended by " + how);
+    private void ended(End end) {
+        cluster.trace.add(14, index, () -> id + " ended by " + end);
         crashEnd = End.POWER_LOSS;
         interruptedNanos = cluster.loop.nowNanos();
-        if (how == End.POWER_LOSS) {
+        if (end == End.POWER_LOSS) {
             disk.losePower();
             cluster.observer().powerLost(this);
         } else {
@@ -277,9 +277,9 @@ public final class SimNode {
     }
 
     /** Ends the process and prevents a restart for at least {@code millis}. */
-    public void endFor(End how, long millis) {
+    public void endFor(End end, long millis) {
         heldDownUntilMillis = Math.max(heldDownUntilMillis, cluster.loop.nowMillis() + millis);
-        end(how);
+        end(end);
         cluster.after(millis, this::bootUnlessHeldDown);
     }
 
@@ -290,7 +290,7 @@ public final class SimNode {
     }
 
     public void pause(long millis) {
-        SimProcess current = life;
+        SimProcess current = process;
         if (!current.ended() && !current.paused()) {
             current.pause();
             interruptedNanos = cluster.loop.nowNanos();
@@ -300,7 +300,7 @@ public final class SimNode {
 
     public void resume() {
         if (paused()) {
-            resume(life);
+            resume(process);
         }
     }
 
@@ -310,7 +310,7 @@ public final class SimNode {
     }
 
     boolean paused() {
-        return !life.ended() && life.paused();
+        return !process.ended() && process.paused();
     }
 
     /** Restarts with the newest {@code nodes.json}, unless the node already has it. */

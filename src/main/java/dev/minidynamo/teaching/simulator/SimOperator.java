@@ -12,12 +12,12 @@ import java.util.List;
 public final class SimOperator {
 
     private static final long RETRY_MILLIS = 500;
-    private static final long PATIENCE_MILLIS = 5_000;
+    private static final long TIMEOUT_MILLIS = 5_000;
 
     private final SimCluster cluster;
     private long wished = -1;
     private String objection = "";
-    private long askedMillis = -PATIENCE_MILLIS;
+    private long askedMillis = -TIMEOUT_MILLIS;
 
     SimOperator(SimCluster cluster) {
         this.cluster = cluster;
@@ -34,7 +34,7 @@ public final class SimOperator {
 
     /** Adds a node to the intended members or, if it is one of them, removes it. */
     public void wishOther(SimNode node) {
-        wish((wished < 0 ? cluster.shape.firstMembers() : wished) ^ 1L << node.index);
+        wish((wished < 0 ? cluster.spec.firstMembers() : wished) ^ 1L << node.index);
     }
 
     /** Whether the ring has the intended members. */
@@ -61,7 +61,7 @@ public final class SimOperator {
     }
 
     private void ask(SimNode node, Node running) {
-        if (cluster.loop.nowMillis() - askedMillis < PATIENCE_MILLIS) {
+        if (cluster.loop.nowMillis() - askedMillis < TIMEOUT_MILLIS) {
             return;
         }
         Membership next = next(running.ring().members());

@@ -34,18 +34,18 @@ public final class SimOptions {
     private static final int SEGMENT_BYTES = 8 << 10;
 
     /** The maximum number of bytes that may wait to be written to the log of a node's store. */
-    public static final int MOST_QUEUE_BYTES = 64 << 10;
+    public static final int MAX_QUEUE_BYTES = 64 << 10;
 
     /** The number of bytes in unfinished requests at which a coordinator refuses new requests. */
-    public static final int MOST_IN_FLIGHT_BYTES = 64 << 10;
+    public static final int MAX_IN_FLIGHT_BYTES = 64 << 10;
 
     private static final SiblingLimits TIGHT_LIMITS = new SiblingLimits(6, 8 << 10, 60, 240, 6);
 
     private SimOptions() {}
 
     /** Returns the limits of keys that keep siblings. */
-    public static SiblingLimits siblingLimits(ClusterSpec shape) {
-        return shape.sizes() == ClusterSpec.Sizes.TIGHT ? TIGHT_LIMITS : SiblingLimits.DEFAULT;
+    public static SiblingLimits siblingLimits(ClusterSpec spec) {
+        return spec.sizes() == ClusterSpec.Sizes.TIGHT ? TIGHT_LIMITS : SiblingLimits.DEFAULT;
     }
 
     /**
@@ -71,16 +71,16 @@ public final class SimOptions {
      * @param comparison how often replicas are compared; if never, hints and tombstones outlive
      *     every scenario
      */
-    static NodeOptions node(NodeId self, ClusterConfig config, Comparison comparison, ClusterSpec shape) {
-        SyncMode sync = shape.sync();
-        boolean tight = shape.sizes() == ClusterSpec.Sizes.TIGHT;
-        long patience = patience(comparison);
+    static NodeOptions node(NodeId self, ClusterConfig config, Comparison comparison, ClusterSpec spec) {
+        SyncMode sync = spec.sync();
+        boolean tight = spec.sizes() == ClusterSpec.Sizes.TIGHT;
+        long timeout = patience(comparison);
         LogOptions log =
                 LogOptions.defaults("kv", 1)
                         .withSync(sync)
                         .withSegments(SEGMENT_BYTES, 2 << 10)
                         .withReserve(4 << 10)
-                        .withMaxQueueBytes(MOST_QUEUE_BYTES);
+                        .withMaxQueueBytes(MAX_QUEUE_BYTES);
         StoreOptions store =
                 StoreOptions.defaults(config.cluster(), self)
                         .withLog(log)
@@ -102,15 +102,15 @@ public final class SimOptions {
                 new HintOptions(
                         mostHintBytes(comparison),
                         HintOptions.of(true, sync).maxHintsPerTarget(),
-                        patience * HINT_AGE_MILLIS,
+                        timeout * HINT_AGE_MILLIS,
                         sync,
                         SEGMENT_BYTES),
                 antiEntropy,
-                coordinator(patience * HINT_AGE_MILLIS, siblingLimits(shape)));
+                coordinator(timeout * HINT_AGE_MILLIS, siblingLimits(spec)));
     }
 
     private static CoordinatorOptions coordinator(long maxOperationMillis, SiblingLimits limits) {
-        CoordinatorOptions usual = CoordinatorOptions.of(MOST_IN_FLIGHT_BYTES);
+        CoordinatorOptions usual = CoordinatorOptions.of(MAX_IN_FLIGHT_BYTES);
         return new CoordinatorOptions(
                 usual.fallbackAfterMillis(),
                 usual.maxDriftMillis(),

@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
 public final class SimWorker implements DiskWorker {
 
     final SimLoop loop;
-    final SimProcess life;
+    final SimProcess process;
     private final SimDisk disk;
     private final LongSupplier jobNanos;
     private final Deque<Runnable> waiting = new ArrayDeque<>();
@@ -29,9 +29,9 @@ public final class SimWorker implements DiskWorker {
      * @param jobNanos returns the duration of a job without its disk operations; called once per
      *     job
      */
-    SimWorker(SimLoop loop, SimProcess life, SimDisk disk, LongSupplier jobNanos) {
+    SimWorker(SimLoop loop, SimProcess process, SimDisk disk, LongSupplier jobNanos) {
         this.loop = loop;
-        this.life = life;
+        this.process = process;
         this.disk = disk;
         this.jobNanos = jobNanos;
     }
@@ -54,7 +54,7 @@ public final class SimWorker implements DiskWorker {
         waiting.add(job);
         if (!busy) {
             busy = true;
-            loop.at(loop.nowNanos(), life, this::startNext);
+            loop.at(loop.nowNanos(), process, this::startNext);
         }
     }
 
@@ -82,7 +82,7 @@ public final class SimWorker implements DiskWorker {
         Runnable last = report;
         loop.at(
                 end,
-                life,
+                process,
                 () -> {
                     startNext();
                     last.run();

@@ -58,8 +58,8 @@ class NodeProcessLauncherTest {
                         1);
         NodeProcessLauncher nodes = new NodeProcessLauncher(new CommandLineFlags(Map.of(), List.of()), settings(), cluster);
         nodes.add(new LaunchPlan(N1, address, () -> List.of("sleep", "60")));
-        try (ProcessSupervisor fleet = nodes.start(new NodeClient(null, null, null), null)) {
-            await().until(() -> fleet.views().getFirst().state() == ProcessState.UP);
+        try (ProcessSupervisor supervisor = nodes.start(new NodeClient(null, null, null), null)) {
+            await().until(() -> supervisor.views().getFirst().state() == ProcessState.UP);
             assertThat(output).contains("n1 is starting").doesNotContain("is up");
             nodes.awaitUp();
             assertThat(output).contains("n1 is up after");

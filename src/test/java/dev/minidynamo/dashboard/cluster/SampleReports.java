@@ -16,9 +16,9 @@ public final class SampleReports {
     private SampleReports() {}
 
     /** A node that has told this, and of everything else what an empty node tells. */
-    public static NodeReport with(Map<String, Object> told) {
+    public static NodeReport with(Map<String, Object> response) {
         JsonNode usual = JSON.valueToTree(NodeSnapshot.LastReport.NOTHING.report());
-        JsonNode all = JSON.readerForUpdating(usual).readValue(JSON.writeValueAsString(told));
+        JsonNode all = JSON.readerForUpdating(usual).readValue(JSON.writeValueAsString(response));
         return JSON.treeToValue(all, NodeReport.class);
     }
 }

@@ -80,10 +80,10 @@ public final class SampleSnapshots {
     }
 
     /** The same cluster, with another report of one of its nodes. */
-    public static ClusterSnapshot told(ClusterSnapshot all, String id, Map<String, Object> told) {
+    public static ClusterSnapshot told(ClusterSnapshot all, String id, Map<String, Object> response) {
         NodeSnapshot old =
                 all.nodes().stream().filter(n -> n.id().equals(id)).findFirst().orElseThrow();
-        NodeReport report = SampleReports.with(told);
+        NodeReport report = SampleReports.with(response);
         return with(
                 all,
                 new NodeSnapshot(

@@ -28,7 +28,7 @@ class ConsoleResultTest {
     private static final ClusterConfig CONFIG = SampleSnapshots.cluster(3);
 
     /** What the page tells of a request through n1, while n2 is seen to run. */
-    private static ConsoleResult result(String operation, Map<String, Object> told) {
+    private static ConsoleResult result(String operation, Map<String, Object> response) {
         NodeSnapshot n2 =
                 new NodeSnapshot(
                         new NodeProcessView(
@@ -38,7 +38,7 @@ class ConsoleResultTest {
                         new NodeSnapshot.LastReport(SampleReports.with(Map.of()), 0, true));
         return ConsoleResult.of(
                 ConsoleForm.of(Map.of("operation", operation, "key", "k"), CONFIG),
-                new NodeClient.Response(200, JsonMapper.shared().writeValueAsString(told)),
+                new NodeClient.Response(200, JsonMapper.shared().writeValueAsString(response)),
                 "",
                 new ClusterSnapshot(0, new Ring(CONFIG), List.of(n2), List.of()));
     }
@@ -48,11 +48,11 @@ class ConsoleResultTest {
      */
     private static ConsoleResult readInSplit(String node) {
         ClusterSnapshot all = SampleSnapshots.healthy(4);
-        Map<String, Object> told =
+        Map<String, Object> response =
                 answers("found", replica("n1", "newest", 300), replica("n2", "newest", 400));
         return ConsoleResult.of(
                 ConsoleForm.of(Map.of("key", "k", "node", node), all.config()),
-                new NodeClient.Response(200, JsonMapper.shared().writeValueAsString(told)),
+                new NodeClient.Response(200, JsonMapper.shared().writeValueAsString(response)),
                 "",
                 SampleSnapshots.cut(all, "n1-n3", "n1-n4", "n2-n3", "n2-n4"));
     }
@@ -61,8 +61,8 @@ class ConsoleResultTest {
         return result.rounds().values().stream().flatMap(List::stream).toList();
     }
 
-    private static List<String> steps(Map<String, Object> told) {
-        return result("put", told).trace().stream()
+    private static List<String> steps(Map<String, Object> response) {
+        return result("put", response).trace().stream()
                 .map(step -> step.kind() + " " + step.from() + ">" + step.to())
                 .toList();
     }
@@ -156,7 +156,7 @@ class ConsoleResultTest {
                         List.of(replica("n1", "ack", 200), replica("n2", "unasked", 0)));
         Map<String, Object> store =
                 Map.of("round", "store", "replicas", List.of(replica("n2", "ack", 300)));
-        Map<String, Object> told =
+        Map<String, Object> response =
                 Map.of(
                         "token",
                         "9f",
@@ -166,7 +166,7 @@ class ConsoleResultTest {
                         "sloppy",
                         "rounds",
                         List.of(add, store));
-        ConsoleResult result = result("put", told);
+        ConsoleResult result = result("put", response);
         assertThat(result.rounds())
                 .containsOnlyKeys(
                         "First round: one replica adds the change to the values that it has",
@@ -187,18 +187,18 @@ class ConsoleResultTest {
 
     @Test
     void aReadOfAQuorumIsNotSaidToBeOld() {
-        Map<String, Object> told =
+        Map<String, Object> response =
                 new HashMap<>(
                         answers(
                                 "found",
                                 replica("n1", "newest", 300),
                                 replica("n3", "newest", 400)));
-        assertThat(result("get", told).mayBeOld()).isFalse();
-        assertThat(rows(result("get", told)))
+        assertThat(result("get", response).mayBeOld()).isFalse();
+        assertThat(rows(result("get", response)))
                 .extracting(ConsoleResult.Row::meaning)
                 .containsOnly("has the newest version of the 2 that answered");
-        told.put("consistency", "strict");
-        assertThat(rows(result("get", told)))
+        response.put("consistency", "strict");
+        assertThat(rows(result("get", response)))
                 .extracting(ConsoleResult.Row::meaning)
                 .containsOnly("has the newest version");
     }
@@ -233,10 +233,10 @@ class ConsoleResultTest {
 
     @Test
     void aDeleteIsNotSaidToBeStored() {
-        Map<String, Object> told =
+        Map<String, Object> response =
                 answers("written", replica("n1", "ack", 1), replica("n2", "ack", 2));
-        assertThat(result("delete", told).headline()).startsWith("Deleted on 2 replicas (W=1)");
-        assertThat(result("put", told).headline()).startsWith("Stored on 2 replicas (W=1)");
+        assertThat(result("delete", response).headline()).startsWith("Deleted on 2 replicas (W=1)");
+        assertThat(result("put", response).headline()).startsWith("Stored on 2 replicas (W=1)");
     }
 
     @Test
@@ -245,9 +245,9 @@ class ConsoleResultTest {
                 Map.of("round", "ask", "replicas", List.of(replica("n1", "newest", 200)));
         Map<String, Object> store =
                 Map.of("round", "store", "replicas", List.of(replica("n1", "ack", 300)));
-        Map<String, Object> told =
+        Map<String, Object> response =
                 Map.of("token", "9f", "outcome", "written", "rounds", List.of(ask, store));
-        assertThat(steps(told))
+        assertThat(steps(response))
                 .containsExactly(
                         "client >n1",
                         "place n1>n1",
@@ -258,7 +258,7 @@ class ConsoleResultTest {
                         "ask n1>n1",
                         "answer n1>n1",
                         "done n1>");
-        assertThat(result("put", told).rounds())
+        assertThat(result("put", response).rounds())
                 .containsOnlyKeys(
                         "First round: ask a quorum for the newest version",
                         "Second round: store a newer version on a quorum");

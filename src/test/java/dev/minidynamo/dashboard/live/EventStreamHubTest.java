@@ -32,17 +32,17 @@ class EventStreamHubTest {
 
     private static final int MANY = 4 * EventStreamHub.QUEUE;
 
-    private static final int PATIENCE_SECONDS = 30;
+    private static final int TIMEOUT_SECONDS = 30;
 
     private final Thread tester = Thread.currentThread();
     private final CountDownLatch reading = new CountDownLatch(1);
     private final ClusterConfig config = SampleSnapshots.cluster(3);
-    private final ProcessSupervisor fleet = ProcessSupervisor.ofAgents(config, new NodeClient(null, null, null));
-    private final EventTimeline timeline = new EventTimeline(fleet);
+    private final ProcessSupervisor supervisor = ProcessSupervisor.ofAgents(config, new NodeClient(null, null, null));
+    private final EventTimeline timeline = new EventTimeline(supervisor);
     private final NodeClient http = new NodeClient(null, null, null);
-    private final ClusterPoller watch = new ClusterPoller(config, fleet, http);
+    private final ClusterPoller poller = new ClusterPoller(config, supervisor, http);
     private final EventStreamHub hub =
-            new EventStreamHub(watch, timeline, fleet, new TrafficGenerator(watch, http, fleet));
+            new EventStreamHub(poller, timeline, supervisor, new TrafficGenerator(poller, http, supervisor));
 
     /** Holds what the stream's own thread writes back until the page reads. */
     private final class Held extends ServletOutputStream {
@@ -63,7 +63,7 @@ class EventStreamHubTest {
 
         private void awaitReading() throws IOException {
             try {
-                if (!reading.await(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+                if (!reading.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                     throw new IOException("the page has not read");
                 }
             } catch (InterruptedException e) {

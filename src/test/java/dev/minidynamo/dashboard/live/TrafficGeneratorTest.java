@@ -26,8 +26,8 @@ class TrafficGeneratorTest {
 
     private final FakeNodes nodes = new FakeNodes();
     private final NodeClient http = new NodeClient(null, null, null);
-    private ProcessSupervisor fleet;
-    private ClusterPoller watch;
+    private ProcessSupervisor supervisor;
+    private ClusterPoller poller;
     private TrafficGenerator traffic;
 
     TrafficGeneratorTest() throws IOException {}
@@ -45,19 +45,19 @@ class TrafficGeneratorTest {
                         3,
                         2,
                         2);
-        fleet = ProcessSupervisor.ofAgents(cluster, http);
-        fleet.start();
-        watch = new ClusterPoller(cluster, fleet, http);
+        supervisor = ProcessSupervisor.ofAgents(cluster, http);
+        supervisor.start();
+        poller = new ClusterPoller(cluster, supervisor, http);
         await().until(() -> {
-            watch.look();
-            return watch.snapshot().up() == 3;
+            poller.look();
+            return poller.snapshot().up() == 3;
         });
-        traffic = new TrafficGenerator(watch, http, 5, Duration.ofMillis(1));
+        traffic = new TrafficGenerator(poller, http, 5, Duration.ofMillis(1));
     }
 
     @AfterEach
     void end() {
-        fleet.close();
+        supervisor.close();
         nodes.close();
     }
 
@@ -112,7 +112,7 @@ class TrafficGeneratorTest {
     @Test
     void itLeavesTheKeyOfAnotherClientAlone() {
         nodes.all().getFirst().values.put("traffic/tea", new byte[] {'x'});
-        new TrafficGenerator(watch, http, 10, Duration.ofMillis(100)).start();
+        new TrafficGenerator(poller, http, 10, Duration.ofMillis(100)).start();
         await().until(() -> keys("DELETE").contains(" traffic/color"));
 
         assertThat(keys("PUT")).contains(" traffic/tea-2").doesNotContain(" traffic/tea");
@@ -121,9 +121,9 @@ class TrafficGeneratorTest {
 
     @Test
     void theKeysAreRemovedBeforeTheNodesEnd() {
-        new TrafficGenerator(watch, http, fleet).start();
+        new TrafficGenerator(poller, http, supervisor).start();
         await().until(() -> !keys("PUT").isEmpty());
-        fleet.close();
+        supervisor.close();
 
         assertThat(keys("DELETE")).isEqualTo(keys("PUT"));
     }

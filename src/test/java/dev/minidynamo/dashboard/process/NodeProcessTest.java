@@ -40,7 +40,7 @@ class NodeProcessTest {
         return new NodeProcess(
                 new LaunchPlan(
                         new NodeId("n1"), "127.0.0.1:1", () -> List.of("/bin/sh", "-c", script)),
-                surroundings(NodeProcess.LONGEST_PAUSE));
+                surroundings(NodeProcess.MAX_PAUSE));
     }
 
     private NodeProcess.Dependencies surroundings(Duration longestPause) {
@@ -147,7 +147,7 @@ class NodeProcessTest {
         NodeProcess silent =
                 new NodeProcess(
                         patient(),
-                        surroundings(system, address -> false, NodeProcess.LONGEST_PAUSE));
+                        surroundings(system, address -> false, NodeProcess.MAX_PAUSE));
         silent.start();
         silent.act(Action.PAUSE);
 
@@ -216,7 +216,7 @@ class NodeProcessTest {
                                 new NodeId("n1"),
                                 "127.0.0.1:1",
                                 () -> List.of("/bin/sh", "-c", "exit 2")),
-                        surroundings(system, address -> false, NodeProcess.LONGEST_PAUSE));
+                        surroundings(system, address -> false, NodeProcess.MAX_PAUSE));
         refusing.start();
         awaitState(refusing, ProcessState.CRASHED);
         assertThat(refusing.view().exitStatus()).isEqualTo(2);
@@ -294,7 +294,7 @@ class NodeProcessTest {
         NodeProcess process =
                 new NodeProcess(
                         patient(),
-                        surroundings(windows, address -> true, NodeProcess.LONGEST_PAUSE));
+                        surroundings(windows, address -> true, NodeProcess.MAX_PAUSE));
         process.start();
         awaitState(process, ProcessState.UP);
         assertThat(process.view().pausable()).isFalse();
@@ -321,7 +321,7 @@ class NodeProcessTest {
         NodeProcess process =
                 new NodeProcess(
                         patient(),
-                        surroundings(silent, address -> answers.get(), NodeProcess.LONGEST_PAUSE));
+                        surroundings(silent, address -> answers.get(), NodeProcess.MAX_PAUSE));
         process.start();
         awaitState(process, ProcessState.UP);
         answers.set(false);
@@ -343,7 +343,7 @@ class NodeProcessTest {
                 new NodeProcess(
                         new LaunchPlan(
                                 new NodeId("n2"), "127.0.0.1:1", () -> List.of("/no/such/program")),
-                        surroundings(NodeProcess.LONGEST_PAUSE));
+                        surroundings(NodeProcess.MAX_PAUSE));
         missing.start();
         awaitState(missing, ProcessState.CRASHED);
         missing.stop();

@@ -48,8 +48,8 @@ class ProcessSupervisorTest {
         return new ClusterConfig("demo", members, 1, 1, 1, 1);
     }
 
-    private static List<String> names(ProcessSupervisor fleet) {
-        return fleet.views().stream().map(view -> view.id().value()).toList();
+    private static List<String> names(ProcessSupervisor supervisor) {
+        return supervisor.views().stream().map(view -> view.id().value()).toList();
     }
 
     @BeforeAll
@@ -59,28 +59,28 @@ class ProcessSupervisorTest {
 
     @Test
     void whoJoinsIsSeenAndWhoLeavesIsForgotten() {
-        try (ProcessSupervisor fleet = ProcessSupervisor.ofAgents(cluster("n1", "n2"), HTTP)) {
-            fleet.follow(cluster("n1", "n2", "n3"));
-            assertThat(names(fleet)).containsExactly("n1", "n2", "n3");
-            fleet.follow(cluster("n2", "n3"));
-            assertThat(names(fleet)).containsExactly("n2", "n3");
+        try (ProcessSupervisor supervisor = ProcessSupervisor.ofAgents(cluster("n1", "n2"), HTTP)) {
+            supervisor.follow(cluster("n1", "n2", "n3"));
+            assertThat(names(supervisor)).containsExactly("n1", "n2", "n3");
+            supervisor.follow(cluster("n2", "n3"));
+            assertThat(names(supervisor)).containsExactly("n2", "n3");
         }
     }
 
     @Test
     void aNodeThatHasYetToJoinIsKeptAndOneThatLeftIsEnded() {
         List<LaunchPlan> plans = List.of(sleeping(new NodeId("n1")));
-        try (ProcessSupervisor fleet =
+        try (ProcessSupervisor supervisor =
                 ProcessSupervisor.ofProcesses(cluster("n1"), plans, HTTP, (node, line) -> {}, PLANNER)) {
-            fleet.start();
-            NodeControl n2 = fleet.add(cluster("n1"), fleet.nextName(cluster("n1")));
-            assertThat(names(fleet)).containsExactly("n1", "n2");
-            fleet.follow(cluster("n1"));
-            assertThat(names(fleet)).containsExactly("n1", "n2");
+            supervisor.start();
+            NodeControl n2 = supervisor.add(cluster("n1"), supervisor.nextName(cluster("n1")));
+            assertThat(names(supervisor)).containsExactly("n1", "n2");
+            supervisor.follow(cluster("n1"));
+            assertThat(names(supervisor)).containsExactly("n1", "n2");
 
-            fleet.follow(cluster("n1", "n2"));
-            fleet.follow(cluster("n1"));
-            assertThat(names(fleet)).containsExactly("n1");
+            supervisor.follow(cluster("n1", "n2"));
+            supervisor.follow(cluster("n1"));
+            assertThat(names(supervisor)).containsExactly("n1");
             await().atMost(Duration.ofSeconds(20))
                     .until(() -> n2.view().state() == ProcessState.STOPPED);
         }
@@ -91,26 +91,26 @@ class ProcessSupervisorTest {
         List<String> crash = List.of("sh", "-c", "exit 3");
         List<LaunchPlan> plans =
                 List.of(new LaunchPlan(new NodeId("n1"), "127.0.0.1:1", () -> crash));
-        try (ProcessSupervisor fleet =
+        try (ProcessSupervisor supervisor =
                 ProcessSupervisor.ofProcesses(cluster("n1"), plans, HTTP, (node, line) -> {}, PLANNER)) {
             AtomicInteger starts = new AtomicInteger();
-            fleet.onEvent(event -> {
+            supervisor.onEvent(event -> {
                 if (event.text().startsWith("is starting")) {
                     starts.incrementAndGet();
                 } else if (starts.get() == 1 && event.text().startsWith("ended")) {
                     throw new NoClassDefFoundError("as if the jar had been replaced");
                 }
             });
-            fleet.start();
+            supervisor.start();
             await().atMost(Duration.ofSeconds(20)).until(() -> starts.get() > 1);
         }
     }
 
     @Test
     void whereTheNodesBelongToOthersASentenceSaysThatNoneCanBeStarted() {
-        try (ProcessSupervisor fleet = ProcessSupervisor.ofAgents(cluster("n1"), HTTP)) {
+        try (ProcessSupervisor supervisor = ProcessSupervisor.ofAgents(cluster("n1"), HTTP)) {
             assertThatExceptionOfType(ControlException.class)
-                    .isThrownBy(() -> fleet.nextName(cluster("n1")))
+                    .isThrownBy(() -> supervisor.nextName(cluster("n1")))
                     .withMessageStartingWith("This dashboard cannot start nodes");
         }
     }

@@ -85,11 +85,11 @@ class RemoteControlTest {
         return new ClusterConfig("c", members, 1, 1, 1, 1);
     }
 
-    private ControlService control(ProcessSupervisor fleet) {
-        ClusterPoller watch = new ClusterPoller(cluster(), fleet, HTTP);
-        EventTimeline timeline = new EventTimeline(fleet);
-        EventStreamHub hub = new EventStreamHub(watch, timeline, fleet, new TrafficGenerator(watch, HTTP, fleet));
-        return new ControlService(fleet, HTTP, hub, watch, timeline);
+    private ControlService control(ProcessSupervisor supervisor) {
+        ClusterPoller poller = new ClusterPoller(cluster(), supervisor, HTTP);
+        EventTimeline timeline = new EventTimeline(supervisor);
+        EventStreamHub hub = new EventStreamHub(poller, timeline, supervisor, new TrafficGenerator(poller, HTTP, supervisor));
+        return new ControlService(supervisor, HTTP, hub, poller, timeline);
     }
 
     private ControlService control() {
@@ -208,11 +208,11 @@ class RemoteControlTest {
 
         List<LaunchPlan> n2 =
                 List.of(new LaunchPlan(N2, "127.0.0.1:1", () -> List.of("sleep", "60")));
-        try (ProcessSupervisor fleet = ProcessSupervisor.ofProcesses(cluster(), n2, HTTP, (node, line) -> {}, null)) {
-            fleet.follow(cluster());
-            fleet.start();
+        try (ProcessSupervisor supervisor = ProcessSupervisor.ofProcesses(cluster(), n2, HTTP, (node, line) -> {}, null)) {
+            supervisor.follow(cluster());
+            supervisor.start();
 
-            assertThat(control(fleet).mendLinks())
+            assertThat(control(supervisor).mendLinks())
                     .containsExactly("n1 refused the fault with status 500.");
         }
     }

@@ -74,7 +74,7 @@ class TerminalOutputTest {
     void theOutputOfALongTimeIsCutAndSaysSo() {
         TerminalOutput output = new TerminalOutput(frozen, "test");
         String line = "x".repeat(999) + "\n";
-        int kept = TerminalOutput.MOST_WAITING_BYTES / line.length();
+        int kept = TerminalOutput.MAX_WAITING_BYTES / line.length();
         for (int i = 0; i < kept + 5; i++) {
             print(output, line);
         }

@@ -75,7 +75,7 @@ final class ModelCluster extends ScenarioDriver {
     /** It asks nobody, and so needs nothing of what a running cluster is reached by. */
     ModelCluster(Bug bug, Log log) {
         super(null, null, null, null, log);
-        this.patience = Duration.ofMillis(1_500);
+        this.timeout = Duration.ofMillis(1_500);
         this.bug = bug;
         NODES.forEach(node -> stores.put(node, new TreeMap<>()));
         NODES.forEach(node -> hintsFor.put(node, new TreeMap<>()));

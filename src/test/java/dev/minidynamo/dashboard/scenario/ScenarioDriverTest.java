@@ -49,7 +49,7 @@ class ScenarioDriverTest {
                     .map(id -> new WireMockServer(WireMockConfiguration.options().dynamicPort()))
                     .toList();
 
-    private ProcessSupervisor fleet;
+    private ProcessSupervisor supervisor;
     private ScenarioDriver cluster;
 
     @BeforeEach
@@ -60,15 +60,15 @@ class ScenarioDriverTest {
         nodes.forEach(node -> node.stubFor(get("/debug/status").willReturn(okJson(status))));
         ClusterConfig config =
                 new ClusterConfig("demo", List.of(member("n1", 0), member("n2", 1)), 1, 2, 1, 1);
-        fleet = ProcessSupervisor.ofAgents(config, new NodeClient(null, null, null));
-        fleet.start();
-        await().until(() -> fleet.views().stream().allMatch(v -> v.state() == ProcessState.UP));
+        supervisor = ProcessSupervisor.ofAgents(config, new NodeClient(null, null, null));
+        supervisor.start();
+        await().until(() -> supervisor.views().stream().allMatch(v -> v.state() == ProcessState.UP));
         NodeClient http = new NodeClient(null, null, null);
-        ClusterPoller watch = new ClusterPoller(config, fleet, http);
-        EventTimeline timeline = new EventTimeline(fleet);
-        EventStreamHub hub = new EventStreamHub(watch, timeline, fleet, new TrafficGenerator(watch, http, fleet));
-        ControlService control = new ControlService(fleet, http, hub, watch, timeline);
-        cluster = new ScenarioDriver(watch, fleet, http, control, new Unheard());
+        ClusterPoller poller = new ClusterPoller(config, supervisor, http);
+        EventTimeline timeline = new EventTimeline(supervisor);
+        EventStreamHub hub = new EventStreamHub(poller, timeline, supervisor, new TrafficGenerator(poller, http, supervisor));
+        ControlService control = new ControlService(supervisor, http, hub, poller, timeline);
+        cluster = new ScenarioDriver(poller, supervisor, http, control, new Unheard());
     }
 
     private ClusterConfig.Member member(String id, int index) {
@@ -87,7 +87,7 @@ class ScenarioDriverTest {
 
     @AfterEach
     void stop() {
-        fleet.close();
+        supervisor.close();
         nodes.forEach(WireMockServer::stop);
     }
 

@@ -11,7 +11,7 @@ import java.util.Locale;
 /** Sends bytes as they are and reads the answer, so that no client rewrites a path under test. */
 public final class RawHttp {
 
-    private static final int PATIENCE_MILLIS = 20_000;
+    private static final int TIMEOUT_MILLIS = 20_000;
 
     public record Answer(int status, String head, byte[] body) {
 
@@ -39,7 +39,7 @@ public final class RawHttp {
         public Kept(int port) throws IOException {
             socket = new Socket("127.0.0.1", port);
             socket.setTcpNoDelay(true);
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
         }
 
         public void send(String bytes) throws IOException {
@@ -81,7 +81,7 @@ public final class RawHttp {
             } catch (SocketTimeoutException silence) {
                 return false;
             } finally {
-                socket.setSoTimeout(PATIENCE_MILLIS);
+                socket.setSoTimeout(TIMEOUT_MILLIS);
             }
         }
 
@@ -113,7 +113,7 @@ public final class RawHttp {
 
     public static Answer exchange(int port, byte[] message) throws IOException {
         try (Socket socket = new Socket("127.0.0.1", port)) {
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.getOutputStream().write(message);
             byte[] all = socket.getInputStream().readAllBytes();
             String text = new String(all, StandardCharsets.ISO_8859_1);

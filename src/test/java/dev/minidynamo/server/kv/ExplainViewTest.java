@@ -40,7 +40,7 @@ class ExplainViewTest {
         Cell.Live value = new Cell.Live(version, new byte[bytes], "text/plain", Cell.NEVER);
         Siblings held = new Siblings(Siblings.NOTHING, List.of(), List.of(value, value));
         RoundsReport rounds = new RoundsReport(false, RoundsReport.Round.NONE, RoundsReport.Round.NONE);
-        KeyRequest asked =
+        KeyRequest request =
                 new KeyRequest(
                         KeyRequest.Kind.GET,
                         Key.utf8("cart/a"),
@@ -51,7 +51,7 @@ class ExplainViewTest {
                         HttpFields.EMPTY,
                         new byte[0]);
         ReadOutcome outcome = new ReadOutcome.Several(held, held.values(), rounds);
-        return VIEW.explain(asked, outcome, 0);
+        return VIEW.explain(request, outcome, 0);
     }
 
     @Test

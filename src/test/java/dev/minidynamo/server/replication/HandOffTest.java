@@ -27,7 +27,7 @@ import dev.minidynamo.server.runtime.WorkerThread;
 class HandOffTest {
 
     private static final int TIMES = 50_000;
-    private static final Duration LONGEST = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final List<Throwable> bugs = Collections.synchronizedList(new ArrayList<>());
 
@@ -54,7 +54,7 @@ class HandOffTest {
         try (EventLoop loop = new EventLoop("loop", bugs::add)) {
             loop.start();
             assertTimeoutPreemptively(
-                    LONGEST,
+                    TIMEOUT,
                     () -> {
                         for (int i = 0; i < 4 * TIMES; i++) {
                             Gate gate = new Gate();
@@ -76,7 +76,7 @@ class HandOffTest {
                 WorkerThread worker = new WorkerThread("worker", loop, bugs::add)) {
             loop.start();
             assertTimeoutPreemptively(
-                    LONGEST,
+                    TIMEOUT,
                     () -> {
                         Gate all = new Gate();
                         for (int i = 0; i < TIMES; i++) {

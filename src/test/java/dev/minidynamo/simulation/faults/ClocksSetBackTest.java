@@ -122,8 +122,8 @@ class ClocksSetBackTest {
     private static void putFor(SimScript script, Key key, String text, long ttlMillis) {
         WriteOutcome[] outcome = {null};
         ClientValue value = new ClientValue(text.getBytes(StandardCharsets.UTF_8), "text/plain", ttlMillis);
-        OperationOptions how = new OperationOptions(2, QuorumMode.SLOPPY, 1_000);
-        script.call(0, coordinator -> coordinator.put(key, value, how, o -> outcome[0] = o));
+        OperationOptions options = new OperationOptions(2, QuorumMode.SLOPPY, 1_000);
+        script.call(0, coordinator -> coordinator.put(key, value, options, o -> outcome[0] = o));
         assertThat(script.runUntil(() -> outcome[0] != null, 2_000)).isTrue();
         written(outcome[0]);
     }

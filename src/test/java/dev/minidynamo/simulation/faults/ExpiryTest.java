@@ -31,8 +31,8 @@ class ExpiryTest {
     private void put(Key key, long ttlMillis) {
         WriteOutcome[] outcome = {null};
         ClientValue value = new ClientValue(new byte[3], Cell.DEFAULT_CONTENT_TYPE, ttlMillis);
-        OperationOptions how = new OperationOptions(3, QuorumMode.STRICT, 1_000);
-        script.call(0, node -> node.put(key, value, how, o -> outcome[0] = o));
+        OperationOptions options = new OperationOptions(3, QuorumMode.STRICT, 1_000);
+        script.call(0, node -> node.put(key, value, options, o -> outcome[0] = o));
         assertThat(script.runUntil(() -> outcome[0] != null, 3_000)).isTrue();
         assertThat(outcome[0]).isInstanceOf(WriteOutcome.Written.class);
     }
@@ -40,8 +40,8 @@ class ExpiryTest {
     private List<Key> list(int at) {
         ListOutcome[] outcome = {null};
         Request.Scan all = new Request.Scan(new byte[0], null, 10);
-        OperationOptions how = new OperationOptions(2, QuorumMode.SLOPPY, 1_000);
-        script.call(at, node -> node.list(all, how, o -> outcome[0] = o));
+        OperationOptions options = new OperationOptions(2, QuorumMode.SLOPPY, 1_000);
+        script.call(at, node -> node.list(all, options, o -> outcome[0] = o));
         assertThat(script.runUntil(() -> outcome[0] != null, 3_000)).isTrue();
         return ((ListOutcome.Page) outcome[0]).entries().stream().map(PageEntry::key).toList();
     }

@@ -385,6 +385,6 @@ class ScriptedFaultsTest {
         }
         assertThat(written).isGreaterThan(100);
         assertThat(script.node(0).node().store().status().log().waitingBytes())
-                .isBetween(48L << 10, (long) SimOptions.MOST_QUEUE_BYTES);
+                .isBetween(48L << 10, (long) SimOptions.MAX_QUEUE_BYTES);
     }
 }

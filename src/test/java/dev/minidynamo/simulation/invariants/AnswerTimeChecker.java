@@ -43,7 +43,7 @@ public final class AnswerTimeChecker {
     private void checkTime(Open request, String problem) {
         long millis = (cluster.loop.nowNanos() - request.sinceNanos) / 1_000_000;
         InvariantViolation.check(
-                millis <= ClientHistoryChecker.LONGEST_MILLIS
+                millis <= ClientHistoryChecker.MAX_MILLIS
                         || request.node.interruptedNanos() >= request.sinceNanos,
                 "I11",
                 () -> problem + request.what + " after " + millis + " ms");

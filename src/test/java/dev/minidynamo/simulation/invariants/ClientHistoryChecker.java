@@ -53,10 +53,10 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
     private static final long CLOCK_ERROR_MILLIS = 2_000;
 
     /** How long a request may take at the most. */
-    public static final long LONGEST_MILLIS = TIMEOUT_MILLIS + SLACK_MILLIS;
+    public static final long MAX_MILLIS = TIMEOUT_MILLIS + SLACK_MILLIS;
 
     private final SimCluster cluster;
-    private final InvariantMonitor watch;
+    private final InvariantMonitor monitor;
     private final SimClients clients;
     private final TombstoneOriginChecker deletes;
     private final Map<Integer, RecordedOperation> operations = new LinkedHashMap<>();
@@ -67,12 +67,12 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
     private int written;
     private int values;
 
-    ClientHistoryChecker(SimCluster cluster, InvariantMonitor watch) {
+    ClientHistoryChecker(SimCluster cluster, InvariantMonitor monitor) {
         this.cluster = cluster;
-        this.watch = watch;
+        this.monitor = monitor;
         this.clients = new SimClients(cluster, this);
-        this.deletes = new TombstoneOriginChecker(cluster, watch);
-        this.strict = new StrictHistoryChecker(watch, operations);
+        this.deletes = new TombstoneOriginChecker(cluster, monitor);
+        this.strict = new StrictHistoryChecker(monitor, operations);
     }
 
     SimClients clients() {
@@ -101,7 +101,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
     long getsUnderWay(SimNode node) {
         long since =
                 Math.min(
-                        cluster.loop.nowNanos() - 2 * LONGEST_MILLIS * 1_000_000,
+                        cluster.loop.nowNanos() - 2 * MAX_MILLIS * 1_000_000,
                         node.interruptedNanos());
         return operations.values().stream()
                 .filter(o -> o.request.verb() == PlanStep.Verb.GET && o.invokedNanos >= since)
@@ -121,9 +121,9 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
         Key key = cluster.keys.get(request.key());
         RecordedOperation operation = new RecordedOperation(request, key, cluster.loop.nowNanos());
         operation.began = ++moment;
-        operation.heldEverywhere = watch.heldByAll().held(target.ring(), key);
-        operation.deletedEverywhere = watch.heldByAll().deleted(target.ring(), key);
-        operation.stampFloor = watch.stamps().lastOf(target);
+        operation.heldEverywhere = monitor.heldByAll().held(target.ring(), key);
+        operation.deletedEverywhere = monitor.heldByAll().deleted(target.ring(), key);
+        operation.stampFloor = monitor.stamps().lastOf(target);
         operations.put(request.id(), operation);
         if (request.verb() == PlanStep.Verb.DELETE) {
             deletes.asked(operation);
@@ -139,7 +139,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
         operation.quorum = operation.request.quorum(operation.cluster);
         checkQuorums(target);
         QuorumMode mode = operation.request.strict() ? QuorumMode.STRICT : QuorumMode.SLOPPY;
-        OperationOptions how = new OperationOptions(operation.quorum, mode, TIMEOUT_MILLIS);
+        OperationOptions options = new OperationOptions(operation.quorum, mode, TIMEOUT_MILLIS);
         switch (operation.request.verb()) {
             case PUT ->
                     coordinator.put(
@@ -148,11 +148,11 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
                                     operation.value,
                                     Cell.DEFAULT_CONTENT_TYPE,
                                     operation.request.ttlMillis()),
-                            how,
+                            options,
                             outcome -> wrote(operation, outcome));
             case DELETE ->
-                    coordinator.delete(operation.key, how, outcome -> wrote(operation, outcome));
-            case GET -> coordinator.get(operation.key, how, outcome -> read(operation, outcome));
+                    coordinator.delete(operation.key, options, outcome -> wrote(operation, outcome));
+            case GET -> coordinator.get(operation.key, options, outcome -> read(operation, outcome));
         }
     }
 
@@ -163,7 +163,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
         SimNode node = cluster.nodes.get(operation.request.node());
         long millis = (cluster.loop.nowNanos() - operation.invokedNanos) / 1_000_000;
         InvariantViolation.check(
-                millis <= LONGEST_MILLIS || node.interruptedNanos() >= operation.invokedNanos,
+                millis <= MAX_MILLIS || node.interruptedNanos() >= operation.invokedNanos,
                 "I11",
                 () -> "took " + millis + " ms: " + operation);
         cluster.trace.add(21, operation.request.id(), () -> "client: " + operation);
@@ -179,7 +179,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
             Version version = done.version();
             checkStamp(operation, version);
             acknowledged.merge(operation.key, version, ClientHistoryChecker::higher);
-            watch.ledger().acknowledged(operation.key, version, operation.quorum);
+            monitor.ledger().acknowledged(operation.key, version, operation.quorum);
             if (outcome.rounds().strict()) {
                 strict.succeeded(operation);
             }
@@ -226,12 +226,12 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
 
     /** Whether what it had to meet may have been lost since it began. */
     private boolean lostPower(RecordedOperation operation) {
-        return watch.unsynced().lastLossNanos() >= operation.invokedNanos;
+        return monitor.unsynced().lastLossNanos() >= operation.invokedNanos;
     }
 
     private void checkStamp(RecordedOperation operation, Version version) {
         InvariantViolation.check(
-                version.timestamp() > operation.stampFloor || watch.anyDestroyed(),
+                version.timestamp() > operation.stampFloor || monitor.anyDestroyed(),
                 "P8",
                 () ->
                         version
@@ -270,16 +270,16 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
         }
         if (cell != null) {
             returned.merge(operation.key, cell.version(), ClientHistoryChecker::higher);
-            watch.ledger().surfaced(operation.key, cell.version());
+            monitor.ledger().surfaced(operation.key, cell.version());
         }
     }
 
     private boolean mayBeReaped(Key key, Version version) {
-        return watch.versions().isDeadSince(key, version, SimOptions.GRACE_MILLIS - 1_500);
+        return monitor.versions().isDeadSince(key, version, SimOptions.GRACE_MILLIS - 1_500);
     }
 
     private void check(RecordedOperation operation, Cell cell, ReadOutcome outcome) {
-        watch.saw(operation.key, cell);
+        monitor.saw(operation.key, cell);
         if (cell instanceof Cell.Tombstone) {
             deletes.saw(operation.key, cell.version());
         }
@@ -289,7 +289,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
             Version deleted = operation.deletedEverywhere;
             boolean older = deleted != null && !live.version().isNewerThan(deleted);
             InvariantViolation.check(
-                    !older || watch.anyDestroyed() || !fromPrimary(outcome),
+                    !older || monitor.anyDestroyed() || !fromPrimary(outcome),
                     "I5",
                     () -> "older than the delete " + deleted + ": " + operation);
         }
@@ -302,7 +302,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
     private void checkExpiry(RecordedOperation operation, Cell.Live cell, boolean gone) {
         Node asked = cluster.nodes.get(operation.request.node()).node();
         boolean knowsTheTime = asked != null && asked.failureDetector().knownClocks() >= 1;
-        long late = watch.stamps().nowMillis() - cell.deadSinceMillis();
+        long late = monitor.stamps().nowMillis() - cell.deadSinceMillis();
         InvariantViolation.check(
                 !knowsTheTime
                         || PlanQueries.manyClocksAreWrong(cluster.scenario)

@@ -18,13 +18,13 @@ import java.util.stream.IntStream;
 final class CommonVersionTracker {
 
     private final SimCluster cluster;
-    private final InvariantMonitor watch;
+    private final InvariantMonitor monitor;
     private final List<Map<Key, Version>> held = new ArrayList<>();
     private final List<Map<Key, Version>> deleted = new ArrayList<>();
 
-    CommonVersionTracker(SimCluster cluster, InvariantMonitor watch) {
+    CommonVersionTracker(SimCluster cluster, InvariantMonitor monitor) {
         this.cluster = cluster;
-        this.watch = watch;
+        this.monitor = monitor;
     }
 
     /** The highest version of which all owners on a ring held this or a newer one, or null. */
@@ -54,7 +54,7 @@ final class CommonVersionTracker {
     }
 
     private boolean hasTaken(SimNode owner, Key key, Version version) {
-        Version highest = watch.highestEver(owner, key);
+        Version highest = monitor.highestEver(owner, key);
         return highest != null && !version.isNewerThan(highest);
     }
 
@@ -68,7 +68,7 @@ final class CommonVersionTracker {
     private void changed(int ring, Key key) {
         Version least = null;
         for (SimNode owner : cluster.owners(ring, key)) {
-            Version version = watch.syncedBy(owner, key);
+            Version version = monitor.syncedBy(owner, key);
             if (version == null) {
                 return;
             }
@@ -79,7 +79,7 @@ final class CommonVersionTracker {
             deleted.add(new TreeMap<>());
         }
         held.get(ring).merge(key, least, ClientHistoryChecker::higher);
-        for (Version delete : watch.versions().tombstones(key)) {
+        for (Version delete : monitor.versions().tombstones(key)) {
             if (!delete.isNewerThan(least)) {
                 deleted.get(ring).merge(key, delete, ClientHistoryChecker::higher);
             }

@@ -33,13 +33,13 @@ import java.util.Objects;
 public final class ConvergenceChecker {
 
     private final SimCluster cluster;
-    private final InvariantMonitor watch;
+    private final InvariantMonitor monitor;
     private final ResourceBoundsChecker upkeep;
     private final long n;
 
-    public ConvergenceChecker(SimCluster cluster, InvariantMonitor watch) {
+    public ConvergenceChecker(SimCluster cluster, InvariantMonitor monitor) {
         this.cluster = cluster;
-        this.watch = watch;
+        this.monitor = monitor;
         this.upkeep = new ResourceBoundsChecker(cluster);
         this.n = PlanQueries.highestN(cluster.scenario);
     }
@@ -112,7 +112,7 @@ public final class ConvergenceChecker {
 
     /** Checks the converged cluster. */
     public void check() {
-        watch.history().checkAllEnded();
+        monitor.history().checkAllEnded();
         for (Key key : cluster.keys) {
             List<Reply> copies = new ArrayList<>();
             for (SimNode owner : cluster.owners(cluster.newestRing(), key)) {
@@ -120,7 +120,7 @@ public final class ConvergenceChecker {
             }
             copies.forEach(copy -> checkSame(key, copies.getFirst(), copy));
             checkNothingLost(key, copies.getFirst());
-            watch.history().deletes().check(key);
+            monitor.history().deletes().check(key);
         }
         checkBounds();
         upkeep.checkNothingInFlight();
@@ -134,16 +134,16 @@ public final class ConvergenceChecker {
     }
 
     private void checkNothingLost(Key key, Reply copy) {
-        Version owed = watch.ledger().owed(key);
+        Version owed = monitor.ledger().owed(key);
         switch (copy) {
             case Reply.Found(Cell cell) -> {
                 InvariantViolation.check(
                         owed == null || cell.version().compareTo(owed) >= 0,
                         "I1",
                         () -> owed + " of " + key + " was acknowledged or read; left is " + cell);
-                watch.saw(key, cell);
+                monitor.saw(key, cell);
                 if (cell instanceof Cell.Live live) {
-                    watch.history().wasWritten(key, live);
+                    monitor.history().wasWritten(key, live);
                 }
             }
             case Reply.Missing() ->
@@ -177,13 +177,13 @@ public final class ConvergenceChecker {
     }
 
     private boolean reaped(Key key, Version owed) {
-        return watch.versions().isDeadSince(key, owed, 0);
+        return monitor.versions().isDeadSince(key, owed, 0);
     }
 
     /** I11 at any time: queues are within their bounds. */
     public void checkBounds() {
         upkeep.checkBounds(
                 ResourceBoundsChecker.VALUE_BYTES,
-                node -> n * watch.history().getsUnderWay(node) * SimulationPlan.LARGE_BYTES);
+                node -> n * monitor.history().getsUnderWay(node) * SimulationPlan.LARGE_BYTES);
     }
 }

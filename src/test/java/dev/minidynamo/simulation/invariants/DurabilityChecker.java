@@ -32,9 +32,9 @@ final class DurabilityChecker {
     private final BitSet damaged = new BitSet();
     private final BitSet misdirected = new BitSet();
 
-    DurabilityChecker(SimCluster cluster, InvariantMonitor watch) {
-        this.unsynced = new UnsyncedDataTracker(cluster, watch, this);
-        for (int i = 0; i < cluster.shape.nodes(); i++) {
+    DurabilityChecker(SimCluster cluster, InvariantMonitor monitor) {
+        this.unsynced = new UnsyncedDataTracker(cluster, monitor, this);
+        for (int i = 0; i < cluster.spec.nodes(); i++) {
             shownBeforeDamage.add(new TreeSet<>());
         }
     }

@@ -34,7 +34,7 @@ public final class InvariantMonitor implements ClusterObserver {
     private final VersionContentChecker versions;
     private final BitSet lost = new BitSet();
     private final CommonVersionTracker heldByAll;
-    private final LostWriteChecker ledger;
+    private final LostWriteChecker lostWrites;
     private final DurabilityChecker durability;
     private final StoreHistoryChecker stores;
     private final TimestampChecker stamps;
@@ -45,7 +45,7 @@ public final class InvariantMonitor implements ClusterObserver {
         this.durability = new DurabilityChecker(cluster, this);
         this.stores = new StoreHistoryChecker(cluster, this, durability);
         this.history = new ClientHistoryChecker(cluster, this);
-        this.ledger = new LostWriteChecker(cluster, this);
+        this.lostWrites = new LostWriteChecker(cluster, this);
         this.heldByAll = new CommonVersionTracker(cluster, this);
         this.stamps = new TimestampChecker(cluster);
     }
@@ -85,7 +85,7 @@ public final class InvariantMonitor implements ClusterObserver {
         lost.set(node.index);
         stores.removed(node);
         unsynced().destroyed(node);
-        ledger.lost(node);
+        lostWrites.lost(node);
     }
 
     @Override
@@ -114,7 +114,7 @@ public final class InvariantMonitor implements ClusterObserver {
     }
 
     public LostWriteChecker ledger() {
-        return ledger;
+        return lostWrites;
     }
 
     UnsyncedDataTracker unsynced() {
@@ -194,7 +194,7 @@ public final class InvariantMonitor implements ClusterObserver {
     public void opened(SimNode node, Node assembled) {
         stores.opened(node, assembled);
         unsynced().opened(node, assembled);
-        ledger.opened(node, assembled);
+        lostWrites.opened(node, assembled);
     }
 
     /** A store is back at what it had synced. */
@@ -205,7 +205,7 @@ public final class InvariantMonitor implements ClusterObserver {
         }
         unsynced().powerLost(node);
         stores.powerLost(node);
-        ledger.powerLost(node);
+        lostWrites.powerLost(node);
     }
 
     @Override
@@ -218,7 +218,7 @@ public final class InvariantMonitor implements ClusterObserver {
     public void afterEvent() {
         stores.afterEvent();
         unsynced().afterEvent();
-        ledger.afterEvent();
+        lostWrites.afterEvent();
     }
 
     // ---- messages
@@ -242,7 +242,7 @@ public final class InvariantMonitor implements ClusterObserver {
         if (request instanceof Request.Write write && reply instanceof Reply.Written) {
             if (write.hintFor() != null) {
                 durability.hintAcknowledged(node, write);
-                ledger.hintAcknowledged(node, write);
+                lostWrites.hintAcknowledged(node, write);
             } else {
                 durability.acknowledged(node, write);
             }

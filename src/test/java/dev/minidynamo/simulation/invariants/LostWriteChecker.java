@@ -44,18 +44,18 @@ public final class LostWriteChecker {
     private record Hinted(int holder, int target, Key key) {}
 
     private final SimCluster cluster;
-    private final InvariantMonitor watch;
+    private final InvariantMonitor monitor;
     private final int n;
     private final KnownCopyTracker acknowledged;
     private final Map<Key, Version> gone = new TreeMap<>();
     private final TreeSet<Key> onlyHinted = new TreeSet<>();
     private final Map<Hinted, Version> hints = new LinkedHashMap<>();
 
-    LostWriteChecker(SimCluster cluster, InvariantMonitor watch) {
+    LostWriteChecker(SimCluster cluster, InvariantMonitor monitor) {
         this.cluster = cluster;
-        this.watch = watch;
+        this.monitor = monitor;
         this.n = PlanQueries.highestN(cluster.scenario);
-        this.acknowledged = new KnownCopyTracker(cluster, watch.unsynced());
+        this.acknowledged = new KnownCopyTracker(cluster, monitor.unsynced());
     }
 
     // ---- what happens
@@ -64,21 +64,21 @@ public final class LostWriteChecker {
     void acknowledged(Key key, Version version, int w) {
         acknowledged.add(key, version, w);
         onlyHinted.add(key); // until the event is over
-        if (watch.unsynced().lastLossNanos() >= 0) {
+        if (monitor.unsynced().lastLossNanos() >= 0) {
             surfaced(key, version); // perhaps its copies were lost meanwhile
         }
     }
 
     /** The highest version that more nodes have taken than disks were destroyed, or null. */
     private Version acknowledged(Key key) {
-        return acknowledged.metBy(n - watch.disksLost(), key, 0);
+        return acknowledged.metBy(n - monitor.disksLost(), key, 0);
     }
 
     /**
      * This version was read or acknowledged, or a disk was destroyed, or lost power, after that.
      */
     void surfaced(Key key, Version version) {
-        boolean possible = watch.disksLost() > 0 || watch.unsynced().lastLossNanos() >= 0;
+        boolean possible = monitor.disksLost() > 0 || monitor.unsynced().lastLossNanos() >= 0;
         boolean lost = possible && !isStored(key, version) && !isHinted(key, version);
         if (lost && !version.equals(acknowledged(key))) {
             gone.merge(key, version, ClientHistoryChecker::higher);
@@ -92,7 +92,7 @@ public final class LostWriteChecker {
 
     void opened(SimNode node, Node running) {
         running.hints().onLoss((target, key, loss) -> lost(node, target, key, loss));
-        if (watch.unsynced().possible()) {
+        if (monitor.unsynced().possible()) {
             lookAtAll();
         }
     }
@@ -120,7 +120,7 @@ public final class LostWriteChecker {
     void powerLost(SimNode node) {
         for (Hinted hint : List.copyOf(hints.keySet())) {
             if (hint.holder == node.index) {
-                Version synced = watch.unsynced().synced(node, hint.target, hint.key);
+                Version synced = monitor.unsynced().synced(node, hint.target, hint.key);
                 hints.computeIfPresent(hint, (h, version) -> lower(version, synced));
             }
         }
@@ -134,7 +134,7 @@ public final class LostWriteChecker {
     private void lookAtAll() {
         for (Key key : cluster.keys) {
             lookAt(key);
-            Version version = watch.history().surfaced(key);
+            Version version = monitor.history().surfaced(key);
             if (version != null) {
                 surfaced(key, version);
             }
@@ -154,9 +154,9 @@ public final class LostWriteChecker {
                 tombstone.timestamp() == before.timestamp() + 1
                         && tombstone.writer().equals(node.id)
                         && !PlanQueries.anyClockIsWrong(cluster.scenario)
-                        && watch.stamps().ageMillis(before) > SimOptions.GRACE_MILLIS / 2;
+                        && monitor.stamps().ageMillis(before) > SimOptions.GRACE_MILLIS / 2;
         int w = PlanQueries.highestW(cluster.scenario);
-        Version everywhere = watch.heldByAll().heldOnAnyRing(key);
+        Version everywhere = monitor.heldByAll().heldOnAnyRing(key);
         boolean replaced = everywhere != null && everywhere.isNewerThan(before);
         InvariantViolation.check(
                 !again || replaced || !before.equals(acknowledged.metBy(n, key, w)),
@@ -166,7 +166,7 @@ public final class LostWriteChecker {
 
     /** I3: the least version that the owners must hold in the end; null if they need none. */
     Version owed(Key key) {
-        Version version = watch.history().surfaced(key);
+        Version version = monitor.history().surfaced(key);
         Version lost = gone.get(key);
         return lost != null && lost.compareTo(version) >= 0 ? acknowledged(key) : version;
     }
@@ -195,7 +195,7 @@ public final class LostWriteChecker {
     private boolean isStored(Key key, Version version) {
         for (SimNode node : cluster.nodes) {
             Version held =
-                    ClientHistoryChecker.higher(watch.heldBy(node, key), watch.unsynced().left(node, key));
+                    ClientHistoryChecker.higher(monitor.heldBy(node, key), monitor.unsynced().left(node, key));
             if (held != null && held.compareTo(version) >= 0) {
                 return true;
             }
@@ -206,9 +206,9 @@ public final class LostWriteChecker {
     /** Looks at what a node that is down held last, of which its disk has what is synced. */
     private boolean isHinted(Key key, Version version) {
         for (SimNode node : cluster.nodes) {
-            if (node.last() != null && !watch.isLost(node)) {
+            if (node.last() != null && !monitor.isLost(node)) {
                 for (Reply.HeldHint hint : node.last().hints().heldFor(key)) {
-                    Version left = watch.unsynced().left(node, key, hint);
+                    Version left = monitor.unsynced().left(node, key, hint);
                     if (left != null && left.compareTo(version) >= 0) {
                         return true;
                     }
@@ -219,9 +219,9 @@ public final class LostWriteChecker {
     }
 
     private boolean isForgotten(Key key, Version version) {
-        Version everywhere = watch.heldByAll().heldOnAnyRing(key);
-        return (watch.anyDestroyed() || (everywhere != null && everywhere.compareTo(version) >= 0))
-                && watch.versions().isDeadSince(key, version, 0);
+        Version everywhere = monitor.heldByAll().heldOnAnyRing(key);
+        return (monitor.anyDestroyed() || (everywhere != null && everywhere.compareTo(version) >= 0))
+                && monitor.versions().isDeadSince(key, version, 0);
     }
 
     /** I4: every hint is still held, was taken by its target, or was reported as lost. */
@@ -251,7 +251,7 @@ public final class LostWriteChecker {
     }
 
     private boolean hasTaken(int node, Key key, Version version) {
-        Version taken = watch.highestEver(cluster.nodes.get(node), key);
+        Version taken = monitor.highestEver(cluster.nodes.get(node), key);
         return taken != null && taken.compareTo(version) >= 0;
     }
 

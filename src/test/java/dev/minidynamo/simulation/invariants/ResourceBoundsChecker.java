@@ -14,8 +14,8 @@ import java.util.TreeSet;
 /** I11: queues, hints and bytes in flight are within their limits, and every compaction ends. */
 public final class ResourceBoundsChecker {
 
-    private static final int MOST_BACKLOG = 2_000;
-    private static final int MOST_CALLS = 20_000;
+    private static final int MAX_BACKLOG = 2_000;
+    private static final int MAX_CALLS = 20_000;
     private static final long COMPACTION_MILLIS = 20_000;
 
     /** A large value with what goes with it. */
@@ -40,32 +40,32 @@ public final class ResourceBoundsChecker {
      */
     public void checkBounds(long cellBytes, Reads reads) {
         for (SimNode node : cluster.nodes) {
-            check(node, SimNodeTools.backlog(node), MOST_BACKLOG, "jobs waiting");
+            check(node, SimNodeTools.backlog(node), MAX_BACKLOG, "jobs waiting");
             if (node.node() != null) {
                 checkBytes(node, node.node(), cellBytes, reads.bytes(node));
             }
         }
         int calls = SimNodeTools.mostCalls(cluster);
         InvariantViolation.check(
-                calls <= MOST_CALLS, "I11", () -> calls + " requests were open at one time");
+                calls <= MAX_CALLS, "I11", () -> calls + " requests were open at one time");
     }
 
     private void checkBytes(SimNode node, Node running, long cellBytes, long readBytes) {
         check(
                 node,
                 running.coordinator().status().inFlightBytes(),
-                SimOptions.MOST_IN_FLIGHT_BYTES + cellBytes + readBytes,
+                SimOptions.MAX_IN_FLIGHT_BYTES + cellBytes + readBytes,
                 "bytes in flight");
         check(
                 node,
                 running.store().status().log().waitingBytes(),
-                SimOptions.MOST_QUEUE_BYTES + cellBytes,
+                SimOptions.MAX_QUEUE_BYTES + cellBytes,
                 "bytes waiting for its log");
         for (HintStatus.Target target : running.hints().status().targets()) {
             check(
                     node,
                     target.bytes(),
-                    SimOptions.mostHintBytes(cluster.shape.comparison()) + cellBytes,
+                    SimOptions.mostHintBytes(cluster.spec.comparison()) + cellBytes,
                     "bytes of hints for " + target.target());
         }
     }

@@ -35,9 +35,9 @@ public final class SiblingBoundsChecker implements ClusterObserver {
     private final List<Stored> unchecked = new ArrayList<>();
 
     public SiblingBoundsChecker(SimCluster cluster, List<Key> keys) {
-        this.limits = SimOptions.siblingLimits(cluster.shape);
+        this.limits = SimOptions.siblingLimits(cluster.spec);
         this.owners = PlanQueries.highestN(cluster.scenario);
-        this.nodes = cluster.shape.nodes();
+        this.nodes = cluster.spec.nodes();
         this.byLeaf =
                 keys.stream()
                         .collect(

@@ -51,7 +51,7 @@ public final class SiblingHistoryChecker {
 
     private static final long TIMEOUT_MILLIS = 1_000;
     private static final long REPEAT_AFTER_MILLIS = 200;
-    private static final int MOST_ATTEMPTS = 4;
+    private static final int MAX_ATTEMPTS = 4;
 
     /** How far off a node may be that has heard the clocks of all others, some of them late. */
     private static final long CLOCK_ERROR_MILLIS = 2_000;
@@ -115,7 +115,7 @@ public final class SiblingHistoryChecker {
     public SiblingHistoryChecker(SimCluster cluster) {
         this.cluster = cluster;
         this.answers = new AnswerTimeChecker(cluster);
-        this.maxContextChars = SimOptions.siblingLimits(cluster.shape).maxContextChars();
+        this.maxContextChars = SimOptions.siblingLimits(cluster.spec).maxContextChars();
     }
 
     public AnswerTimeChecker answers() {
@@ -163,7 +163,7 @@ public final class SiblingHistoryChecker {
         }
         coordinator.get(
                 key,
-                new OperationOptions(cluster.shape.r(), mode(request), TIMEOUT_MILLIS),
+                new OperationOptions(cluster.spec.r(), mode(request), TIMEOUT_MILLIS),
                 answers.expect(
                         cluster.nodes.get(request.node()),
                         request,
@@ -215,7 +215,7 @@ public final class SiblingHistoryChecker {
         List<Cell.Live> replaced =
                 held.values().stream().filter(value -> context.hasSeen(value.version())).toList();
         int owed =
-                Math.min(held.values().size(), SimOptions.siblingLimits(cluster.shape).maxValues());
+                Math.min(held.values().size(), SimOptions.siblingLimits(cluster.spec).maxValues());
         InvariantViolation.check(replaced.size() >= owed, "S2", () -> context + " lacks values of " + held);
         return new Siblings(held.floor(), held.seen(), replaced);
     }
@@ -262,13 +262,13 @@ public final class SiblingHistoryChecker {
         Consumer<WriteOutcome> done =
                 answers.expect(
                         cluster.nodes.get(node), write, outcome -> wrote(write, outcome, node));
-        OperationOptions how =
-                new OperationOptions(cluster.shape.w(), write.mode, TIMEOUT_MILLIS, context);
+        OperationOptions options =
+                new OperationOptions(cluster.spec.w(), write.mode, TIMEOUT_MILLIS, context);
         if (write.deletes) {
-            coordinator.delete(write.key, how, done);
+            coordinator.delete(write.key, options, done);
         } else {
             ClientValue value = new ClientValue(bytes(write.value), Cell.DEFAULT_CONTENT_TYPE, write.ttlMillis);
-            coordinator.put(write.key, value, how, done);
+            coordinator.put(write.key, value, options, done);
         }
     }
 
@@ -286,7 +286,7 @@ public final class SiblingHistoryChecker {
         if (failed != null) {
             Siblings context = sentBack(write.key, contexts(node).ofFailedWrite(write.key, failed));
             write.mayHaveTakenPlace = true;
-            if (write.attempts < MOST_ATTEMPTS) {
+            if (write.attempts < MAX_ATTEMPTS) {
                 int next = (node + 1) % cluster.nodes.size();
                 cluster.after(REPEAT_AFTER_MILLIS, () -> repeat(write, context, next));
             }

@@ -41,18 +41,18 @@ final class StoreHistoryChecker {
     private record Change(SimNode node, int leaf) {}
 
     private final SimCluster cluster;
-    private final InvariantMonitor watch;
+    private final InvariantMonitor monitor;
     private final DurabilityChecker durability;
     private final List<Map<Key, Held>> held = new ArrayList<>();
     private final List<Map<Key, Version>> highestEver = new ArrayList<>();
     private final BitSet destroyed = new BitSet();
     private final List<Change> changes = new ArrayList<>();
 
-    StoreHistoryChecker(SimCluster cluster, InvariantMonitor watch, DurabilityChecker durability) {
+    StoreHistoryChecker(SimCluster cluster, InvariantMonitor monitor, DurabilityChecker durability) {
         this.cluster = cluster;
-        this.watch = watch;
+        this.monitor = monitor;
         this.durability = durability;
-        for (int i = 0; i < cluster.shape.nodes(); i++) {
+        for (int i = 0; i < cluster.spec.nodes(); i++) {
             held.add(new TreeMap<>());
             highestEver.add(new TreeMap<>());
         }
@@ -102,11 +102,11 @@ final class StoreHistoryChecker {
     /** A store is back at what it had synced. */
     void powerLost(SimNode node) {
         for (Key key : cluster.keys) {
-            Version synced = watch.unsynced().synced(node, key);
+            Version synced = monitor.unsynced().synced(node, key);
             if (synced == null) {
                 held.get(node.index).remove(key);
             } else {
-                long deadSince = watch.versions().deadSinceMillis(key, synced);
+                long deadSince = monitor.versions().deadSinceMillis(key, synced);
                 held.get(node.index).put(key, new Held(synced, deadSince));
             }
         }
@@ -147,8 +147,8 @@ final class StoreHistoryChecker {
                         || highest == null
                         || found.isNewerThan(highest)
                         || heldBy(node, key) != null
-                        || watch.isLost(node)
-                        || watch.unsynced().possible(),
+                        || monitor.isLost(node)
+                        || monitor.unsynced().possible(),
                 "I7",
                 () -> node.id + " had nothing of " + key + ", and after a restart " + found);
     }
@@ -168,12 +168,12 @@ final class StoreHistoryChecker {
             if (SimNodeTools.owns(node, key)) {
                 mayBeGone(node, key, before);
             } else {
-                watch.heldByAll().givenUp(node, key, before.version);
+                monitor.heldByAll().givenUp(node, key, before.version);
             }
         }
         held.get(node.index).remove(key);
-        watch.unsynced().dropped(node, key);
-        watch.ledger().lookAt(key);
+        monitor.unsynced().dropped(node, key);
+        monitor.ledger().lookAt(key);
     }
 
     private void holds(SimNode node, Node running, IndexEntry meta, Held before) {
@@ -186,18 +186,18 @@ final class StoreHistoryChecker {
                     () -> node.id + " held " + before + " of " + key + ", now " + version);
         }
         if (meta.tombstone()) {
-            watch.history().deletes().took(node, key, version);
+            monitor.history().deletes().took(node, key, version);
         }
-        long now = watch.stamps().nowMillis();
+        long now = monitor.stamps().nowMillis();
         boolean lived = before != null && before.deadSinceMillis > now;
         if (lived && meta.tombstone()) {
-            watch.ledger().deleted(node, key, before.version, version);
+            monitor.ledger().deleted(node, key, before.version, version);
         }
         highestEver.get(node.index).merge(key, version, ClientHistoryChecker::higher);
         held.get(node.index).put(key, new Held(version, meta.deadSinceMillis()));
-        watch.versions().held(node, running, meta);
+        monitor.versions().held(node, running, meta);
         notDeletedBefore(node, key, version, meta.tombstone());
-        watch.stamps().notFromTheFuture(node, key, version);
+        monitor.stamps().notFromTheFuture(node, key, version);
         durability.shows(node, key, version);
     }
 
@@ -206,7 +206,7 @@ final class StoreHistoryChecker {
                 before.deadSinceMillis != Long.MAX_VALUE,
                 "I7",
                 () -> node.id + " held " + before + " of " + key + ", now nothing");
-        Version everywhere = watch.heldByAll().held(node.ring(), key);
+        Version everywhere = monitor.heldByAll().held(node.ring(), key);
         InvariantViolation.check(
                 anyDestroyed() || (everywhere != null && everywhere.compareTo(before.version) >= 0),
                 "P7",
@@ -218,7 +218,7 @@ final class StoreHistoryChecker {
                                 + key
                                 + "; all owners held at the most "
                                 + everywhere);
-        long age = watch.stamps().nowMillis() - before.deadSinceMillis;
+        long age = monitor.stamps().nowMillis() - before.deadSinceMillis;
         InvariantViolation.check(
                 age + REAP_SLACK_MILLIS >= SimOptions.GRACE_MILLIS
                         || PlanQueries.manyClocksAreWrong(cluster.scenario),
@@ -230,13 +230,13 @@ final class StoreHistoryChecker {
         if (!SimNodeTools.owns(node, key)) {
             return;
         }
-        Version deleted = watch.heldByAll().deleted(node.ring(), key);
+        Version deleted = monitor.heldByAll().deleted(node.ring(), key);
         if (deleted != null && !tombstone && !destroyed.get(node.index)) {
             InvariantViolation.check(
                     version.isNewerThan(deleted),
                     "I5",
                     () -> node.id + " took " + version + " of " + key + ", deleted by " + deleted);
         }
-        watch.heldByAll().changed(key);
+        monitor.heldByAll().changed(key);
     }
 }

@@ -30,22 +30,22 @@ public final class StrictHistoryChecker {
      */
     private record Told(RecordedOperation operation, List<Version> forgotten) {}
 
-    private final InvariantMonitor watch;
+    private final InvariantMonitor monitor;
     private final Map<Integer, RecordedOperation> operations;
     private final List<Told> told = new ArrayList<>();
 
-    StrictHistoryChecker(InvariantMonitor watch, Map<Integer, RecordedOperation> operations) {
-        this.watch = watch;
+    StrictHistoryChecker(InvariantMonitor monitor, Map<Integer, RecordedOperation> operations) {
+        this.monitor = monitor;
         this.operations = operations;
     }
 
     /** A strict request has written, or has found out what there is. */
     void succeeded(RecordedOperation operation) {
-        if (watch.unsynced().lastLossNanos() < 0) {
+        if (monitor.unsynced().lastLossNanos() < 0) {
             told.add(
                     new Told(
                             operation,
-                            watch.versions().deadSince(operation.key, FORGOTTEN_MILLIS)));
+                            monitor.versions().deadSince(operation.key, FORGOTTEN_MILLIS)));
         }
     }
 
@@ -82,14 +82,14 @@ public final class StrictHistoryChecker {
      * was away has deleted again what was forgotten meanwhile.
      */
     private RecordedOperation writeOf(Key key, Version version) {
-        return switch (watch.versions().cell(key, version)) {
+        return switch (monitor.versions().cell(key, version)) {
             case null ->
-                    watch.versions().isDelete(key, version) // which no message contained
-                            ? watch.history().deletes().of(key, version)
+                    monitor.versions().isDelete(key, version) // which no message contained
+                            ? monitor.history().deletes().of(key, version)
                             : null;
             case Siblings _ -> null;
             case Cell.Live live -> operations.get(RecordedOperation.idOf(live));
-            case Cell.Tombstone tombstone -> watch.history().deletes().of(key, version);
+            case Cell.Tombstone tombstone -> monitor.history().deletes().of(key, version);
         };
     }
 }

@@ -25,7 +25,7 @@ final class TimestampChecker {
 
     TimestampChecker(SimCluster cluster) {
         this.cluster = cluster;
-        this.last = new long[cluster.shape.nodes()];
+        this.last = new long[cluster.spec.nodes()];
     }
 
     void saw(Version version) {

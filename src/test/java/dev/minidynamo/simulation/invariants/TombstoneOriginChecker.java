@@ -26,14 +26,14 @@ final class TombstoneOriginChecker {
     private static final long AGE_SLACK_MILLIS = 1_500;
 
     private final SimCluster cluster;
-    private final InvariantMonitor watch;
+    private final InvariantMonitor monitor;
     private final Map<Key, List<RecordedOperation>> asked = new TreeMap<>();
     private final Map<Key, TreeSet<Version>> seen = new TreeMap<>();
     private final Map<Key, TreeSet<Version>> deletedAgain = new TreeMap<>();
 
-    TombstoneOriginChecker(SimCluster cluster, InvariantMonitor watch) {
+    TombstoneOriginChecker(SimCluster cluster, InvariantMonitor monitor) {
         this.cluster = cluster;
-        this.watch = watch;
+        this.monitor = monitor;
         for (Key key : cluster.keys) {
             asked.put(key, new ArrayList<>());
             seen.put(key, new TreeSet<>());
@@ -59,13 +59,13 @@ final class TombstoneOriginChecker {
     }
 
     private boolean deletesAgain(SimNode node, Key key, long timestamp) {
-        Version highest = watch.highestEver(node, key);
+        Version highest = monitor.highestEver(node, key);
         return highest != null
-                && watch.versions().versionsHeld(key).stream()
+                && monitor.versions().versionsHeld(key).stream()
                         .filter(held ->
                                 held.timestamp() == timestamp && held.compareTo(highest) <= 0)
                         .anyMatch(held ->
-                                watch.stamps().ageMillis(held) + AGE_SLACK_MILLIS
+                                monitor.stamps().ageMillis(held) + AGE_SLACK_MILLIS
                                                 >= SimOptions.GRACE_MILLIS
                                         || PlanQueries.anyClockIsWrong(cluster.scenario));
     }

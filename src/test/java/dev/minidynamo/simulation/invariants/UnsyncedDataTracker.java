@@ -63,7 +63,7 @@ final class UnsyncedDataTracker {
     }
 
     private final SimCluster cluster;
-    private final InvariantMonitor watch;
+    private final InvariantMonitor monitor;
     private final DurabilityChecker durability;
     private final long intervalMillis;
     private final Map<Place, Contents> places = new LinkedHashMap<>();
@@ -71,12 +71,12 @@ final class UnsyncedDataTracker {
     private final BitSet withoutPower = new BitSet();
     private long lastLossNanos = -1;
 
-    UnsyncedDataTracker(SimCluster cluster, InvariantMonitor watch, DurabilityChecker durability) {
+    UnsyncedDataTracker(SimCluster cluster, InvariantMonitor monitor, DurabilityChecker durability) {
         this.cluster = cluster;
-        this.watch = watch;
+        this.monitor = monitor;
         this.durability = durability;
         this.intervalMillis =
-                cluster.shape.sync() instanceof SyncMode.Interval(long millis) ? millis : 0;
+                cluster.spec.sync() instanceof SyncMode.Interval(long millis) ? millis : 0;
     }
 
     /** Whether nodes acknowledge what is not synced yet. */
@@ -262,12 +262,12 @@ final class UnsyncedDataTracker {
         contents.taken.headMap(version, true).clear();
         contents.synced = version;
         if (place.target == STORE) {
-            watch.heldByAll().changed(place.key);
+            monitor.heldByAll().changed(place.key);
         }
     }
 
     private boolean isDurable(SimNode node, Place place, Contents contents, Version version) {
-        boolean damagedHint = place.target != STORE && watch.isLost(node);
+        boolean damagedHint = place.target != STORE && monitor.isLost(node);
         return damagedHint
                 || contents.taken.tailMap(version).keySet().stream()
                         .anyMatch(v -> durability.isDurable(node, v, place.target != STORE));

@@ -46,7 +46,7 @@ class JoinsTest {
     private static final int MILLIS_WITH_NEW_RING = 250;
 
     /** The members agree to the new ring within this time, also with slow disks and links. */
-    private static final int MOST_MILLIS = 2_000;
+    private static final int MAX_MILLIS = 2_000;
 
     @Test
     @DisplayName("P5: strict reads never go back in time while a node joins")
@@ -87,7 +87,7 @@ class JoinsTest {
             script.run(500);
             join();
             int left = MILLIS_WITH_NEW_RING;
-            for (int milli = 0; left > 0 && milli < MOST_MILLIS; milli++) {
+            for (int milli = 0; left > 0 && milli < MAX_MILLIS; milli++) {
                 for (int key = 0; key < keys.size(); key++) {
                     request(milli, key);
                 }
@@ -101,7 +101,7 @@ class JoinsTest {
 
         /** Chooses keys that the new node will own. */
         private void chooseKeys() {
-            Ring next = SimCluster.ring(script.cluster.shape.config(0b1111));
+            Ring next = SimCluster.ring(script.cluster.spec.config(0b1111));
             for (int i = 0; keys.size() < 6; i++) {
                 if (ClusterSpec.order(next, ClusterSpec.key(i)).subList(0, 3).contains(NEWCOMER)) {
                     keys.add(ClusterSpec.key(i));
@@ -151,14 +151,14 @@ class JoinsTest {
 
         private void write(int at, Key key) {
             ClientValue value = new ClientValue(new byte[9], Cell.DEFAULT_CONTENT_TYPE, 0);
-            OperationOptions how = new OperationOptions(2, QuorumMode.STRICT, 1_000);
+            OperationOptions options = new OperationOptions(2, QuorumMode.STRICT, 1_000);
             script.call(
                     at,
                     coordinator ->
                             coordinator.put(
                                     key,
                                     value,
-                                    how,
+                                    options,
                                     outcome -> {
                                         if (outcome instanceof WriteOutcome.Written written) {
                                             acknowledged.merge(
@@ -168,12 +168,12 @@ class JoinsTest {
         }
 
         private void read(int at, Key key) {
-            OperationOptions how = new OperationOptions(2, QuorumMode.STRICT, 1_000);
+            OperationOptions options = new OperationOptions(2, QuorumMode.STRICT, 1_000);
             script.call(
                     at,
                     coordinator -> {
                         Version least = acknowledged.get(key);
-                        coordinator.get(key, how, outcome -> check(key, least, outcome));
+                        coordinator.get(key, options, outcome -> check(key, least, outcome));
                     });
         }
 

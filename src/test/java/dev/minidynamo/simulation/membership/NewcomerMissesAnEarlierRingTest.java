@@ -39,11 +39,11 @@ class NewcomerMissesAnEarlierRingTest {
         var running = script.node(node).node();
         return running != null
                 && running.ring().members().epoch() > 0
-                && running.ring().nodes().equals(script.cluster.shape.config(members).ids());
+                && running.ring().nodes().equals(script.cluster.spec.config(members).ids());
     }
 
     private List<Integer> owners(long members, Key key) {
-        Ring ring = SimCluster.ring(script.cluster.shape.config(members));
+        Ring ring = SimCluster.ring(script.cluster.spec.config(members));
         return ClusterSpec.order(ring, key).subList(0, 3);
     }
 

@@ -37,7 +37,7 @@ class SlowPeerDuringAJoinTest {
     @Test
     void aSlowPeerIsBypassed() {
         script.cluster.observe(new ClusterObserver() {});
-        Ring next = SimCluster.ring(script.cluster.shape.config(0b1111));
+        Ring next = SimCluster.ring(script.cluster.spec.config(0b1111));
         List<Key> keys = IntStream.range(0, 1_000).mapToObj(ClusterSpec::key).toList();
         keys.forEach(key -> script.put(1, key, 3, QuorumMode.SLOPPY));
         List<Key> read =

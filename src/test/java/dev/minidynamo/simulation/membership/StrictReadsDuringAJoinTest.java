@@ -28,7 +28,7 @@ class StrictReadsDuringAJoinTest {
 
     /** Returns a key of which n4 takes over the copy of n3. */
     static Key keyThatMoves(SimScript script) {
-        Ring next = SimCluster.ring(script.cluster.shape.config(0b1111));
+        Ring next = SimCluster.ring(script.cluster.spec.config(0b1111));
         return IntStream.iterate(0, i -> i + 1)
                 .mapToObj(ClusterSpec::key)
                 .filter(key -> !next.preferenceList(key).isPrimary(ClusterSpec.id(2)))

@@ -124,8 +124,8 @@ final class ClockMutants {
         }
 
         @Override
-        public void get(Key key, OperationOptions how, Consumer<ReadOutcome> done) {
-            real.get(key, how, outcome -> done.accept(judged(outcome)));
+        public void get(Key key, OperationOptions options, Consumer<ReadOutcome> done) {
+            real.get(key, options, outcome -> done.accept(judged(outcome)));
         }
 
         private ReadOutcome judged(ReadOutcome outcome) {

@@ -38,21 +38,21 @@ class ForwardingCoordinator extends QuorumCoordinator {
     }
 
     @Override
-    public void put(Key key, ClientValue value, OperationOptions how, Consumer<WriteOutcome> done) {
-        real.put(key, value, how, done);
+    public void put(Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
+        real.put(key, value, options, done);
     }
 
     @Override
-    public void delete(Key key, OperationOptions how, Consumer<WriteOutcome> done) {
-        real.delete(key, how, done);
+    public void delete(Key key, OperationOptions options, Consumer<WriteOutcome> done) {
+        real.delete(key, options, done);
     }
 
     @Override
     public void get(
             Key key,
-            OperationOptions how,
+            OperationOptions options,
             Consumer<dev.minidynamo.store.coordinator.ReadOutcome> done) {
-        real.get(key, how, done);
+        real.get(key, options, done);
     }
 
     @Override

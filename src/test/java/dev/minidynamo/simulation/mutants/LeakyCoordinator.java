@@ -21,11 +21,11 @@ final class LeakyCoordinator extends ForwardingCoordinator {
     }
 
     @Override
-    public void put(Key key, ClientValue value, OperationOptions how, Consumer<WriteOutcome> done) {
+    public void put(Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
         real.put(
                 key,
                 value,
-                how,
+                options,
                 outcome -> {
                     if (outcome instanceof WriteOutcome.Rejected) {
                         send(key, value);

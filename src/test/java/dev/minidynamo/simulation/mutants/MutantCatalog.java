@@ -31,10 +31,10 @@ public final class MutantCatalog {
     public record Mutant(String name, NodeFactory blueprint, Predicate<SimulationPlan> mayShowIn) {
 
         /** A bug that some faults bring out, or that needs none of them. */
-        Mutant(String name, NodeFactory blueprint, FaultKind... where) {
+        Mutant(String name, NodeFactory nodeFactory, FaultKind... where) {
             this(
                     name,
-                    blueprint,
+                    nodeFactory,
                     scenario ->
                             where.length == 0
                                     || Stream.of(where)

@@ -117,9 +117,9 @@ final class RestartMutants {
         }
 
         @Override
-        public void put(Key key, ClientValue value, OperationOptions how, Consumer<WriteOutcome> done) {
-            boolean strict = WriteMutants.isStrict(how, parts.options().cluster());
-            real.put(key, value, how, outcome -> done.accept(WriteMutants.called(strict, outcome)));
+        public void put(Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
+            boolean strict = WriteMutants.isStrict(options, parts.options().cluster());
+            real.put(key, value, options, outcome -> done.accept(WriteMutants.called(strict, outcome)));
         }
     }
 

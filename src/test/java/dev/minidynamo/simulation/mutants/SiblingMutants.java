@@ -105,12 +105,12 @@ public final class SiblingMutants {
         }
 
         @Override
-        public void put(Key key, ClientValue value, OperationOptions how, Consumer<WriteOutcome> done) {
-            Siblings seen = how.context() == null ? Siblings.NONE : how.context();
+        public void put(Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
+            Siblings seen = options.context() == null ? Siblings.NONE : options.context();
             real.put(
                     key,
                     value,
-                    how,
+                    options,
                     outcome ->
                             done.accept(
                                     outcome instanceof WriteOutcome.Indeterminate failed

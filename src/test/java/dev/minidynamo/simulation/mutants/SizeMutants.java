@@ -103,7 +103,7 @@ public final class SizeMutants {
     /** Asks whether a node holds a key by reading it, and takes lasting refusals for "no". */
     private static final class BelievingRefusals implements Transport {
 
-        private static final long PATIENCE_NANOS = 10_000_000_000L;
+        private static final long TIMEOUT_NANOS = 10_000_000_000L;
         private static final Reply NOTHING = new Reply.Inspected(null, false, List.of());
 
         private final NodePorts ports;
@@ -130,7 +130,7 @@ public final class SizeMutants {
             Consumer<Reply> read =
                     reply -> {
                         if (reply.isRefusal(Reason.NOT_SYNCHRONISED)) {
-                            onReply.accept(now - firstNanos < PATIENCE_NANOS ? reply : NOTHING);
+                            onReply.accept(now - firstNanos < TIMEOUT_NANOS ? reply : NOTHING);
                         } else {
                             asUsual.run();
                         }

@@ -137,24 +137,24 @@ final class WriteMutants {
         }
 
         @Override
-        public void put(Key key, ClientValue value, OperationOptions how, Consumer<WriteOutcome> done) {
-            if (isStrict(how, parts.options().cluster())) {
+        public void put(Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
+            if (isStrict(options, parts.options().cluster())) {
                 real.put(
                         key,
                         value,
-                        new OperationOptions(how.quorum(), QuorumMode.SLOPPY, how.timeoutMillis()),
+                        new OperationOptions(options.quorum(), QuorumMode.SLOPPY, options.timeoutMillis()),
                         outcome -> done.accept(called(true, outcome)));
             } else {
-                real.put(key, value, how, done);
+                real.put(key, value, options, done);
             }
         }
     }
 
     /** Whether a write in strict mode has quorums that overlap in this cluster. */
-    static boolean isStrict(OperationOptions how, ClusterConfig cluster) {
-        return how.mode() == QuorumMode.STRICT
-                && how.quorum() >= cluster.w()
-                && how.quorum() + cluster.r() > cluster.n();
+    static boolean isStrict(OperationOptions options, ClusterConfig cluster) {
+        return options.mode() == QuorumMode.STRICT
+                && options.quorum() >= cluster.w()
+                && options.quorum() + cluster.r() > cluster.n();
     }
 
     /** The same outcome, said to be that of a strict write or of another one. */
@@ -183,20 +183,20 @@ final class WriteMutants {
         }
 
         @Override
-        public void put(Key key, ClientValue value, OperationOptions how, Consumer<WriteOutcome> done) {
+        public void put(Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
             real.put(
                     key,
                     value,
-                    how,
+                    options,
                     outcome -> {
                         boolean superseded =
                                 outcome.replicas().stream()
                                         .anyMatch(one -> one.answer() == Kind.SUPERSEDED);
-                        if (how.mode() == QuorumMode.STRICT && superseded) {
+                        if (options.mode() == QuorumMode.STRICT && superseded) {
                             real.put(
                                     key,
                                     value,
-                                    new OperationOptions(how.quorum(), how.mode(), AGAIN_MILLIS),
+                                    new OperationOptions(options.quorum(), options.mode(), AGAIN_MILLIS),
                                     done);
                         } else {
                             done.accept(outcome);

@@ -103,7 +103,7 @@ class CartFaultsTest {
     @CsvSource({"disks, 50", "disks, 250", "cart, 50", "cart, 250"})
     void aWriteThatAllOwnersRefuseIsAnsweredByItsTimeout(String full, int linkMillis) {
         cluster(4, 0);
-        Ring ring = SimCluster.ring(script.cluster.shape.config());
+        Ring ring = SimCluster.ring(script.cluster.spec.config());
         List<Integer> order = ClusterSpec.order(ring, cart);
         fill(full, order);
         int coordinator = order.get(3);
@@ -113,8 +113,8 @@ class CartFaultsTest {
         }
         WriteOutcome[] put = {null};
         ClientValue value = new ClientValue(new byte[9], "a/b", 0);
-        OperationOptions how = new OperationOptions(2, QuorumMode.SLOPPY, 2_000);
-        script.call(coordinator, node -> node.put(cart, value, how, o -> put[0] = o));
+        OperationOptions options = new OperationOptions(2, QuorumMode.SLOPPY, 2_000);
+        script.call(coordinator, node -> node.put(cart, value, options, o -> put[0] = o));
         assertThat(script.runUntil(() -> put[0] != null, 2_100)).isTrue();
         if (full.equals("cart") && linkMillis == 50) {
             assertThat(put[0]).isInstanceOf(WriteOutcome.Conflict.class);
@@ -182,8 +182,8 @@ class CartFaultsTest {
     @Test
     void aValueThatWasReplacedAfterAJoinDoesNotComeBack() {
         cluster(5, 1);
-        Ring before = SimCluster.ring(script.cluster.shape.config(0b1111));
-        Ring after = SimCluster.ring(script.cluster.shape.config(0b11111));
+        Ring before = SimCluster.ring(script.cluster.spec.config(0b1111));
+        Ring after = SimCluster.ring(script.cluster.spec.config(0b11111));
         List<Integer> owners = List.of();
         for (int i = 0; owners.isEmpty(); i++) {
             cart = Key.utf8(ClusterSpec.SIBLINGS + i);

@@ -32,7 +32,7 @@ class PruningOvertakenByHintsTest {
 
     @Test
     void anAcknowledgedValueSurvivesPruning() {
-        List<Integer> order = ClusterSpec.order(SimCluster.ring(script.cluster.shape.config()), cart);
+        List<Integer> order = ClusterSpec.order(SimCluster.ring(script.cluster.spec.config()), cart);
         List<Integer> owners = order.subList(0, 3);
         List<Integer> fallbacks = order.subList(3, 5);
         int first = owners.getFirst();

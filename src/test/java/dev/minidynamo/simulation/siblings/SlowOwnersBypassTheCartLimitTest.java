@@ -29,7 +29,7 @@ class SlowOwnersBypassTheCartLimitTest {
     private final SimScript script = new SimScript(5, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
     private final Key cart = Key.utf8(ClusterSpec.SIBLINGS + "ann");
     private final List<Integer> order =
-            ClusterSpec.order(SimCluster.ring(script.cluster.shape.config()), cart);
+            ClusterSpec.order(SimCluster.ring(script.cluster.spec.config()), cart);
     private final List<Integer> owners = order.subList(0, 3);
     private final int coordinator = order.get(3);
 

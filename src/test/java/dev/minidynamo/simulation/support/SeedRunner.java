@@ -23,7 +23,7 @@ import java.util.function.LongFunction;
 /** Runs many seeds on all processors and tells about those that fail. */
 public final class SeedRunner {
 
-    private static final int LONGEST_SEED_SECONDS = 60;
+    private static final int MAX_SEED_SECONDS = 60;
     private static final int SHRINK_RUNS = Integer.getInteger("dynamo.shrink", 300);
 
     /**
@@ -57,7 +57,7 @@ public final class SeedRunner {
     }
 
     private final LongFunction<SimulationPlan> scenarios;
-    private final NodeFactory blueprint;
+    private final NodeFactory nodeFactory;
     private final int mostFailures;
     private final List<String> failures = Collections.synchronizedList(new ArrayList<>());
     private final AtomicLong events = new AtomicLong();
@@ -71,9 +71,9 @@ public final class SeedRunner {
 
     private final Set<Long> running = ConcurrentHashMap.newKeySet();
 
-    public SeedRunner(LongFunction<SimulationPlan> scenarios, NodeFactory blueprint, int mostFailures) {
+    public SeedRunner(LongFunction<SimulationPlan> scenarios, NodeFactory nodeFactory, int mostFailures) {
         this.scenarios = scenarios;
-        this.blueprint = blueprint;
+        this.nodeFactory = nodeFactory;
         this.mostFailures = mostFailures;
     }
 
@@ -116,14 +116,14 @@ public final class SeedRunner {
         long spentBefore = 0;
         while (true) {
             try {
-                worker.get(LONGEST_SEED_SECONDS, TimeUnit.SECONDS);
+                worker.get(MAX_SEED_SECONDS, TimeUnit.SECONDS);
                 return;
             } catch (TimeoutException e) {
                 long spent = processorSeconds();
                 if (runs.get() != before) {
                     before = runs.get();
                     spentBefore = spent;
-                } else if (spent - spentBefore >= LONGEST_SEED_SECONDS) {
+                } else if (spent - spentBefore >= MAX_SEED_SECONDS) {
                     throw new IllegalStateException("These seeds do not end: " + running, e);
                 }
             }
@@ -147,7 +147,7 @@ public final class SeedRunner {
     }
 
     private Simulation.Verdict run(SimulationPlan scenario) {
-        Simulation.Verdict verdict = Simulation.run(scenario, blueprint, false);
+        Simulation.Verdict verdict = Simulation.run(scenario, nodeFactory, false);
         runs.incrementAndGet();
         return verdict;
     }

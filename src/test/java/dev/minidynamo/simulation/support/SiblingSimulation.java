@@ -28,7 +28,7 @@ public final class SiblingSimulation {
 
     private static final long QUIET_MILLIS = 90_000;
     private static final long STEP_MILLIS = 500;
-    private static final long LONGEST_MILLIS = 3_000;
+    private static final long MAX_MILLIS = 3_000;
 
     /** The size of the largest cart that the scenarios can produce. */
     private static final long CART_BYTES = 64 << 10;
@@ -52,9 +52,9 @@ public final class SiblingSimulation {
     private final ResourceBoundsChecker upkeep;
     private final SiblingBoundsChecker bounds;
 
-    SiblingSimulation(SimulationPlan scenario, NodeFactory blueprint, boolean verbose) {
+    SiblingSimulation(SimulationPlan scenario, NodeFactory nodeFactory, boolean verbose) {
         this.scenario = scenario;
-        this.cluster = new SimCluster(scenario, blueprint);
+        this.cluster = new SimCluster(scenario, nodeFactory);
         this.trace = new TraceHash(cluster.loop, verbose);
         cluster.trace = trace;
         this.history = new SiblingHistoryChecker(cluster);
@@ -64,8 +64,8 @@ public final class SiblingSimulation {
         this.upkeep = new ResourceBoundsChecker(cluster);
     }
 
-    public static Verdict run(SimulationPlan scenario, NodeFactory blueprint, boolean verbose) {
-        return new SiblingSimulation(scenario, blueprint, verbose).run();
+    public static Verdict run(SimulationPlan scenario, NodeFactory nodeFactory, boolean verbose) {
+        return new SiblingSimulation(scenario, nodeFactory, verbose).run();
     }
 
     Verdict run() {
@@ -94,7 +94,7 @@ public final class SiblingSimulation {
             checkBounds();
         }
         injector.heal();
-        runFor(LONGEST_MILLIS);
+        runFor(MAX_MILLIS);
         converge();
         history.answers().checkAllEnded();
         upkeep.checkNothingInFlight();

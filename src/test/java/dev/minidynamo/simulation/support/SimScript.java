@@ -119,8 +119,8 @@ public final class SimScript {
         run(6_000);
     }
 
-    private SimScript(ClusterSpec shape, List<PlanStep> faults) {
-        cluster = new SimCluster(new SimulationPlan(1, shape, faults), rings);
+    private SimScript(ClusterSpec spec, List<PlanStep> faults) {
+        cluster = new SimCluster(new SimulationPlan(1, spec, faults), rings);
         cluster.observe(new InvariantMonitor(cluster));
     }
 
@@ -144,7 +144,7 @@ public final class SimScript {
                 new SimNetwork.Rates(0, 0, 0, 100, 300),
                 comparison,
                 sync,
-                ClusterSpec.USUAL_VNODES,
+                ClusterSpec.DEFAULT_VNODES,
                 false);
     }
 
@@ -182,7 +182,7 @@ public final class SimScript {
 
     /** The nodes in the order of the key's preference list. */
     public List<Integer> order(int key) {
-        return cluster.shape.byOwnership(key);
+        return cluster.spec.byOwnership(key);
     }
 
     public void cut(int a, int b) {
@@ -209,7 +209,7 @@ public final class SimScript {
 
     /** Gives one node a file with another r and w, from its next start on. */
     public void giveOtherQuorums(int node, int r, int w) {
-        ClusterConfig all = cluster.shape.config();
+        ClusterConfig all = cluster.spec.config();
         rings.config =
                 new ClusterConfig(
                         all.cluster(), all.nodes(), all.vnodes(), all.n(), r, w, all.siblings());
@@ -220,7 +220,7 @@ public final class SimScript {
     public void restart(List<Integer> nodes, List<Integer> members, int n, int r, int w) {
         rings.only = null;
         List<ClusterConfig.Member> left =
-                cluster.shape.config().nodes().stream()
+                cluster.spec.config().nodes().stream()
                         .filter(member -> members.contains(ClusterSpec.index(member.id())))
                         .toList();
         rings.config = new ClusterConfig("sim", left, 8, n, r, w);
@@ -266,17 +266,17 @@ public final class SimScript {
         return begin(at, key, value, new OperationOptions(w, mode, 1_000));
     }
 
-    private WriteOutcome[] begin(int at, Key key, byte[] value, OperationOptions how) {
+    private WriteOutcome[] begin(int at, Key key, byte[] value, OperationOptions options) {
         WriteOutcome[] outcome = {null};
         ClientValue put = new ClientValue(value, Cell.DEFAULT_CONTENT_TYPE, 0);
-        call(at, coordinator -> coordinator.put(key, put, how, o -> outcome[0] = o));
+        call(at, coordinator -> coordinator.put(key, put, options, o -> outcome[0] = o));
         return outcome;
     }
 
     /** Writes what replaces all that its context tells of, or is kept beside it if that is null. */
     public WriteOutcome write(int at, Key key, String text, Siblings context) {
-        OperationOptions how = new OperationOptions(2, QuorumMode.SLOPPY, 1_000, context);
-        WriteOutcome[] outcome = begin(at, key, text.getBytes(StandardCharsets.UTF_8), how);
+        OperationOptions options = new OperationOptions(2, QuorumMode.SLOPPY, 1_000, context);
+        WriteOutcome[] outcome = begin(at, key, text.getBytes(StandardCharsets.UTF_8), options);
         assertThat(runUntil(() -> outcome[0] != null, 3_000)).isTrue();
         return outcome[0];
     }

@@ -61,24 +61,24 @@ public final class Simulation {
 
     private final SimulationPlan scenario;
     private final SimCluster cluster;
-    private final InvariantMonitor watch;
+    private final InvariantMonitor monitor;
     private final TraceHash trace;
     private final FaultInjector injector;
     private final ConvergenceChecker finalCheck;
 
-    private Simulation(SimulationPlan scenario, NodeFactory blueprint, boolean verbose) {
+    private Simulation(SimulationPlan scenario, NodeFactory nodeFactory, boolean verbose) {
         this.scenario = scenario;
-        this.cluster = new SimCluster(scenario, blueprint);
+        this.cluster = new SimCluster(scenario, nodeFactory);
         this.trace = new TraceHash(cluster.loop, verbose);
         cluster.trace = trace;
-        this.watch = new InvariantMonitor(cluster);
-        cluster.observe(watch);
+        this.monitor = new InvariantMonitor(cluster);
+        cluster.observe(monitor);
         this.injector = new FaultInjector(cluster);
-        this.finalCheck = new ConvergenceChecker(cluster, watch);
+        this.finalCheck = new ConvergenceChecker(cluster, monitor);
     }
 
-    public static Verdict run(SimulationPlan scenario, NodeFactory blueprint, boolean verbose) {
-        return new Simulation(scenario, blueprint, verbose).run();
+    public static Verdict run(SimulationPlan scenario, NodeFactory nodeFactory, boolean verbose) {
+        return new Simulation(scenario, nodeFactory, verbose).run();
     }
 
     public static Verdict run(SimulationPlan scenario) {
@@ -94,7 +94,7 @@ public final class Simulation {
         } catch (RuntimeException | SimCrash thrown) {
             violation = new InvariantViolation("exception", describe(thrown));
         }
-        ClientHistoryChecker history = watch.history();
+        ClientHistoryChecker history = monitor.history();
         return new Verdict(
                 scenario,
                 violation,
@@ -126,13 +126,13 @@ public final class Simulation {
         while (cluster.loop.nowMillis() < over) {
             runFor(Math.min(STEP_MILLIS, over - cluster.loop.nowMillis()));
             finalCheck.checkBounds();
-            watch.ledger().checkHints();
+            monitor.ledger().checkHints();
         }
-        watch.clients().giveUp();
-        watch.history().checkServed();
-        watch.history().strict().check();
+        monitor.clients().giveUp();
+        monitor.history().checkServed();
+        monitor.history().strict().check();
         injector.heal();
-        runFor(ClientHistoryChecker.LONGEST_MILLIS);
+        runFor(ClientHistoryChecker.MAX_MILLIS);
         converge();
         outlastHeldMessages();
         outlastTheDead();
@@ -147,11 +147,11 @@ public final class Simulation {
     /** P3: once all is well, every node writes and reads. */
     private void serveAgain() {
         runFor(MEETING_MILLIS);
-        ClientHistoryChecker history = watch.history();
-        ClusterSpec shape = scenario.shape();
+        ClientHistoryChecker history = monitor.history();
+        ClusterSpec spec = scenario.shape();
         List<SimNode> members = cluster.members();
         for (int i = 0; i < members.size(); i++) {
-            int key = i % shape.keys();
+            int key = i % spec.keys();
             int node = members.get(i).index;
             history.invoke(request(LAST_IDS + 2 * i, PlanStep.Verb.PUT, node, key));
             runFor(STEP_MILLIS);
@@ -169,7 +169,7 @@ public final class Simulation {
 
     private void take(PlanStep step) {
         switch (step) {
-            case PlanStep.Request request -> watch.clients().take(request);
+            case PlanStep.Request request -> monitor.clients().take(request);
             case PlanStep.Fault fault -> injector.inject(fault);
             case PlanStep.NewRing change -> cluster.restartWith(change);
             case PlanStep.Members wish -> cluster.operator.wish(wish.members());
@@ -182,7 +182,7 @@ public final class Simulation {
         while (!pending.isEmpty()) {
             mayStillBe(pending, end);
             runFor(STEP_MILLIS);
-            watch.ledger().checkHints();
+            monitor.ledger().checkHints();
             pending = finalCheck.pending();
         }
     }
@@ -228,7 +228,7 @@ public final class Simulation {
     private void runFor(long millis) {
         long end = cluster.loop.nowNanos() + millis * 1_000_000;
         while (cluster.loop.runNextUntil(end)) {
-            watch.afterEvent();
+            monitor.afterEvent();
         }
     }
 }

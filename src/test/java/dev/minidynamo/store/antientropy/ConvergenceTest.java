@@ -168,13 +168,13 @@ class ConvergenceTest {
                 IntStream.range(0, 500).mapToObj(i -> Key.utf8("key-" + i).token()).toList();
         List<Reply> replies = new ArrayList<>();
         node.antiEntropy.answers().fetch(net.node(2).id, new Request.Fetch(tokens), replies::add);
-        int most = reads[0];
+        int max = reads[0];
         while (replies.isEmpty()) {
             int before = reads[0];
             net.loop.runOne();
-            most = Math.max(most, reads[0] - before);
+            max = Math.max(max, reads[0] - before);
         }
         assertThat(((Reply.Cells) replies.getFirst()).cells()).hasSize(500);
-        assertThat(most).isEqualTo(inOneTask);
+        assertThat(max).isEqualTo(inOneTask);
     }
 }

@@ -54,7 +54,7 @@ public final class ReplicaNode implements Transport {
     public AntiEntropyScheduler antiEntropy;
     public TombstoneReaper reaper;
     long memoryBytes = Long.MAX_VALUE / 2;
-    private SimProcess life;
+    private SimProcess process;
 
     /** The time for which tasks have waited for the disk. */
     long blockedNanos;
@@ -62,17 +62,17 @@ public final class ReplicaNode implements Transport {
     ReplicaNode(ReplicaClusterFixture net, NodeId id) {
         this.net = net;
         this.id = id;
-        life = new SimProcess();
+        process = new SimProcess();
         disk = new SimDisk(net.random.split());
     }
 
     /** Starts the process; it is there a moment later. */
     void start() {
-        life = new SimProcess();
+        process = new SimProcess();
         NodePorts ports =
                 SimPorts.of(
                         net.loop,
-                        life,
+                        process,
                         disk,
                         clock(),
                         net.random.split(),
@@ -158,7 +158,7 @@ public final class ReplicaNode implements Transport {
 
     public void kill() {
         alive = false;
-        life.end();
+        process.end();
         disk.killProcess();
     }
 
@@ -241,7 +241,7 @@ public final class ReplicaNode implements Transport {
             Priority priority,
             long timeoutMillis,
             Consumer<Reply> onReply) {
-        SimProcess own = life;
+        SimProcess own = process;
         boolean[] answered = {false};
         Consumer<Reply> once =
                 reply -> {
@@ -265,7 +265,7 @@ public final class ReplicaNode implements Transport {
         BatchHeader header = header();
         deliver(
                 net.loop.nowNanos() + delay(to),
-                receiver.life,
+                receiver.process,
                 () -> {
                     if (!receiver.alive || receiver.cutFrom.contains(id)) {
                         return;

@@ -341,7 +341,7 @@ final class CartModel {
         }
     }
 
-    /** As in VectorPruning: no write up to the floor is under way, and all copies are merged. */
+    /** As in VectorPruner: no write up to the floor is under way, and all copies are merged. */
     private void prune(CartState state, BiConsumer<String, CartState> found) {
         CartState then = state;
         for (int k = 0; k < state.writes().size(); k++) {

@@ -25,13 +25,13 @@ class CartWriteTest {
     private static final Reply ACK = new Reply.Written();
     private static final Reply CONFLICT = new Reply.Refused(Reply.Reason.CONFLICT, "merge first");
 
-    private final CoordinatorFixture bench = new CoordinatorFixture(4, 3, 2, 2, "k");
+    private final CoordinatorFixture fixture = new CoordinatorFixture(4, 3, 2, 2, "k");
 
     private Version write(Reply reply) {
-        bench.put(2, QuorumMode.SLOPPY);
-        Version write = bench.stores(0, reply).cell().version();
-        bench.stores(1, reply);
-        bench.stores(2, reply);
+        fixture.put(2, QuorumMode.SLOPPY);
+        Version write = fixture.stores(0, reply).cell().version();
+        fixture.stores(1, reply);
+        fixture.stores(2, reply);
         return write;
     }
 
@@ -47,22 +47,22 @@ class CartWriteTest {
     @Test
     void manyChainsLetTheCoordinatorReadTheCartToContinueOneThatWasReplaced() {
         Version first = manyChains();
-        bench.put(2, QuorumMode.SLOPPY);
+        fixture.put(2, QuorumMode.SLOPPY);
         Reply replaced = new Reply.Found(Siblings.NONE.including(first));
-        bench.tells(0, replaced);
-        bench.nobodyWasSentAWrite();
-        bench.tells(1, replaced);
-        assertThat(bench.stores(0, ACK).cell().version().isOfSameWriter(first)).isTrue();
+        fixture.tells(0, replaced);
+        fixture.nobodyWasSentAWrite();
+        fixture.tells(1, replaced);
+        assertThat(fixture.stores(0, ACK).cell().version().isOfSameWriter(first)).isTrue();
     }
 
     @Test
     @DisplayName("P3: a silent owner delays that read only as long as a healthy one may take")
     void aWriteDoesNotWaitForTheReadBeforeIt() {
         manyChains();
-        bench.put(2, QuorumMode.SLOPPY);
-        bench.nobodyWasSentAWrite();
-        bench.silence();
-        assertThat(bench.stores(0, ACK)).isNotNull();
+        fixture.put(2, QuorumMode.SLOPPY);
+        fixture.nobodyWasSentAWrite();
+        fixture.silence();
+        assertThat(fixture.stores(0, ACK)).isNotNull();
     }
 
     @Test
@@ -78,14 +78,14 @@ class CartWriteTest {
     @DisplayName("P14: one PUT is stored as one value, even if its read fails while the disk hangs")
     void aLateReplyOfAFailedReadDoesNotStoreTheWriteTwice() {
         manyChains();
-        bench.put(2, QuorumMode.SLOPPY);
-        bench.diskHangs = true;
-        bench.tells(0, FAILED);
-        bench.tells(1, FAILED);
-        bench.tells(2, FAILED);
-        bench.diskHangs = false;
-        bench.silence();
-        assertThat(bench.versionsSent()).hasSize(1);
+        fixture.put(2, QuorumMode.SLOPPY);
+        fixture.diskHangs = true;
+        fixture.tells(0, FAILED);
+        fixture.tells(1, FAILED);
+        fixture.tells(2, FAILED);
+        fixture.diskHangs = false;
+        fixture.silence();
+        assertThat(fixture.versionsSent()).hasSize(1);
     }
 
     @Test
@@ -121,7 +121,7 @@ class CartWriteTest {
         Version asked = new Version(1, new NodeId("n1"), 0);
         Cell.Live value = new Cell.Live(asked, new byte[] {7}, "a/b", Cell.NEVER);
         Request.Update update = new Request.Update(Key.utf8("k" + cart), context.adding(value));
-        Siblings named = (Siblings) ((Reply.Found) bench.coordinator.answer(update)).cell();
+        Siblings named = (Siblings) ((Reply.Found) fixture.coordinator.answer(update)).cell();
         assertThat(named.values())
                 .extracting(Cell.Live::version)
                 .isEqualTo(List.of(named.version()));

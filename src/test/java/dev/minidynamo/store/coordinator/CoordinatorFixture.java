@@ -212,8 +212,8 @@ final class CoordinatorFixture implements Transport {
     }
 
     void list(int limit) {
-        OperationOptions how = new OperationOptions(2, QuorumMode.SLOPPY, 1_000);
-        coordinator.list(new Request.Scan(new byte[0], null, limit), how, o -> listed = o);
+        OperationOptions options = new OperationOptions(2, QuorumMode.SLOPPY, 1_000);
+        coordinator.list(new Request.Scan(new byte[0], null, limit), options, o -> listed = o);
     }
 
     // ---- what the nodes do

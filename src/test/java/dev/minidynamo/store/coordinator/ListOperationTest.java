@@ -16,7 +16,7 @@ class ListOperationTest {
     private static final long WRITTEN = 900_000;
     private static final long DELETED = 950_000;
 
-    private final CoordinatorFixture bench = new CoordinatorFixture(3, 3, 2, 2);
+    private final CoordinatorFixture fixture = new CoordinatorFixture(3, 3, 2, 2);
 
     private static Reply.PageEntry entry(String key, long writtenAt, long deadSince) {
         return new Reply.PageEntry(
@@ -33,52 +33,52 @@ class ListOperationTest {
     }
 
     private List<String> listed() {
-        return ((ListOutcome.Page) bench.listed)
+        return ((ListOutcome.Page) fixture.listed)
                 .entries().stream().map(entry -> entry.key().toString()).toList();
     }
 
     @Test
     void whatAllOwnersTellIsListedAtOnce() {
-        bench.list(10);
+        fixture.list(10);
         for (int node = 0; node < 3; node++) {
-            bench.lists(node, page(false, "a", "b"));
+            fixture.lists(node, page(false, "a", "b"));
         }
         assertThat(listed()).containsExactly("a", "b");
     }
 
     @Test
     void aKeyThatAnOwnerDoesNotTellIsListedUnlessItIsDeletedThere() {
-        bench.list(10);
-        bench.lists(0, page(false, "a", "b", "c"));
-        bench.lists(1, page(false, "c"));
-        bench.lists(2, CoordinatorFixture.FAILED);
-        assertThat(bench.listed).isNull();
-        bench.inspects(1, "a", knows("a", DELETED, DELETED));
-        bench.inspects(1, "b", new Reply.Inspected(null, false, List.of()));
+        fixture.list(10);
+        fixture.lists(0, page(false, "a", "b", "c"));
+        fixture.lists(1, page(false, "c"));
+        fixture.lists(2, CoordinatorFixture.FAILED);
+        assertThat(fixture.listed).isNull();
+        fixture.inspects(1, "a", knows("a", DELETED, DELETED));
+        fixture.inspects(1, "b", new Reply.Inspected(null, false, List.of()));
         assertThat(listed()).containsExactly("b", "c");
     }
 
     @Test
     void aDeleteThatWasOverwrittenSinceHidesNothing() {
-        bench.list(10);
-        bench.lists(0, page(false, "a"));
-        bench.lists(1, page(false, "a"));
-        bench.lists(2, page(false));
-        bench.inspects(2, "a", knows("a", WRITTEN - 1, WRITTEN - 1));
+        fixture.list(10);
+        fixture.lists(0, page(false, "a"));
+        fixture.lists(1, page(false, "a"));
+        fixture.lists(2, page(false));
+        fixture.inspects(2, "a", knows("a", WRITTEN - 1, WRITTEN - 1));
         assertThat(listed()).containsExactly("a");
     }
 
     @Test
     void aPageOfWhichNothingIsLeftIsFollowedByTheNext() {
-        bench.list(1);
-        bench.lists(0, page(true, "a"));
-        bench.lists(1, page(false, "b"));
-        bench.lists(2, page(false, "b"));
-        bench.inspects(1, "a", knows("a", DELETED, DELETED));
-        bench.inspects(2, "a", knows("a", DELETED, DELETED));
-        assertThat(bench.listed).isNull();
+        fixture.list(1);
+        fixture.lists(0, page(true, "a"));
+        fixture.lists(1, page(false, "b"));
+        fixture.lists(2, page(false, "b"));
+        fixture.inspects(1, "a", knows("a", DELETED, DELETED));
+        fixture.inspects(2, "a", knows("a", DELETED, DELETED));
+        assertThat(fixture.listed).isNull();
         for (int node = 0; node < 3; node++) {
-            bench.lists(node, page(false, "b"));
+            fixture.lists(node, page(false, "b"));
         }
         assertThat(listed()).containsExactly("b");
     }

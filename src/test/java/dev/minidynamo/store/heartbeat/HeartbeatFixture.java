@@ -60,7 +60,7 @@ final class HeartbeatFixture {
     final class Node implements Clock, Transport {
 
         final NodeId id;
-        SimProcess life;
+        SimProcess process;
         FailureDetector failureDetector;
         boolean alive;
         long wallOffsetMillis;
@@ -71,36 +71,36 @@ final class HeartbeatFixture {
 
         Node(NodeId id) {
             this.id = id;
-            life = new SimProcess();
+            process = new SimProcess();
             failureDetector = build();
         }
 
         private FailureDetector build() {
-            Scheduler scheduler = loop.scheduler(life);
+            Scheduler scheduler = loop.scheduler(process);
             return new FailureDetector(id, ring, this, scheduler, this);
         }
 
         void start() {
-            life = new SimProcess();
+            process = new SimProcess();
             alive = true;
             failureDetector = build();
             failureDetector.onChange(
                     (peer, now) -> changes.add(peer + " " + now + " at " + loop.nowMillis()));
             FailureDetector started = failureDetector;
-            loop.at(loop.nowNanos(), life, started::start);
+            loop.at(loop.nowNanos(), process, started::start);
         }
 
         void kill() {
-            life.end();
+            process.end();
             alive = false;
         }
 
         void pause() {
-            life.pause();
+            process.pause();
         }
 
         void resume() {
-            life.resume(loop);
+            process.resume(loop);
         }
 
         private BatchHeader header() {
@@ -130,7 +130,7 @@ final class HeartbeatFixture {
                 long timeoutMillis,
                 Consumer<Reply> onReply) {
             pings++;
-            SimProcess mine = life;
+            SimProcess mine = process;
             FailureDetector asker = failureDetector;
             long sent = loop.nowNanos();
             boolean[] answered = {false};
@@ -152,7 +152,7 @@ final class HeartbeatFixture {
                 Reply refused = new Reply.Failed(Reply.Failure.UNREACHABLE, "refused");
                 loop.at(loop.nowNanos() + delay(), mine, () -> once.accept(refused));
             } else if (!lost()) {
-                SimProcess theirs = target.life;
+                SimProcess theirs = target.process;
                 loop.at(
                         loop.nowNanos() + delay(),
                         theirs,

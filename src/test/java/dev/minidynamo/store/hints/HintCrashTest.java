@@ -28,57 +28,57 @@ class HintCrashTest {
     private final Map<NodeId, Map<Key, Cell>> acknowledged = new TreeMap<>();
 
     private HintFixture world(long seed) {
-        HintFixture world = new HintFixture(seed);
-        world.options = HintFixture.inSegments(SEGMENT_BYTES);
+        HintFixture fixture = new HintFixture(seed);
+        fixture.options = HintFixture.inSegments(SEGMENT_BYTES);
         acknowledged.clear();
         acknowledged.put(N2, new TreeMap<>());
         acknowledged.put(N3, new TreeMap<>());
-        return world;
+        return fixture;
     }
 
     /** Stores, replaces and delivers hints until the end, or until the process dies. */
-    private void work(HintFixture world, long seed) {
+    private void work(HintFixture fixture, long seed) {
         SimRandom random = new SimRandom(seed);
-        if (!world.start()) {
+        if (!fixture.start()) {
             return;
         }
-        for (int i = 0; i < 40 && !world.life.ended(); i++) {
+        for (int i = 0; i < 40 && !fixture.process.ended(); i++) {
             NodeId target = random.nextInt(4) == 0 ? N3 : N2;
             String key = "key" + random.nextInt(12);
-            Cell cell = world.cell("v".repeat(1 + random.nextInt(60)));
-            if (world.store(target, key, cell) instanceof Reply.Written) {
+            Cell cell = fixture.cell("v".repeat(1 + random.nextInt(60)));
+            if (fixture.store(target, key, cell) instanceof Reply.Written) {
                 acknowledged.get(target).put(Key.utf8(key), cell);
             }
-            world.target(N2).alive = i / 10 % 2 == 1;
+            fixture.target(N2).alive = i / 10 % 2 == 1;
             if (i % 5 == 4) {
-                world.loop.runFor(600);
+                fixture.loop.runFor(600);
             }
         }
     }
 
-    private void check(HintFixture world, String when) {
-        assertThat(world.start()).as("start after " + when).isTrue();
+    private void check(HintFixture fixture, String when) {
+        assertThat(fixture.start()).as("start after " + when).isTrue();
         acknowledged.forEach((target, cells) ->
-                cells.forEach((key, cell) -> checkHeld(world, target, key, cell, when)));
-        world.target(N2).alive = true;
-        world.target(N3).alive = true;
-        assertThat(world.loop.runUntil(() -> world.hints().status().count() == 0, 30_000))
+                cells.forEach((key, cell) -> checkHeld(fixture, target, key, cell, when)));
+        fixture.target(N2).alive = true;
+        fixture.target(N3).alive = true;
+        assertThat(fixture.loop.runUntil(() -> fixture.hints().status().count() == 0, 30_000))
                 .as("drained after " + when)
                 .isTrue();
         acknowledged.forEach((target, cells) ->
                 cells.forEach((key, cell) ->
-                        assertThat(world.target(target).held.get(key).version())
+                        assertThat(fixture.target(target).held.get(key).version())
                                 .as(key + " at " + target + " after " + when)
                                 .isGreaterThanOrEqualTo(cell.version())));
     }
 
-    private void checkHeld(HintFixture world, NodeId target, Key key, Cell cell, String when) {
+    private void checkHeld(HintFixture fixture, NodeId target, Key key, Cell cell, String when) {
         boolean hinted =
-                world.hints().heldFor(key).stream()
+                fixture.hints().heldFor(key).stream()
                         .anyMatch(h ->
                                 h.target().equals(target)
                                         && h.version().compareTo(cell.version()) >= 0);
-        Cell there = world.target(target).held.get(key);
+        Cell there = fixture.target(target).held.get(key);
         boolean delivered = there != null && there.version().compareTo(cell.version()) >= 0;
         assertThat(hinted || delivered).as(key + " for " + target + " after " + when).isTrue();
     }
@@ -91,11 +91,11 @@ class HintCrashTest {
             long operations = whole.disk.operations();
             assertThat(operations).isGreaterThan(200);
             for (long at = 0; at < operations; at++) {
-                HintFixture world = world(seed * 1_000_003 + at);
-                world.disk.crashAtOperation(at);
-                work(world, seed);
-                world.losePower();
-                check(world, "seed " + seed + ", power loss at operation " + at);
+                HintFixture fixture = world(seed * 1_000_003 + at);
+                fixture.disk.crashAtOperation(at);
+                work(fixture, seed);
+                fixture.losePower();
+                check(fixture, "seed " + seed + ", power loss at operation " + at);
             }
         }
     }
@@ -103,18 +103,18 @@ class HintCrashTest {
     @Test
     void noAcknowledgedHintIsLostByTwoCrashesInARow() {
         for (long seed = 10; seed < 60; seed++) {
-            HintFixture world = world(seed);
+            HintFixture fixture = world(seed);
             SimRandom random = new SimRandom(seed);
             for (int crash = 0; crash < 3; crash++) {
-                world.disk.crashAtOperation(world.disk.operations() + random.nextInt(150));
-                work(world, seed + crash * 100);
+                fixture.disk.crashAtOperation(fixture.disk.operations() + random.nextInt(150));
+                work(fixture, seed + crash * 100);
                 if (random.nextInt(2) == 0) {
-                    world.kill();
+                    fixture.kill();
                 } else {
-                    world.losePower();
+                    fixture.losePower();
                 }
             }
-            check(world, "seed " + seed + ", three crashes");
+            check(fixture, "seed " + seed + ", three crashes");
         }
     }
 
@@ -122,25 +122,25 @@ class HintCrashTest {
     @DisplayName("P7: what was delivered and written down does not come back with a crash")
     void redeliveryAfterACrashIsHarmless() {
         for (long seed = 1; seed <= 20; seed++) {
-            HintFixture world = world(seed);
-            world.start();
-            Cell cell = world.cell("v");
-            world.store(N2, "k", cell);
-            Cell newer = world.cell("newer");
-            world.target(N2).alive = true;
-            world.loop.runUntil(() -> world.hints().status().count() == 0, 5_000);
-            world.target(N2).held.put(Key.utf8("k"), newer);
+            HintFixture fixture = world(seed);
+            fixture.start();
+            Cell cell = fixture.cell("v");
+            fixture.store(N2, "k", cell);
+            Cell newer = fixture.cell("newer");
+            fixture.target(N2).alive = true;
+            fixture.loop.runUntil(() -> fixture.hints().status().count() == 0, 5_000);
+            fixture.target(N2).held.put(Key.utf8("k"), newer);
             // The delivery has not been written down yet.
-            world.losePower();
-            world.start();
-            world.loop.runFor(3_000);
-            assertThat(world.hints().status().count()).isZero();
-            assertThat(world.target(N2).held).containsEntry(Key.utf8("k"), newer);
-            int writes = world.target(N2).writes;
-            world.losePower();
-            world.start();
-            world.loop.runFor(3_000);
-            assertThat(world.target(N2).writes).isEqualTo(writes);
+            fixture.losePower();
+            fixture.start();
+            fixture.loop.runFor(3_000);
+            assertThat(fixture.hints().status().count()).isZero();
+            assertThat(fixture.target(N2).held).containsEntry(Key.utf8("k"), newer);
+            int writes = fixture.target(N2).writes;
+            fixture.losePower();
+            fixture.start();
+            fixture.loop.runFor(3_000);
+            assertThat(fixture.target(N2).writes).isEqualTo(writes);
         }
     }
 }

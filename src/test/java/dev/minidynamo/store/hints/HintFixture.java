@@ -56,7 +56,7 @@ final class HintFixture implements Clock, Transport {
     long wallOffsetMillis;
     long counter;
     long syncs;
-    SimProcess life = new SimProcess();
+    SimProcess process = new SimProcess();
     NodePorts ports;
     IndexMemory memory;
     SpaceReserve space;
@@ -172,7 +172,7 @@ final class HintFixture implements Clock, Transport {
             }
             loop.at(
                     loop.nowNanos() + 1_000_000,
-                    life,
+                    process,
                     () -> {
                         if (!full) {
                             held.put(key, cell);
@@ -204,31 +204,31 @@ final class HintFixture implements Clock, Transport {
 
     /** A world that has begun, with a reserve for a full disk. */
     static HintFixture started() {
-        HintFixture world = new HintFixture(1);
-        world.reserveBytes = 8 << 20;
-        assertThat(world.start()).isTrue();
-        return world;
+        HintFixture fixture = new HintFixture(1);
+        fixture.reserveBytes = 8 << 20;
+        assertThat(fixture.start()).isTrue();
+        return fixture;
     }
 
     /** Starts the process and waits until it holds its hints. */
     boolean start() {
-        life = new SimProcess();
+        process = new SimProcess();
         manager = null;
         refusedToStart = null;
-        failureDetector = new FailureDetector(SELF, ring, this, loop.scheduler(life), this);
-        ports = SimPorts.of(loop, life, disk, this, new SimRandom(1), fatal::add, progress -> {});
+        failureDetector = new FailureDetector(SELF, ring, this, loop.scheduler(process), this);
+        ports = SimPorts.of(loop, process, disk, this, new SimRandom(1), fatal::add, progress -> {});
         memory = new IndexMemory(memoryBytes);
         space = new SpaceReserve(ports, LogOptions.defaults("", 1).withReserve(reserveBytes));
         loop.at(
                 loop.nowNanos(),
-                life,
+                process,
                 () -> {
                     space.begin();
                     failureDetector.start();
                     HintManager.open(
                             own, options, this::opened, failure -> refusedToStart = failure);
                 });
-        loop.runUntil(() -> manager != null || refusedToStart != null || life.ended(), 60_000);
+        loop.runUntil(() -> manager != null || refusedToStart != null || process.ended(), 60_000);
         return manager != null;
     }
 
@@ -243,12 +243,12 @@ final class HintFixture implements Clock, Transport {
     }
 
     void kill() {
-        life.end();
+        process.end();
         disk.killProcess();
     }
 
     void losePower() {
-        life.end();
+        process.end();
         disk.losePower();
     }
 
@@ -265,12 +265,12 @@ final class HintFixture implements Clock, Transport {
     @Nullable Reply store(NodeId target, String key, Cell cell) {
         List<Reply> results = new ArrayList<>();
         storeLater(target, key, cell, results::add);
-        loop.runUntil(() -> !results.isEmpty() || life.ended(), 10_000);
+        loop.runUntil(() -> !results.isEmpty() || process.ended(), 10_000);
         return results.isEmpty() ? null : results.getFirst();
     }
 
     void storeLater(NodeId target, String key, Cell cell, Consumer<Reply> done) {
-        loop.at(loop.nowNanos(), life, () -> manager.store(target, Key.utf8(key), cell, done));
+        loop.at(loop.nowNanos(), process, () -> manager.store(target, Key.utf8(key), cell, done));
     }
 
     /**
@@ -321,7 +321,7 @@ final class HintFixture implements Clock, Transport {
             long timeoutMillis,
             Consumer<Reply> onReply) {
         Target target = target(to);
-        SimProcess mine = life;
+        SimProcess mine = process;
         boolean write = request instanceof Request.Write;
         if (write) {
             target.underWay++;

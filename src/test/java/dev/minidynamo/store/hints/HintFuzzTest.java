@@ -35,42 +35,42 @@ class HintFuzzTest {
 
     @BeforeEach
     void storeSomeHints() {
-        HintFixture world = world();
-        world.start();
+        HintFixture fixture = world();
+        fixture.start();
         for (int i = 0; i < HINTS; i++) {
-            Cell cell = i == 5 ? new Cell.Tombstone(world.version()) : world.cell("value " + i);
-            assertThat(world.store(N2, "key" + i, cell)).matches(Reply::isStored);
+            Cell cell = i == 5 ? new Cell.Tombstone(fixture.version()) : fixture.cell("value " + i);
+            assertThat(fixture.store(N2, "key" + i, cell)).matches(Reply::isStored);
             stored.put(Key.utf8("key" + i), cell);
         }
-        world.kill();
-        image = world.disk;
+        fixture.kill();
+        image = fixture.disk;
         assertThat(image.paths()).contains(FIRST, MANIFEST);
     }
 
     private static HintFixture world() {
-        HintFixture world = new HintFixture(1);
-        world.options = HintFixture.inSegments(1_024);
-        return world;
+        HintFixture fixture = new HintFixture(1);
+        fixture.options = HintFixture.inSegments(1_024);
+        return fixture;
     }
 
     private HintFixture copy() {
-        HintFixture world = world();
-        world.disk = SimDisk.copyOf(image, new SimRandom(2));
-        return world;
+        HintFixture fixture = world();
+        fixture.disk = SimDisk.copyOf(image, new SimRandom(2));
+        return fixture;
     }
 
     /** Starts on a damaged disk; returns how many of the hints are there, all unharmed. */
-    private int survivors(HintFixture world, String damage) {
-        assertThat(world.start()).as("starts with " + damage).isTrue();
+    private int survivors(HintFixture fixture, String damage) {
+        assertThat(fixture.start()).as("starts with " + damage).isTrue();
         int there = 0;
         for (Map.Entry<Key, Cell> each : stored.entrySet()) {
-            Cell found = world.hints().find(each.getKey());
+            Cell found = fixture.hints().find(each.getKey());
             if (found != null) {
                 assertThat(found).as(each.getKey() + " with " + damage).isEqualTo(each.getValue());
                 there++;
             }
         }
-        assertThat(world.fatal).isEmpty();
+        assertThat(fixture.fatal).isEmpty();
         return there;
     }
 
@@ -80,9 +80,9 @@ class HintFuzzTest {
             byte[] bytes = image.file(path).bytes();
             int before = -1;
             for (int length = 0; length <= bytes.length; length++) {
-                HintFixture world = copy();
-                world.disk.put(path, Arrays.copyOf(bytes, length));
-                int there = survivors(world, path + " cut to " + length + " bytes");
+                HintFixture fixture = copy();
+                fixture.disk.put(path, Arrays.copyOf(bytes, length));
+                int there = survivors(fixture, path + " cut to " + length + " bytes");
                 if (!path.equals(MANIFEST)) {
                     assertThat(there).isGreaterThanOrEqualTo(before);
                     before = there;
@@ -96,11 +96,11 @@ class HintFuzzTest {
         for (String path : image.paths()) {
             long bits = image.file(path).bytes().length * 8L;
             for (long bit = 0; bit < bits; bit++) {
-                HintFixture world = copy();
-                world.disk.file(path).flipBit(bit);
-                int there = survivors(world, "bit " + bit + " of " + path + " flipped");
+                HintFixture fixture = copy();
+                fixture.disk.file(path).flipBit(bit);
+                int there = survivors(fixture, "bit " + bit + " of " + path + " flipped");
                 assertThat(there).isGreaterThanOrEqualTo(HINTS - 2);
-                boolean noticed = world.status(N2).damaged() > 0 || tailOnly(world);
+                boolean noticed = fixture.status(N2).damaged() > 0 || tailOnly(fixture);
                 assertThat(there == HINTS || noticed)
                         .as("bit " + bit + " of " + path + " is noticed")
                         .isTrue();
@@ -109,39 +109,39 @@ class HintFuzzTest {
     }
 
     /** Whether the loss is at the very end, where damage and a torn write look alike. */
-    private boolean tailOnly(HintFixture world) {
-        return world.hints().find(Key.utf8("key" + (HINTS - 1))) == null;
+    private boolean tailOnly(HintFixture fixture) {
+        return fixture.hints().find(Key.utf8("key" + (HINTS - 1))) == null;
     }
 
     @Test
     void damageIsSetAsideReportedOnceAndNotFoundAgain() {
-        HintFixture world = copy();
+        HintFixture fixture = copy();
         int middle = 40 * 8 + 3;
-        world.disk.file(FIRST).flipBit(middle);
-        assertThat(survivors(world, "a flipped bit")).isLessThan(HINTS);
-        world.loop.runFor(1_000);
-        assertThat(world.status(N2).damaged()).isEqualTo(1);
-        assertThat(world.losses).containsExactly("n2 null DAMAGED");
+        fixture.disk.file(FIRST).flipBit(middle);
+        assertThat(survivors(fixture, "a flipped bit")).isLessThan(HINTS);
+        fixture.loop.runFor(1_000);
+        assertThat(fixture.status(N2).damaged()).isEqualTo(1);
+        assertThat(fixture.losses).containsExactly("n2 null DAMAGED");
         List<String> aside =
-                world.disk.paths().stream().filter(p -> p.startsWith("quarantine/")).toList();
+                fixture.disk.paths().stream().filter(p -> p.startsWith("quarantine/")).toList();
         assertThat(aside).isNotEmpty();
-        world.losePower();
-        survivors(world, "a flipped bit, second start");
-        assertThat(world.status(N2).damaged()).isZero();
-        world.target(N2).alive = true;
-        assertThat(world.loop.runUntil(() -> world.hints().status().count() == 0, 5_000)).isTrue();
+        fixture.losePower();
+        survivors(fixture, "a flipped bit, second start");
+        assertThat(fixture.status(N2).damaged()).isZero();
+        fixture.target(N2).alive = true;
+        assertThat(fixture.loop.runUntil(() -> fixture.hints().status().count() == 0, 5_000)).isTrue();
     }
 
     @Test
     void aHintThatIsDamagedWhileItWaitsIsDroppedAndReported() {
-        HintFixture world = copy();
-        assertThat(survivors(world, "nothing")).isEqualTo(HINTS);
-        world.disk.file(FIRST).flipBit(60 * 8);
-        world.target(N2).alive = true;
-        assertThat(world.loop.runUntil(() -> world.hints().status().count() == 0, 5_000)).isTrue();
-        assertThat(world.target(N2).held).hasSize(HINTS - 1);
-        assertThat(world.status(N2).damaged()).isEqualTo(1);
-        assertThat(world.lost(Loss.DAMAGED)).isEqualTo(1);
-        world.target(N2).held.forEach((key, cell) -> assertThat(cell).isEqualTo(stored.get(key)));
+        HintFixture fixture = copy();
+        assertThat(survivors(fixture, "nothing")).isEqualTo(HINTS);
+        fixture.disk.file(FIRST).flipBit(60 * 8);
+        fixture.target(N2).alive = true;
+        assertThat(fixture.loop.runUntil(() -> fixture.hints().status().count() == 0, 5_000)).isTrue();
+        assertThat(fixture.target(N2).held).hasSize(HINTS - 1);
+        assertThat(fixture.status(N2).damaged()).isEqualTo(1);
+        assertThat(fixture.lost(Loss.DAMAGED)).isEqualTo(1);
+        fixture.target(N2).held.forEach((key, cell) -> assertThat(cell).isEqualTo(stored.get(key)));
     }
 }

@@ -48,44 +48,44 @@ class HintRecordTest {
     @Test
     @DisplayName("the hints that version 1 left are there, and those it delivered are not")
     void theHintsOfVersion1AreRead() throws IOException {
-        HintFixture world = new HintFixture(1);
-        world.disk.createDirectories("hints/n2");
+        HintFixture fixture = new HintFixture(1);
+        fixture.disk.createDirectories("hints/n2");
         for (String name : List.of("manifest", "0000000001.seg")) {
-            world.disk.put("hints/n2/" + name, golden(name));
+            fixture.disk.put("hints/n2/" + name, golden(name));
         }
-        assertThat(world.start()).isTrue();
-        assertThat(world.status(N2).count()).isEqualTo(5);
-        assertThat(world.disk.file("hints/n2/manifest").bytes()[5])
+        assertThat(fixture.start()).isTrue();
+        assertThat(fixture.status(N2).count()).isEqualTo(5);
+        assertThat(fixture.disk.file("hints/n2/manifest").bytes()[5])
                 .as("the version, which the program that wrote version 1 refuses")
                 .isEqualTo((byte) 2);
-        assertThat(world.status(N2).damaged()).isZero();
-        assertThat(text(world, "bee")).isEqualTo("text/plain again");
-        assertThat(text(world, "cat")).isEqualTo("text/plain meow");
-        assertThat(text(world, "cow")).isEqualTo("deleted");
-        assertThat(text(world, "ant")).isEqualTo("deleted");
-        assertThat(text(world, "eel")).isEqualTo("missing");
-        assertThat(world.hints().find(Key.utf8("ant")).version().writer()).hasToString("a");
-        assertThat(world.hints().find(Key.utf8("dog")))
+        assertThat(fixture.status(N2).damaged()).isZero();
+        assertThat(text(fixture, "bee")).isEqualTo("text/plain again");
+        assertThat(text(fixture, "cat")).isEqualTo("text/plain meow");
+        assertThat(text(fixture, "cow")).isEqualTo("deleted");
+        assertThat(text(fixture, "ant")).isEqualTo("deleted");
+        assertThat(text(fixture, "eel")).isEqualTo("missing");
+        assertThat(fixture.hints().find(Key.utf8("ant")).version().writer()).hasToString("a");
+        assertThat(fixture.hints().find(Key.utf8("dog")))
                 .isInstanceOfSatisfying(
                         Cell.Live.class,
                         dog -> {
                             assertThat(dog.value()).containsExactly(0, -1);
                             assertThat(dog.expiresAtMillis()).isEqualTo(1L << 41);
                         });
-        world.store(N2, "new", world.cell("of today"));
-        world.losePower();
-        world.start();
-        world.target(N2).alive = true;
-        assertThat(world.drained(10_000)).isTrue();
-        assertThat(world.target(N2).held).hasSize(6);
-        world.loop.runFor(2_000);
-        world.losePower();
-        world.start();
-        assertThat(world.hints().status().count()).isZero();
+        fixture.store(N2, "new", fixture.cell("of today"));
+        fixture.losePower();
+        fixture.start();
+        fixture.target(N2).alive = true;
+        assertThat(fixture.drained(10_000)).isTrue();
+        assertThat(fixture.target(N2).held).hasSize(6);
+        fixture.loop.runFor(2_000);
+        fixture.losePower();
+        fixture.start();
+        assertThat(fixture.hints().status().count()).isZero();
     }
 
-    private static String text(HintFixture world, String key) {
-        return switch (world.hints().find(Key.utf8(key))) {
+    private static String text(HintFixture fixture, String key) {
+        return switch (fixture.hints().find(Key.utf8(key))) {
             case Cell.Live live ->
                     live.contentType() + " " + new String(live.value(), StandardCharsets.UTF_8);
             case Cell.Tombstone _ -> "deleted";

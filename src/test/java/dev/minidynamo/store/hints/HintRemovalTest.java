@@ -29,63 +29,63 @@ class HintRemovalTest {
     @Test
     @DisplayName("P1: the own store takes what was hinted for a node that left the ring")
     void hintsForANodeThatLeftTheRingAreAdopted() throws IOException {
-        HintFixture world = HintFixture.started();
-        world.storeMany(N2, 0, 5);
-        world.storeMany(N3, 0, 7);
-        world.ring = List.of(HintFixture.SELF, N3);
-        world.own.full = true;
-        world.loop.runFor(20_000);
-        assertThat(world.hints().status().count()).isEqualTo(12);
-        assertThat(world.hints().holdsOlderThan(Key.utf8("key0"), world.version())).isTrue();
-        world.own.full = false;
-        world.loop.runFor(6_000);
-        assertThat(world.own.held).hasSize(5);
-        assertThat(world.hints().status().adopted()).isEqualTo(5);
-        assertThat(world.hints().status().count()).isEqualTo(7);
-        assertThat(world.disk.list("hints")).containsExactly("n3");
-        world.losePower();
-        assertThat(world.start()).isTrue();
-        assertThat(world.hints().status().count()).isEqualTo(7);
-        assertThat(world.disk.paths()).noneMatch(path -> path.startsWith("hints/n2/"));
+        HintFixture fixture = HintFixture.started();
+        fixture.storeMany(N2, 0, 5);
+        fixture.storeMany(N3, 0, 7);
+        fixture.ring = List.of(HintFixture.SELF, N3);
+        fixture.own.full = true;
+        fixture.loop.runFor(20_000);
+        assertThat(fixture.hints().status().count()).isEqualTo(12);
+        assertThat(fixture.hints().holdsOlderThan(Key.utf8("key0"), fixture.version())).isTrue();
+        fixture.own.full = false;
+        fixture.loop.runFor(6_000);
+        assertThat(fixture.own.held).hasSize(5);
+        assertThat(fixture.hints().status().adopted()).isEqualTo(5);
+        assertThat(fixture.hints().status().count()).isEqualTo(7);
+        assertThat(fixture.disk.list("hints")).containsExactly("n3");
+        fixture.losePower();
+        assertThat(fixture.start()).isTrue();
+        assertThat(fixture.hints().status().count()).isEqualTo(7);
+        assertThat(fixture.disk.paths()).noneMatch(path -> path.startsWith("hints/n2/"));
     }
 
     @Test
     void whatIsDroppedByHandStaysDropped() {
-        HintFixture world = HintFixture.started();
-        world.storeMany(N2, 0, 5);
-        world.hints().dropAll(N2);
-        world.target(N2).alive = true;
-        assertThat(world.drained(10_000)).isTrue();
-        assertThat(world.target(N2).writes).isZero();
-        world.target(N2).alive = false;
-        world.loop.runFor(10_000);
-        world.storeMany(N2, 5, 8);
-        world.losePower();
-        world.start();
-        assertThat(world.hints().status().count()).isEqualTo(3);
+        HintFixture fixture = HintFixture.started();
+        fixture.storeMany(N2, 0, 5);
+        fixture.hints().dropAll(N2);
+        fixture.target(N2).alive = true;
+        assertThat(fixture.drained(10_000)).isTrue();
+        assertThat(fixture.target(N2).writes).isZero();
+        fixture.target(N2).alive = false;
+        fixture.loop.runFor(10_000);
+        fixture.storeMany(N2, 5, 8);
+        fixture.losePower();
+        fixture.start();
+        assertThat(fixture.hints().status().count()).isEqualTo(3);
     }
 
     @Test
     @DisplayName("P7: what was delivered is not on disk any more, where damage could bring it back")
     void nothingDeliveredStaysOnDisk() {
-        HintFixture world = HintFixture.started();
-        world.storeMany(N2, 0, 10);
-        assertThat(onDisk(world)).contains("value7");
-        world.target(N2).alive = true;
-        assertThat(world.drained(10_000)).isTrue();
-        world.loop.runFor(2_000);
-        assertThat(onDisk(world)).doesNotContain("value");
-        world.target(N2).alive = false;
-        world.storeMany(N2, 20, 22);
-        world.losePower();
-        world.start();
-        assertThat(world.hints().status().count()).isEqualTo(2);
+        HintFixture fixture = HintFixture.started();
+        fixture.storeMany(N2, 0, 10);
+        assertThat(onDisk(fixture)).contains("value7");
+        fixture.target(N2).alive = true;
+        assertThat(fixture.drained(10_000)).isTrue();
+        fixture.loop.runFor(2_000);
+        assertThat(onDisk(fixture)).doesNotContain("value");
+        fixture.target(N2).alive = false;
+        fixture.storeMany(N2, 20, 22);
+        fixture.losePower();
+        fixture.start();
+        assertThat(fixture.hints().status().count()).isEqualTo(2);
     }
 
-    private static String onDisk(HintFixture world) {
+    private static String onDisk(HintFixture fixture) {
         StringBuilder all = new StringBuilder();
-        for (String path : world.disk.paths()) {
-            all.append(new String(world.disk.file(path).bytes(), StandardCharsets.ISO_8859_1));
+        for (String path : fixture.disk.paths()) {
+            all.append(new String(fixture.disk.file(path).bytes(), StandardCharsets.ISO_8859_1));
         }
         return all.toString();
     }
@@ -93,30 +93,30 @@ class HintRemovalTest {
     @Test
     @DisplayName("P7: a delivery that a full disk refused to note is noted once there is space")
     void aDeliveryIsNotedOnceThereIsSpaceAgain() {
-        HintFixture world = ofAFallback();
-        fillTheDisk(world);
-        world.target(N2).alive = true;
-        world.loop.runFor(25_000);
-        assertThat(world.target(N2).held).containsKey(Key.utf8("k"));
-        assertThat(world.hints().holdsOlderThan(Key.utf8("k"), world.version())).isTrue();
-        assertThat(world.target(N2).writes).isLessThan(100);
-        world.disk.setCapacityBytes(Long.MAX_VALUE);
-        world.loop.runFor(60_000);
-        assertDeliversNothingAfterTheGrace(world);
+        HintFixture fixture = ofAFallback();
+        fillTheDisk(fixture);
+        fixture.target(N2).alive = true;
+        fixture.loop.runFor(25_000);
+        assertThat(fixture.target(N2).held).containsKey(Key.utf8("k"));
+        assertThat(fixture.hints().holdsOlderThan(Key.utf8("k"), fixture.version())).isTrue();
+        assertThat(fixture.target(N2).writes).isLessThan(100);
+        fixture.disk.setCapacityBytes(Long.MAX_VALUE);
+        fixture.loop.runFor(60_000);
+        assertDeliversNothingAfterTheGrace(fixture);
     }
 
     @Test
     @DisplayName("P7: what was dropped by hand on a full disk is held until that is noted")
     void aDropIsNotedOnceThereIsSpaceAgain() {
-        HintFixture world = ofAFallback();
-        fillTheDisk(world);
-        world.hints().dropAll(N2);
-        world.loop.runFor(5_000);
-        assertThat(world.hints().holdsOlderThan(Key.utf8("k"), world.version())).isTrue();
-        world.disk.setCapacityBytes(Long.MAX_VALUE);
-        world.loop.runFor(60_000);
-        world.target(N2).alive = true;
-        assertDeliversNothingAfterTheGrace(world);
+        HintFixture fixture = ofAFallback();
+        fillTheDisk(fixture);
+        fixture.hints().dropAll(N2);
+        fixture.loop.runFor(5_000);
+        assertThat(fixture.hints().holdsOlderThan(Key.utf8("k"), fixture.version())).isTrue();
+        fixture.disk.setCapacityBytes(Long.MAX_VALUE);
+        fixture.loop.runFor(60_000);
+        fixture.target(N2).alive = true;
+        assertDeliversNothingAfterTheGrace(fixture);
     }
 
     @Test
@@ -124,72 +124,72 @@ class HintRemovalTest {
     void aDeliveryIsSyncedBeforeAHintCountsAsGone() {
         int gone = 0;
         for (int step = 0; step < 200; step++) {
-            HintFixture world = new HintFixture(step);
-            world.options = HintOptions.of(true, new SyncMode.Interval(1000));
-            world.isReplica = false;
-            world.start();
-            world.store(N2, "k", world.cell("old"));
-            world.loop.runFor(2_000);
-            world.target(N2).alive = true;
+            HintFixture fixture = new HintFixture(step);
+            fixture.options = HintOptions.of(true, new SyncMode.Interval(1000));
+            fixture.isReplica = false;
+            fixture.start();
+            fixture.store(N2, "k", fixture.cell("old"));
+            fixture.loop.runFor(2_000);
+            fixture.target(N2).alive = true;
             for (int i = 0; i < step; i++) {
-                world.loop.runOne();
+                fixture.loop.runOne();
             }
-            if (!world.hints().holdsOlderThan(Key.utf8("k"), world.version())) {
+            if (!fixture.hints().holdsOlderThan(Key.utf8("k"), fixture.version())) {
                 gone++;
-                world.target(N2).alive = false;
-                world.losePower();
-                world.start();
-                assertThat(world.hints().find(Key.utf8("k"))).as("after %s steps", step).isNull();
+                fixture.target(N2).alive = false;
+                fixture.losePower();
+                fixture.start();
+                assertThat(fixture.hints().find(Key.utf8("k"))).as("after %s steps", step).isNull();
             }
         }
         assertThat(gone).isPositive();
     }
 
     /** Leaves a hint for k on a disk that takes nothing more, and has no reserve. */
-    private static void fillTheDisk(HintFixture world) {
-        world.store(N2, "k", world.cell("old"));
-        world.disk.setCapacityBytes(world.disk.usedBytes());
-        Cell large = world.cell("x".repeat(10_000));
-        while (!world.store(N2, "x", large).isRefusal(Reason.DISK_FULL)) {
-            large = world.cell("x".repeat(10_000)); // the space taken ahead is used up
+    private static void fillTheDisk(HintFixture fixture) {
+        fixture.store(N2, "k", fixture.cell("old"));
+        fixture.disk.setCapacityBytes(fixture.disk.usedBytes());
+        Cell large = fixture.cell("x".repeat(10_000));
+        while (!fixture.store(N2, "x", large).isRefusal(Reason.DISK_FULL)) {
+            large = fixture.cell("x".repeat(10_000)); // the space taken ahead is used up
         }
-        world.disk.setCapacityBytes(world.disk.usedBytes());
+        fixture.disk.setCapacityBytes(fixture.disk.usedBytes());
     }
 
     @Test
     @DisplayName("P7: a hint that could not be read once does not come back after the grace")
     void aHintGivenUpAsDamagedDoesNotComeBack() {
-        HintFixture world = ofAFallback();
-        world.store(N2, "k", world.cell("old"));
+        HintFixture fixture = ofAFallback();
+        fixture.store(N2, "k", fixture.cell("old"));
         int[] failures = {1};
-        world.disk.setFaults((operation, path, ordinal) ->
+        fixture.disk.setFaults((operation, path, ordinal) ->
                 operation == SimDisk.Operation.READ
                                 && path.startsWith("hints/n2/")
                                 && failures[0]-- > 0
                         ? new IOException("Input/output error")
                         : null);
-        world.hints().find(Key.utf8("k"));
-        assertThat(world.lost(Loss.DAMAGED)).isEqualTo(1);
-        world.loop.runFor(60_000);
-        world.target(N2).alive = true;
-        assertDeliversNothingAfterTheGrace(world);
+        fixture.hints().find(Key.utf8("k"));
+        assertThat(fixture.lost(Loss.DAMAGED)).isEqualTo(1);
+        fixture.loop.runFor(60_000);
+        fixture.target(N2).alive = true;
+        assertDeliversNothingAfterTheGrace(fixture);
     }
 
     /** Its hints do not become too old, since nobody but it may hold the write. */
     private static HintFixture ofAFallback() {
-        HintFixture world = new HintFixture(1);
-        world.isReplica = false;
-        world.start();
-        return world;
+        HintFixture fixture = new HintFixture(1);
+        fixture.isReplica = false;
+        fixture.start();
+        return fixture;
     }
 
-    private static void assertDeliversNothingAfterTheGrace(HintFixture world) {
-        world.wallOffsetMillis += 12 * 86_400_000L;
-        assertThat(world.hints().holdsOlderThan(Key.utf8("k"), world.version())).isFalse();
-        world.target(N2).held.clear(); // the delete that covered it is reaped
-        world.kill();
-        world.start();
-        world.loop.runFor(20_000);
-        assertThat(world.target(N2).held).isEmpty();
+    private static void assertDeliversNothingAfterTheGrace(HintFixture fixture) {
+        fixture.wallOffsetMillis += 12 * 86_400_000L;
+        assertThat(fixture.hints().holdsOlderThan(Key.utf8("k"), fixture.version())).isFalse();
+        fixture.target(N2).held.clear(); // the delete that covered it is reaped
+        fixture.kill();
+        fixture.start();
+        fixture.loop.runFor(20_000);
+        assertThat(fixture.target(N2).held).isEmpty();
     }
 }

@@ -144,8 +144,8 @@ final class MessageGenerator {
         return new Reply.HeldHint(node(), version(), random.nextBoolean(), random.nextLong());
     }
 
-    private byte[] bytes(int most) {
-        byte[] bytes = new byte[random.nextInt(most)];
+    private byte[] bytes(int max) {
+        byte[] bytes = new byte[random.nextInt(max)];
         random.nextBytes(bytes);
         return bytes;
     }
@@ -158,9 +158,9 @@ final class MessageGenerator {
         return text.toString();
     }
 
-    private <T> List<T> list(int most, Supplier<T> item) {
+    private <T> List<T> list(int max, Supplier<T> item) {
         List<T> list = new ArrayList<>();
-        for (int i = random.nextInt(most); i > 0; i--) {
+        for (int i = random.nextInt(max); i > 0; i--) {
             list.add(item.get());
         }
         return list;

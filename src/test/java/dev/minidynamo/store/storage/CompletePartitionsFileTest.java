@@ -13,7 +13,7 @@ import java.util.List;
 @DisplayName("What a store is complete for is on its disk (P5)")
 class CompletePartitionsFileTest {
 
-    private final StoreFixture rig = new StoreFixture(1).open();
+    private final StoreFixture fixture = new StoreFixture(1).open();
 
     private static BitSet of(int... partitions) {
         BitSet set = new BitSet();
@@ -24,12 +24,12 @@ class CompletePartitionsFileTest {
     }
 
     private BitSet known() {
-        return rig.store().completePartitions().known();
+        return fixture.store().completePartitions().known();
     }
 
     private void reopen() {
-        rig.losePower();
-        rig.open();
+        fixture.losePower();
+        fixture.open();
     }
 
     @Test
@@ -40,12 +40,12 @@ class CompletePartitionsFileTest {
     @Test
     void whatWasSaidToBeDurableOutlivesAPowerLoss() {
         boolean[] durable = {false};
-        rig.store().completePartitions().replace(of(1, 500), () -> durable[0] = true);
-        assertThat(rig.loop.runUntil(() -> durable[0], 1_000)).isTrue();
+        fixture.store().completePartitions().replace(of(1, 500), () -> durable[0] = true);
+        assertThat(fixture.loop.runUntil(() -> durable[0], 1_000)).isTrue();
         reopen();
         assertThat(known()).isEqualTo(of(1, 500));
-        rig.store().completePartitions().add(of(16_383));
-        rig.loop.runFor(1_500);
+        fixture.store().completePartitions().add(of(16_383));
+        fixture.loop.runFor(1_500);
         reopen();
         assertThat(known()).isEqualTo(of(1, 500, 16_383));
     }
@@ -54,12 +54,12 @@ class CompletePartitionsFileTest {
     @DisplayName("P9: on a full disk it is written when there is space again")
     void onAFullDiskItIsWrittenLater() {
         boolean[] durable = {false};
-        rig.disk.setCapacityBytes(rig.disk.usedBytes());
-        rig.store().completePartitions().replace(of(3), () -> durable[0] = true);
-        rig.loop.runFor(10_000);
+        fixture.disk.setCapacityBytes(fixture.disk.usedBytes());
+        fixture.store().completePartitions().replace(of(3), () -> durable[0] = true);
+        fixture.loop.runFor(10_000);
         assertThat(durable[0]).isFalse();
-        rig.disk.setCapacityBytes(Long.MAX_VALUE);
-        assertThat(rig.loop.runUntil(() -> durable[0], 1_500)).isTrue();
+        fixture.disk.setCapacityBytes(Long.MAX_VALUE);
+        assertThat(fixture.loop.runUntil(() -> durable[0], 1_500)).isTrue();
         reopen();
         assertThat(known()).isEqualTo(of(3));
     }
@@ -67,20 +67,20 @@ class CompletePartitionsFileTest {
     @Test
     @DisplayName("P11: of a damaged file nothing is believed, and the bytes are kept aside")
     void ofADamagedFileNothingIsBelieved() {
-        rig.store().completePartitions().replace(of(1, 500), () -> {});
-        rig.loop.runFor(100);
-        byte[] whole = rig.disk.file("kv/complete").bytes();
+        fixture.store().completePartitions().replace(of(1, 500), () -> {});
+        fixture.loop.runFor(100);
+        byte[] whole = fixture.disk.file("kv/complete").bytes();
         SimRandom random = new SimRandom(3);
         for (int i = 0; i < 50; i++) {
-            rig.killProcess();
-            rig.disk.put("kv/complete", whole.clone());
-            rig.disk.file("kv/complete").flipBit(random.nextInt(whole.length * 8));
-            rig.open();
+            fixture.killProcess();
+            fixture.disk.put("kv/complete", whole.clone());
+            fixture.disk.file("kv/complete").flipBit(random.nextInt(whole.length * 8));
+            fixture.open();
             assertThat(known()).isEqualTo(of());
-            assertThat(rig.store().status().start().notes()).hasSize(1);
+            assertThat(fixture.store().status().start().notes()).hasSize(1);
         }
         List<String> kept =
-                rig.disk.paths().stream().filter(path -> path.contains("complete-")).toList();
+                fixture.disk.paths().stream().filter(path -> path.contains("complete-")).toList();
         assertThat(kept).isNotEmpty();
     }
 }

@@ -37,36 +37,36 @@ class GoldenDirectoryTest {
     private static final BitSet COMPLETE = BitSet.valueOf(new long[] {0x8001, 1});
 
     private static StoreFixture rig(SimDisk disk) {
-        StoreFixture rig = new StoreFixture(disk, 1);
-        rig.options = rig.options.withLog(rig.options.log().withSegments(8192, 0).withReserve(0));
-        return rig;
+        StoreFixture fixture = new StoreFixture(disk, 1);
+        fixture.options = fixture.options.withLog(fixture.options.log().withSegments(8192, 0).withReserve(0));
+        return fixture;
     }
 
     /** A small directory: values, a tombstone, an expiry, a snapshot in the middle. */
     private static StoreFixture written() {
-        StoreFixture rig = rig(new SimDisk(new SimRandom(1)));
-        rig.loop.runNextUntil(754_000); // A log's identity is drawn from the time.
-        rig.open();
-        rig.apply("cat", live(1, "meow"));
-        rig.apply("dog", new Cell.Live(StoreFixture.version(2), new byte[] {0, -1}, "text/plain", 99));
-        rig.snapshot();
-        rig.apply("cow", tombstone(70_000));
-        rig.store().persistClock(5, 6, () -> {});
-        rig.store().setSynchronised(true, () -> {});
-        rig.store().completePartitions().replace(COMPLETE, () -> {});
-        rig.loop.runFor(100);
-        rig.killProcess();
-        return rig;
+        StoreFixture fixture = rig(new SimDisk(new SimRandom(1)));
+        fixture.loop.runNextUntil(754_000); // A log's identity is drawn from the time.
+        fixture.open();
+        fixture.apply("cat", live(1, "meow"));
+        fixture.apply("dog", new Cell.Live(StoreFixture.version(2), new byte[] {0, -1}, "text/plain", 99));
+        fixture.snapshot();
+        fixture.apply("cow", tombstone(70_000));
+        fixture.store().persistClock(5, 6, () -> {});
+        fixture.store().setSynchronised(true, () -> {});
+        fixture.store().completePartitions().replace(COMPLETE, () -> {});
+        fixture.loop.runFor(100);
+        fixture.killProcess();
+        return fixture;
     }
 
     @Test
     void theSameCellsMakeTheSameFiles() throws IOException {
-        StoreFixture rig = written();
-        assertThat(rig.disk.paths()).isEqualTo(FILES);
+        StoreFixture fixture = written();
+        assertThat(fixture.disk.paths()).isEqualTo(FILES);
         TreeMap<String, String> now = new TreeMap<>();
         TreeMap<String, String> kept = new TreeMap<>();
         for (String path : FILES) {
-            now.put(path, HexFormat.of().formatHex(rig.disk.file(path).bytes()));
+            now.put(path, HexFormat.of().formatHex(fixture.disk.file(path).bytes()));
             kept.put(path, HexFormat.of().formatHex(golden(path)));
         }
         assertThat(now).isEqualTo(kept);
@@ -83,10 +83,10 @@ class GoldenDirectoryTest {
                     disk.put(path, golden(path));
                 }
             }
-            StoreFixture rig = rig(disk).open();
-            assertThat(rig.read("cat")).isEqualTo("meow");
-            assertThat(rig.read("cow")).isEqualTo("deleted");
-            assertThat(rig.store().read(StoreFixture.key("dog")))
+            StoreFixture fixture = rig(disk).open();
+            assertThat(fixture.read("cat")).isEqualTo("meow");
+            assertThat(fixture.read("cow")).isEqualTo("deleted");
+            assertThat(fixture.store().read(StoreFixture.key("dog")))
                     .isEqualTo(
                             new Reply.Found(
                                     new Cell.Live(
@@ -94,11 +94,11 @@ class GoldenDirectoryTest {
                                             new byte[] {0, -1},
                                             "text/plain",
                                             99)));
-            assertThat(rig.store().synchronised()).isTrue();
-            assertThat(rig.store().lastAliveMillis()).isEqualTo(6);
-            assertThat(rig.store().completePartitions().known()).isEqualTo(COMPLETE);
-            assertThat(rig.store().status().start().notes()).isEmpty();
-            assertThat(rig.store().status().start().recovery().records())
+            assertThat(fixture.store().synchronised()).isTrue();
+            assertThat(fixture.store().lastAliveMillis()).isEqualTo(6);
+            assertThat(fixture.store().completePartitions().known()).isEqualTo(COMPLETE);
+            assertThat(fixture.store().status().start().notes()).isEmpty();
+            assertThat(fixture.store().status().start().recovery().records())
                     .isEqualTo(withSnapshot ? 1 : 3);
         }
     }

@@ -13,42 +13,42 @@ class IndexMemoryTest {
 
     private static final int KEYS = 100;
 
-    private final StoreFixture rig = new StoreFixture(1);
+    private final StoreFixture fixture = new StoreFixture(1);
 
     /** Opens the store anew, with memory for the keys that it has by then and no more. */
     private void openFull() {
-        rig.options = rig.options.withIndexBytes(rig.store().memory().bytes());
-        rig.killProcess();
-        rig.open();
+        fixture.options = fixture.options.withIndexBytes(fixture.store().memory().bytes());
+        fixture.killProcess();
+        fixture.open();
     }
 
     @Test
     void newKeysAreRefusedAndEverythingElseGoesOn() {
-        rig.open().fill(KEYS, 1);
+        fixture.open().fill(KEYS, 1);
         openFull();
 
-        assertThat(rig.apply("new", StoreFixture.live(1_000, "v")))
+        assertThat(fixture.apply("new", StoreFixture.live(1_000, "v")))
                 .isInstanceOfSatisfying(
                         Reply.Refused.class,
                         full -> {
                             assertThat(full.reason()).isEqualTo(Reason.DISK_FULL);
                             assertThat(full.detail()).contains("the setting heap");
                         });
-        assertThat(rig.read("k0")).isEqualTo("value of k0");
-        assertThat(rig.apply("k0", StoreFixture.live(1_000, "next"))).isInstanceOf(Reply.Written.class);
-        assertThat(rig.apply("k1", StoreFixture.tombstone(1_000))).isInstanceOf(Reply.Written.class);
-        assertThat(rig.snapshot()).startsWith("Wrote");
-        assertThat(rig.compact()).startsWith("Compacted");
-        rig.killProcess();
-        assertThat(rig.open().read("k0")).isEqualTo("next");
+        assertThat(fixture.read("k0")).isEqualTo("value of k0");
+        assertThat(fixture.apply("k0", StoreFixture.live(1_000, "next"))).isInstanceOf(Reply.Written.class);
+        assertThat(fixture.apply("k1", StoreFixture.tombstone(1_000))).isInstanceOf(Reply.Written.class);
+        assertThat(fixture.snapshot()).startsWith("Wrote");
+        assertThat(fixture.compact()).startsWith("Compacted");
+        fixture.killProcess();
+        assertThat(fixture.open().read("k0")).isEqualTo("next");
     }
 
     @Test
     void aDeleteOfAnUnknownKeyFindsRoomForAWhile() {
-        rig.open().fill(KEYS, 1);
+        fixture.open().fill(KEYS, 1);
         openFull();
         int deletes = 0;
-        while (rig.apply("unknown" + deletes, StoreFixture.tombstone(1_000)).isStored()) {
+        while (fixture.apply("unknown" + deletes, StoreFixture.tombstone(1_000)).isStored()) {
             deletes++;
         }
         assertThat(deletes).isBetween(KEYS / 16, KEYS / 4);
@@ -56,11 +56,11 @@ class IndexMemoryTest {
 
     @Test
     void whatIsGivenUpMakesRoom() {
-        rig.open().fill(KEYS, 1);
+        fixture.open().fill(KEYS, 1);
         openFull();
         for (int i = 0; i < 5; i++) {
-            rig.giveUp("k" + i, StoreFixture.version(1 + i));
+            fixture.giveUp("k" + i, StoreFixture.version(1 + i));
         }
-        assertThat(rig.apply("new", StoreFixture.live(1_000, "v"))).isInstanceOf(Reply.Written.class);
+        assertThat(fixture.apply("new", StoreFixture.live(1_000, "v"))).isInstanceOf(Reply.Written.class);
     }
 }

@@ -16,7 +16,7 @@ import java.util.List;
 @DisplayName("A store merges siblings")
 class MergedSiblingsTest {
 
-    private final StoreFixture rig = new StoreFixture(1).open();
+    private final StoreFixture fixture = new StoreFixture(1).open();
 
     /** A write that nobody has read, in a chain of its own. */
     private static Siblings added(int counter, int bytes) {
@@ -27,19 +27,19 @@ class MergedSiblingsTest {
     }
 
     private Siblings held() {
-        return Siblings.of(((Reply.Found) rig.store().read(StoreFixture.key("cart"))).cell());
+        return Siblings.of(((Reply.Found) fixture.store().read(StoreFixture.key("cart"))).cell());
     }
 
     @Test
     void valuesThatDoNotFitIntoARecordAreRefusedAndTheKeyCanStillBeWritten() {
         for (int i = 1; i <= 8; i++) {
-            assertThat(rig.apply("cart", added(i, 1_000_000))).isEqualTo(new Reply.Written());
+            assertThat(fixture.apply("cart", added(i, 1_000_000))).isEqualTo(new Reply.Written());
         }
-        assertThat(rig.apply("cart", added(9, 1_000_000)).isRefusal(Reply.Reason.OVERLOADED))
+        assertThat(fixture.apply("cart", added(9, 1_000_000)).isRefusal(Reply.Reason.OVERLOADED))
                 .isTrue();
-        assertThat(rig.compact()).startsWith("Compacted");
+        assertThat(fixture.compact()).startsWith("Compacted");
         Version merged = StoreFixture.version(20);
-        assertThat(rig.apply("cart", held().context().including(merged).adding(live(merged))))
+        assertThat(fixture.apply("cart", held().context().including(merged).adding(live(merged))))
                 .isEqualTo(new Reply.Written());
         assertThat(held().values()).hasSize(1);
     }
@@ -51,29 +51,29 @@ class MergedSiblingsTest {
     @Test
     void aValueThatArrivesWhileADeleteIsForgottenStaysAlsoAfterARestart() {
         Siblings deleted = new Siblings(Siblings.NOTHING, List.of(StoreFixture.version(9)), List.of());
-        rig.apply("cart", deleted);
+        fixture.apply("cart", deleted);
         List<Boolean> gone = new ArrayList<>();
-        rig.store().giveUp(StoreFixture.key("cart"), deleted.version(), gone::add);
-        assertThat(rig.apply("cart", added(3, 5))).isEqualTo(new Reply.Written());
-        rig.loop.runUntil(() -> !gone.isEmpty(), StoreFixture.MINUTE);
+        fixture.store().giveUp(StoreFixture.key("cart"), deleted.version(), gone::add);
+        assertThat(fixture.apply("cart", added(3, 5))).isEqualTo(new Reply.Written());
+        fixture.loop.runUntil(() -> !gone.isEmpty(), StoreFixture.MINUTE);
         assertThat(held().values()).hasSize(1);
-        rig.killProcess();
-        rig.open();
+        fixture.killProcess();
+        fixture.open();
         assertThat(held().values()).hasSize(1);
     }
 
     /** The damage is found only when the next cell arrives. */
     @Test
     void siblingsMayLackValuesAfterTheyHaveReplacedADamagedRecord() {
-        rig.apply("cart", added(1, 500));
+        fixture.apply("cart", added(1, 500));
         String segment =
-                rig.disk.paths().stream()
+                fixture.disk.paths().stream()
                         .filter(path -> path.endsWith(".seg"))
                         .findFirst()
                         .orElseThrow();
-        rig.disk.file(segment).flipBit(8L * 300);
-        assertThat(rig.apply("cart", added(2, 5))).isEqualTo(new Reply.Written());
-        assertThat(rig.read("cart")).isEqualTo("damaged");
-        assertThat(rig.store().damagedLeaves().cardinality()).isEqualTo(1);
+        fixture.disk.file(segment).flipBit(8L * 300);
+        assertThat(fixture.apply("cart", added(2, 5))).isEqualTo(new Reply.Written());
+        assertThat(fixture.read("cart")).isEqualTo("damaged");
+        assertThat(fixture.store().damagedLeaves().cardinality()).isEqualTo(1);
     }
 }

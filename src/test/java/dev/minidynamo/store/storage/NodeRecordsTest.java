@@ -17,34 +17,34 @@ import java.util.List;
 /** What a data directory records of its node: name, incarnation, clock and synchronisation. */
 class NodeRecordsTest {
 
-    private final StoreFixture rig = new StoreFixture(1).open();
+    private final StoreFixture fixture = new StoreFixture(1).open();
 
     @Test
     @DisplayName(
             "P13: a blank directory draws an incarnation, and is blank until it has synchronised")
     void aRestartKeepsTheIncarnationAndALostDiskDrawsAnother() {
-        assertThat(rig.store().blank()).isTrue();
-        int first = rig.store().incarnation();
-        rig.losePower();
-        assertThat(rig.open().store().blank()).isTrue();
-        assertThat(rig.store().incarnation()).isEqualTo(first);
-        rig.store().setSynchronised(true, () -> {});
-        rig.loop.runFor(1000);
-        rig.losePower();
-        assertThat(rig.open().store().blank()).isFalse();
-        rig.life.end();
-        rig.disk.lose();
-        assertThat(rig.open().store().blank()).isTrue();
-        assertThat(rig.store().incarnation()).isNotEqualTo(first);
-        assertThat(rig.store().synchronised()).isFalse();
+        assertThat(fixture.store().blank()).isTrue();
+        int first = fixture.store().incarnation();
+        fixture.losePower();
+        assertThat(fixture.open().store().blank()).isTrue();
+        assertThat(fixture.store().incarnation()).isEqualTo(first);
+        fixture.store().setSynchronised(true, () -> {});
+        fixture.loop.runFor(1000);
+        fixture.losePower();
+        assertThat(fixture.open().store().blank()).isFalse();
+        fixture.process.end();
+        fixture.disk.lose();
+        assertThat(fixture.open().store().blank()).isTrue();
+        assertThat(fixture.store().incarnation()).isNotEqualTo(first);
+        assertThat(fixture.store().synchronised()).isFalse();
     }
 
     @Test
     void theDirectoryOfAnotherNodeIsRefused() {
-        rig.killProcess();
-        rig.options = StoreOptions.defaults("test", new NodeId("n2")).withLog(rig.options.log());
-        rig.open();
-        assertThat(rig.refused)
+        fixture.killProcess();
+        fixture.options = StoreOptions.defaults("test", new NodeId("n2")).withLog(fixture.options.log());
+        fixture.open();
+        assertThat(fixture.refused)
                 .isInstanceOf(ForeignDirectoryException.class)
                 .hasMessage(
                         "the data directory belongs to node \"n1\" of cluster \"test\", not to node"
@@ -55,14 +55,14 @@ class NodeRecordsTest {
     @DisplayName("P8, P13: the clock's bound and the synchronised mark survive a power loss")
     void theClockRecordSurvivesAPowerLoss() {
         List<String> done = new ArrayList<>();
-        rig.store().persistClock(77, 88, () -> done.add("clock"));
-        rig.store().setSynchronised(true, () -> done.add("mark"));
-        rig.loop.runUntil(() -> done.size() == 2, StoreFixture.MINUTE);
-        rig.losePower();
-        rig.open();
-        assertThat(rig.store().hlcFloor()).isEqualTo(77);
-        assertThat(rig.store().lastAliveMillis()).isEqualTo(88);
-        assertThat(rig.store().synchronised()).isTrue();
+        fixture.store().persistClock(77, 88, () -> done.add("clock"));
+        fixture.store().setSynchronised(true, () -> done.add("mark"));
+        fixture.loop.runUntil(() -> done.size() == 2, StoreFixture.MINUTE);
+        fixture.losePower();
+        fixture.open();
+        assertThat(fixture.store().hlcFloor()).isEqualTo(77);
+        assertThat(fixture.store().lastAliveMillis()).isEqualTo(88);
+        assertThat(fixture.store().synchronised()).isTrue();
     }
 
     @Test

@@ -109,9 +109,9 @@ class RealDiskIT {
     }
 
     private void assertNothingIsLost() throws IOException {
-        try (RealStoreFixture rig = open()) {
-            assertThat(rig.ask(WalStore::status).start().recovery().damage()).isEmpty();
-            rig.ask(store -> {
+        try (RealStoreFixture fixture = open()) {
+            assertThat(fixture.ask(WalStore::status).start().recovery().damage()).isEmpty();
+            fixture.ask(store -> {
                 acknowledged.forEach((key, number) -> assertHeld(store, key, number));
                 return true;
             });
@@ -128,8 +128,8 @@ class RealDiskIT {
                 });
     }
 
-    private static void assertHeld(RealStoreFixture rig, int key, int number) {
-        rig.ask(store -> {
+    private static void assertHeld(RealStoreFixture fixture, int key, int number) {
+        fixture.ask(store -> {
             assertHeld(store, key, number);
             return true;
         });
@@ -221,29 +221,29 @@ class RealDiskIT {
 
     private void fill(Path small) throws IOException {
         Path filler = small.resolve("filler");
-        try (RealStoreFixture rig = open()) {
-            rig.write(1000, 32, WriterProcess::cell);
+        try (RealStoreFixture fixture = open()) {
+            fixture.write(1000, 32, WriterProcess::cell);
             Files.write(filler, new byte[6 << 20]);
             int[] refused = {0};
             for (int round = 1; round < 60 && refused[0] == 0; round++) {
                 int first = round * 2000;
                 int[] applied = {0};
-                rig.write(2000, 32, i -> distinct(first + i), i -> applied[0]++);
+                fixture.write(2000, 32, i -> distinct(first + i), i -> applied[0]++);
                 refused[0] = 2000 - applied[0];
             }
             assertThat(refused[0]).isPositive();
             Key key = RealStoreFixture.key(7);
             Cell tombstone = new Cell.Tombstone(WriterProcess.cell(500_000).cell().version());
-            assertThat(apply(rig, key, tombstone)).isEqualTo(new Reply.Written());
-            assertHeld(rig, 8, 8);
+            assertThat(apply(fixture, key, tombstone)).isEqualTo(new Reply.Written());
+            assertHeld(fixture, 8, 8);
             Files.delete(filler);
             KeyCell later = WriterProcess.cell(600_000);
             Awaitility.await()
-                    .until(() -> apply(rig, later.key(), later.cell()) instanceof Reply.Written);
+                    .until(() -> apply(fixture, later.key(), later.cell()) instanceof Reply.Written);
         }
-        try (RealStoreFixture rig = open()) {
-            assertHeld(rig, 8, 8);
-            assertHeld(rig, 600_000 % WriterProcess.KEYS, 600_000);
+        try (RealStoreFixture fixture = open()) {
+            assertHeld(fixture, 8, 8);
+            assertHeld(fixture, 600_000 % WriterProcess.KEYS, 600_000);
         }
     }
 
@@ -253,7 +253,7 @@ class RealDiskIT {
                 1_000_000 + number, WriterProcess.cell(number).cell().version().timestamp());
     }
 
-    private static Reply apply(RealStoreFixture rig, Key key, Cell cell) {
-        return rig.await((Consumer<Reply> done) -> rig.store.apply(key, cell, done));
+    private static Reply apply(RealStoreFixture fixture, Key key, Cell cell) {
+        return fixture.await((Consumer<Reply> done) -> fixture.store.apply(key, cell, done));
     }
 }

@@ -24,33 +24,33 @@ class SlowDiskGuardTest {
     @TempDir Path directory;
 
     /** Reads a key as a replica does: its value, or that the disk does not answer. */
-    private static String read(RealStoreFixture rig, int key) {
-        return rig.await((Consumer<String> answer) ->
-                rig.store.onceReadable(
+    private static String read(RealStoreFixture fixture, int key) {
+        return fixture.await((Consumer<String> answer) ->
+                fixture.store.onceReadable(
                         RealStoreFixture.key(key).token(),
-                        () -> answer.accept(rig.store.read(RealStoreFixture.key(key)).toString()),
+                        () -> answer.accept(fixture.store.read(RealStoreFixture.key(key)).toString()),
                         () -> answer.accept("given up")));
     }
 
     @Test
     void readsAreGivenUpWhileTheDiskHangsAndGoOnAfterwards() throws IOException {
         StoreOptions options = StoreOptions.defaults("test", RealStoreFixture.NODE);
-        try (RealStoreFixture rig = new RealStoreFixture(directory, options, sentence -> {})) {
-            rig.write(10, 1, i -> RealStoreFixture.cell(i, NOW));
-            assertThat(read(rig, 1)).startsWith("Found");
+        try (RealStoreFixture fixture = new RealStoreFixture(directory, options, sentence -> {})) {
+            fixture.write(10, 1, i -> RealStoreFixture.cell(i, NOW));
+            assertThat(read(fixture, 1)).startsWith("Found");
 
-            rig.disk.hang();
-            rig.ask(store -> {
+            fixture.disk.hang();
+            fixture.ask(store -> {
                 store.persistClock(NOW, 0, () -> {}); // as a node does twice a second
                 return true;
             });
-            await().until(() -> rig.ask(store -> store.patientReads.isDiskSlow()));
-            assertThat(read(rig, 1)).isEqualTo("given up");
-            assertThat(read(rig, 2)).isEqualTo("given up");
-            assertThat(read(rig, 99)).startsWith("Missing");
+            await().until(() -> fixture.ask(store -> store.patientReads.isDiskSlow()));
+            assertThat(read(fixture, 1)).isEqualTo("given up");
+            assertThat(read(fixture, 2)).isEqualTo("given up");
+            assertThat(read(fixture, 99)).startsWith("Missing");
 
-            rig.disk.goOn();
-            await().until(() -> read(rig, 1).startsWith("Found"));
+            fixture.disk.goOn();
+            await().until(() -> read(fixture, 1).startsWith("Found"));
         }
     }
 }

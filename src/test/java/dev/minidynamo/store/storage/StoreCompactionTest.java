@@ -17,26 +17,26 @@ class StoreCompactionTest {
 
     private static final long COMPACT_FROM = 128 << 10;
 
-    private final StoreFixture rig = new StoreFixture(1);
+    private final StoreFixture fixture = new StoreFixture(1);
 
     @BeforeEach
     void openWithSmallSegments() {
-        rig.options =
-                rig.options
-                        .withLog(rig.options.log().withSegments(32 << 10, 1024))
+        fixture.options =
+                fixture.options
+                        .withLog(fixture.options.log().withSegments(32 << 10, 1024))
                         .withUpkeep(new Maintenance(1 << 30, Long.MAX_VALUE, COMPACT_FROM, 5));
-        rig.open();
+        fixture.open();
     }
 
     @Test
     @DisplayName("a log that is small is not compacted, however much of it is dead")
     void aSmallLogIsLeftAlone() {
-        for (long round = 0; rig.store().status().log().bytes() < COMPACT_FROM - 16_000; round++) {
-            rig.fill(100, round * 100);
-            rig.loop.runFor(20);
+        for (long round = 0; fixture.store().status().log().bytes() < COMPACT_FROM - 16_000; round++) {
+            fixture.fill(100, round * 100);
+            fixture.loop.runFor(20);
         }
-        assertThat(rig.deadShare()).isGreaterThan(0.8);
-        assertThat(rig.store().status().compaction().segments()).isZero();
+        assertThat(fixture.deadShare()).isGreaterThan(0.8);
+        assertThat(fixture.store().status().compaction().segments()).isZero();
     }
 
     @Test
@@ -44,10 +44,10 @@ class StoreCompactionTest {
             "few keys that are overwritten for long cost a copy for every fourth write or less")
     void compactionCopiesLittleOfASmallStore() {
         for (long round = 0; round < 500; round++) {
-            rig.fill(200, round * 200);
-            rig.loop.runFor(20);
+            fixture.fill(200, round * 200);
+            fixture.loop.runFor(20);
         }
-        StoreStatus status = rig.store().status();
+        StoreStatus status = fixture.store().status();
         long written = 500 * status.liveBytes();
         assertThat(status.compaction().segments()).isGreaterThan(20);
         assertThat(status.compaction().movedBytes()).isLessThan(written / 4);
@@ -59,17 +59,17 @@ class StoreCompactionTest {
     @ValueSource(longs = {40, 80})
     @DisplayName("P9: on a full disk a small log is compacted too, and then takes writes again")
     void aFullDiskIsReasonEnough(long kibibytes) {
-        rig.disk.setCapacityBytes(kibibytes << 10);
+        fixture.disk.setCapacityBytes(kibibytes << 10);
         Reply last = new Reply.Written();
         for (int i = 0; i < 5_000 && last instanceof Reply.Written; i++) {
-            last = rig.apply("k" + i % 50, StoreFixture.live(i, "a value of some length"));
+            last = fixture.apply("k" + i % 50, StoreFixture.live(i, "a value of some length"));
         }
         assertThat(last).matches(r -> r.isRefusal(Reason.DISK_FULL));
-        assertThat(rig.store().status().log().bytes()).isLessThan(COMPACT_FROM);
-        rig.loop.runUntil(() -> rig.store().status().compaction().segments() > 0, StoreFixture.MINUTE);
-        rig.loop.runFor(3000);
-        assertThat(rig.apply("k1", StoreFixture.live(10_000, "x"))).isEqualTo(new Reply.Written());
-        assertThat(rig.fatal).isEmpty();
+        assertThat(fixture.store().status().log().bytes()).isLessThan(COMPACT_FROM);
+        fixture.loop.runUntil(() -> fixture.store().status().compaction().segments() > 0, StoreFixture.MINUTE);
+        fixture.loop.runFor(3000);
+        assertThat(fixture.apply("k1", StoreFixture.live(10_000, "x"))).isEqualTo(new Reply.Written());
+        assertThat(fixture.fatal).isEmpty();
     }
 
     @ParameterizedTest
@@ -77,29 +77,29 @@ class StoreCompactionTest {
     @DisplayName("compaction of a log with next to nothing in it ends, and writes next to nothing")
     void compactionEndsHoweverLittleIsLive(int deleted) {
         for (int i = 0; i < deleted; i++) {
-            rig.apply("k" + i, StoreFixture.live(1, "a value of some length"));
-            rig.apply("k" + i, StoreFixture.tombstone(2));
+            fixture.apply("k" + i, StoreFixture.live(1, "a value of some length"));
+            fixture.apply("k" + i, StoreFixture.tombstone(2));
         }
-        long before = rig.disk.operations();
-        assertThat(rig.compact()).isNotEmpty();
-        rig.loop.runFor(10_000);
-        assertThat(rig.disk.operations() - before).isLessThan(200);
-        assertThat(rig.store().status().compaction().segments()).isLessThanOrEqualTo(2);
-        assertThat(rig.store().status().tombstones()).isEqualTo(deleted);
+        long before = fixture.disk.operations();
+        assertThat(fixture.compact()).isNotEmpty();
+        fixture.loop.runFor(10_000);
+        assertThat(fixture.disk.operations() - before).isLessThan(200);
+        assertThat(fixture.store().status().compaction().segments()).isLessThanOrEqualTo(2);
+        assertThat(fixture.store().status().tombstones()).isEqualTo(deleted);
     }
 
     @Test
     @DisplayName("P9: on a full disk too, a log with one delete in it is not compacted for ever")
     void compactionEndsOnAFullDisk() {
-        rig.disk.setCapacityBytes(20 << 10);
+        fixture.disk.setCapacityBytes(20 << 10);
         Reply last = new Reply.Written();
         for (int i = 0; i < 5_000 && last instanceof Reply.Written; i++) {
-            last = rig.apply("k", StoreFixture.live(i, "a value of some length"));
+            last = fixture.apply("k", StoreFixture.live(i, "a value of some length"));
         }
-        rig.apply("k", StoreFixture.tombstone(10_000));
-        rig.loop.runFor(10_000);
-        long before = rig.store().status().compaction().segments();
-        rig.loop.runFor(60_000);
-        assertThat(rig.store().status().compaction().segments()).isEqualTo(before);
+        fixture.apply("k", StoreFixture.tombstone(10_000));
+        fixture.loop.runFor(10_000);
+        long before = fixture.store().status().compaction().segments();
+        fixture.loop.runFor(60_000);
+        assertThat(fixture.store().status().compaction().segments()).isEqualTo(before);
     }
 }

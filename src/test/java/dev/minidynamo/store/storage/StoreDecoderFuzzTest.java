@@ -131,10 +131,10 @@ class StoreDecoderFuzzTest {
 
     @Test
     void aMutatedSnapshotIsRefused() throws IOException {
-        StoreFixture rig = new StoreFixture(1).open();
-        rig.fill(20, 1);
-        rig.snapshot();
-        byte[] whole = rig.disk.file("kv/snapshot").bytes();
+        StoreFixture fixture = new StoreFixture(1).open();
+        fixture.fill(20, 1);
+        fixture.snapshot();
+        byte[] whole = fixture.disk.file("kv/snapshot").bytes();
         assertThat(snapshot(whole)).isTrue();
         SimRandom random = new SimRandom(13);
         for (int i = 0; i < 2000; i++) {

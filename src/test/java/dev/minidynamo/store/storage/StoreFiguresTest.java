@@ -94,9 +94,9 @@ class StoreFiguresTest {
             "recovery of 1 million keys with and without a snapshot, and bytes of log per record")
     void recoveryOfAMillionKeys() throws IOException {
         StoreOptions options = options(new SyncMode.Os());
-        try (RealStoreFixture rig = rig(options)) {
-            rig.write(MILLION, 2000, i -> RealStoreFixture.cell(i, NOW + ((long) i << 16)));
-            long bytes = rig.ask(WalStore::status).log().bytes();
+        try (RealStoreFixture fixture = rig(options)) {
+            fixture.write(MILLION, 2000, i -> RealStoreFixture.cell(i, NOW + ((long) i << 16)));
+            long bytes = fixture.ask(WalStore::status).log().bytes();
             report(
                     "log: %.2f bytes a record of 24-byte key and 100-byte value",
                     (double) bytes / MILLION);
@@ -105,11 +105,11 @@ class StoreFiguresTest {
         for (int round = 0; round < 3; round++) {
             recover(options, "from the log");
         }
-        try (RealStoreFixture rig = rig(options)) {
-            String sentence = rig.await(rig.store::snapshot);
+        try (RealStoreFixture fixture = rig(options)) {
+            String sentence = fixture.await(fixture.store::snapshot);
             report(
                     "%s It took %d ms.",
-                    sentence, rig.ask(WalStore::status).snapshot().tookMillis());
+                    sentence, fixture.ask(WalStore::status).snapshot().tookMillis());
         }
         double rate = 0;
         for (int round = 0; round < 3; round++) {
@@ -119,8 +119,8 @@ class StoreFiguresTest {
     }
 
     private double recover(StoreOptions options, String how) throws IOException {
-        try (RealStoreFixture rig = rig(options)) {
-            StoreStatus status = rig.ask(WalStore::status);
+        try (RealStoreFixture fixture = rig(options)) {
+            StoreStatus status = fixture.ask(WalStore::status);
             assertThat(status.keys()).isEqualTo(MILLION);
             double rate = MILLION * 1000.0 / status.start().millis();
             double cpuSeconds = cpuNanosOfTheLogThread() / 1e9;
@@ -162,12 +162,12 @@ class StoreFiguresTest {
         for (long grow : new long[] {0, 4 << 20}) {
             StoreOptions always = options(SyncMode.ALWAYS);
             StoreOptions options = always.withLog(always.log().withSegments(32 << 20, grow));
-            try (RealStoreFixture rig = rig(options, "grow" + grow)) {
+            try (RealStoreFixture fixture = rig(options, "grow" + grow)) {
                 int count = 200_000;
-                rig.write(count, 64, i -> RealStoreFixture.cell(i % 100_000, NOW + i));
-                long syncs = rig.ask(WalStore::status).log().syncs();
-                long nanos = rig.write(count, 64, i -> RealStoreFixture.cell(i % 100_000, NOW + count + i));
-                StoreStatus status = rig.ask(WalStore::status);
+                fixture.write(count, 64, i -> RealStoreFixture.cell(i % 100_000, NOW + i));
+                long syncs = fixture.ask(WalStore::status).log().syncs();
+                long nanos = fixture.write(count, 64, i -> RealStoreFixture.cell(i % 100_000, NOW + count + i));
+                StoreStatus status = fixture.ask(WalStore::status);
                 report(
                         "64 waiting, grown by %d: %.0f appends/s, %.3f syncs a record, sync p50"
                                 + " %.2f ms p99 %.2f ms",
@@ -184,18 +184,18 @@ class StoreFiguresTest {
     @Test
     @DisplayName("reads, and a page of a prefix scan, with 1 million keys")
     void readsAndScansOfAMillionKeys() throws IOException {
-        try (RealStoreFixture rig = rig(options(new SyncMode.Os()))) {
-            rig.write(MILLION, 2000, i -> RealStoreFixture.cell(i, NOW + ((long) i << 16)));
+        try (RealStoreFixture fixture = rig(options(new SyncMode.Os()))) {
+            fixture.write(MILLION, 2000, i -> RealStoreFixture.cell(i, NOW + ((long) i << 16)));
             for (int round = 0; round < 3; round++) {
                 long begin = System.nanoTime();
-                rig.await((Consumer<Reply.Page> done) ->
-                        rig.store.scan(
+                fixture.await((Consumer<Reply.Page> done) ->
+                        fixture.store.scan(
                                 new Request.Scan(new byte[] {'u'}, RealStoreFixture.key(500_000), 100),
                                 done));
                 report(
                         "scan of 1 million keys in steps: %.1f ms",
                         (System.nanoTime() - begin) / 1e6);
-                report("read: %.0f ns", rig.ask(StoreFiguresTest::reads));
+                report("read: %.0f ns", fixture.ask(StoreFiguresTest::reads));
             }
         }
     }

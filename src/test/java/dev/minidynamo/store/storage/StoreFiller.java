@@ -31,14 +31,14 @@ public final class StoreFiller {
         StoreOptions options = defaults.withLog(defaults.log().withSync(new SyncMode.Os()));
         byte[] value = new byte[valueBytes];
         Arrays.fill(value, (byte) 'v');
-        try (RealStoreFixture rig =
+        try (RealStoreFixture fixture =
                 new RealStoreFixture(
                         data,
                         options,
                         sentence -> {
                             throw new AssertionError(sentence);
                         })) {
-            rig.write(
+            fixture.write(
                     keys,
                     WAITING,
                     number -> {

@@ -41,7 +41,7 @@ final class StoreFixture {
                                     .withSegments(8192, 1024)
                                     .withReserve(16 << 10))
                     .withUpkeep(new Maintenance(1 << 30, Long.MAX_VALUE, 1 << 30, 1000));
-    SimProcess life = new SimProcess();
+    SimProcess process = new SimProcess();
     @Nullable WalStore store;
     @Nullable IOException refused;
 
@@ -56,7 +56,7 @@ final class StoreFixture {
 
     /** Opens the store; {@link #store} stays null if it refuses or the process dies. */
     StoreFixture open() {
-        life = new SimProcess();
+        process = new SimProcess();
         fatal.clear();
         progress.clear();
         store = null;
@@ -64,7 +64,7 @@ final class StoreFixture {
         WalStore.open(
                 SimPorts.of(
                         loop,
-                        life,
+                        process,
                         disk,
                         SimPorts.clock(loop, START_MILLIS),
                         random,
@@ -73,7 +73,7 @@ final class StoreFixture {
                 options,
                 opened -> store = opened,
                 failure -> refused = failure);
-        loop.runUntil(() -> store != null || refused != null || life.ended(), MINUTE);
+        loop.runUntil(() -> store != null || refused != null || process.ended(), MINUTE);
         return this;
     }
 
@@ -86,12 +86,12 @@ final class StoreFixture {
     }
 
     void killProcess() {
-        life.end();
+        process.end();
         disk.killProcess();
     }
 
     void losePower() {
-        life.end();
+        process.end();
         disk.losePower();
     }
 
@@ -119,7 +119,7 @@ final class StoreFixture {
     @Nullable Reply apply(String key, Cell cell) {
         List<Reply> results = new ArrayList<>();
         store().apply(key(key), cell, results::add);
-        loop.runUntil(() -> !results.isEmpty() || life.ended(), MINUTE);
+        loop.runUntil(() -> !results.isEmpty() || process.ended(), MINUTE);
         return results.isEmpty() ? null : results.getFirst();
     }
 
@@ -127,7 +127,7 @@ final class StoreFixture {
     boolean giveUp(String key, Version version) {
         List<Boolean> gone = new ArrayList<>();
         store().giveUp(key(key), version, gone::add);
-        loop.runUntil(() -> !gone.isEmpty() || life.ended(), MINUTE);
+        loop.runUntil(() -> !gone.isEmpty() || process.ended(), MINUTE);
         return gone.contains(true);
     }
 
@@ -137,7 +137,7 @@ final class StoreFixture {
         for (int i = 0; i < count; i++) {
             store().apply(key("k" + i), live(counter + i, "value of k" + i), results::add);
         }
-        loop.runUntil(() -> results.size() == count || life.ended(), MINUTE);
+        loop.runUntil(() -> results.size() == count || process.ended(), MINUTE);
     }
 
     /** The value read, or "missing", "deleted" or "damaged". */
@@ -169,7 +169,7 @@ final class StoreFixture {
     private String await(Consumer<Consumer<String>> action) {
         List<String> told = new ArrayList<>();
         action.accept(told::add);
-        loop.runUntil(() -> !told.isEmpty() || life.ended(), MINUTE);
+        loop.runUntil(() -> !told.isEmpty() || process.ended(), MINUTE);
         return told.isEmpty() ? "" : told.getFirst();
     }
 }

@@ -46,23 +46,23 @@ class StoreFuzzTest {
             acknowledged.merge(key, counter, Math::max);
         }
 
-        void assertHonest(StoreFixture rig, String what) {
+        void assertHonest(StoreFixture fixture, String what) {
             for (int i = 0; i < KEYS; i++) {
-                assertHonest(rig, "k" + i, what);
+                assertHonest(fixture, "k" + i, what);
             }
         }
 
-        private void assertHonest(StoreFixture rig, String key, String what) {
-            Reply result = rig.store().read(key(key));
-            long least = acknowledged.getOrDefault(key, -1L);
-            long most = attempted.getOrDefault(key, -1L);
+        private void assertHonest(StoreFixture fixture, String key, String what) {
+            Reply result = fixture.store().read(key(key));
+            long min = acknowledged.getOrDefault(key, -1L);
+            long max = attempted.getOrDefault(key, -1L);
             if (result instanceof Reply.Found(Cell found)) {
                 long counter = found.version().timestamp() - StoreFixture.version(0).timestamp();
-                assertThat(counter).as("%s: %s", what, key).isBetween(least, most);
+                assertThat(counter).as("%s: %s", what, key).isBetween(min, max);
                 assertThat(counter).as("%s: reaped %s", what, key).isNotEqualTo(gone.get(key));
                 assertThat(found).as("%s: %s", what, key).isEqualTo(cell(counter));
             } else if (result instanceof Reply.Missing) {
-                boolean may = least < 0 || reaped.getOrDefault(key, -1L) >= least;
+                boolean may = min < 0 || reaped.getOrDefault(key, -1L) >= min;
                 assertThat(may).as("%s: %s may be missing", what, key).isTrue();
             }
         }
@@ -74,37 +74,37 @@ class StoreFuzzTest {
     }
 
     private static StoreFixture rig(long seed) {
-        StoreFixture rig = new StoreFixture(seed);
-        rig.options =
-                rig.options
-                        .withLog(rig.options.log().withSegments(1024, 256).withReserve(0))
+        StoreFixture fixture = new StoreFixture(seed);
+        fixture.options =
+                fixture.options
+                        .withLog(fixture.options.log().withSegments(1024, 256).withReserve(0))
                         .withUpkeep(new Maintenance(1 << 30, Long.MAX_VALUE, 1 << 30, 1000));
-        return rig;
+        return fixture;
     }
 
     /**
      * Writes, deletes, reaps, snapshots, compacts and persists the clock, until the end or death.
      */
-    private static long workload(StoreFixture rig, Model model, int rounds) {
-        rig.open();
+    private static long workload(StoreFixture fixture, Model model, int rounds) {
+        fixture.open();
         SimRandom random = new SimRandom(5);
-        for (long round = 0; round < rounds && !rig.life.ended(); round++) {
-            writeSome(rig, model, random, round);
-            if (rig.life.ended() || rig.store == null) {
+        for (long round = 0; round < rounds && !fixture.process.ended(); round++) {
+            writeSome(fixture, model, random, round);
+            if (fixture.process.ended() || fixture.store == null) {
                 break;
             }
-            act(rig, model, (int) (round % 9));
+            act(fixture, model, (int) (round % 9));
         }
-        return rig.disk.operations();
+        return fixture.disk.operations();
     }
 
-    private static void writeSome(StoreFixture rig, Model model, SimRandom random, long round) {
+    private static void writeSome(StoreFixture fixture, Model model, SimRandom random, long round) {
         List<Reply> results = new ArrayList<>();
-        for (long i = 0; i < 5 && rig.store != null && !rig.life.ended(); i++) {
+        for (long i = 0; i < 5 && fixture.store != null && !fixture.process.ended(); i++) {
             String key = "k" + random.nextInt(KEYS);
             long counter = round * 10 + i;
             model.attempt(key, counter);
-            rig.store()
+            fixture.store()
                     .apply(
                             key(key),
                             cell(counter),
@@ -113,26 +113,26 @@ class StoreFuzzTest {
                                 results.add(result);
                             });
         }
-        rig.loop.runUntil(() -> results.size() == 5 || rig.life.ended(), StoreFixture.MINUTE);
+        fixture.loop.runUntil(() -> results.size() == 5 || fixture.process.ended(), StoreFixture.MINUTE);
     }
 
-    private static void act(StoreFixture rig, Model model, int action) {
+    private static void act(StoreFixture fixture, Model model, int action) {
         switch (action) {
-            case 2 -> rig.snapshot();
-            case 4 -> reap(rig, model);
-            case 5, 7 -> rig.compact();
-            case 6 -> rig.store().persistClock(1, rig.loop.nowMillis(), () -> {});
-            default -> rig.loop.runFor(1);
+            case 2 -> fixture.snapshot();
+            case 4 -> reap(fixture, model);
+            case 5, 7 -> fixture.compact();
+            case 6 -> fixture.store().persistClock(1, fixture.loop.nowMillis(), () -> {});
+            default -> fixture.loop.runFor(1);
         }
     }
 
-    private static void reap(StoreFixture rig, Model model) {
+    private static void reap(StoreFixture fixture, Model model) {
         for (int i = 0; i < KEYS; i++) {
-            IndexEntry meta = rig.store().meta(key("k" + i));
+            IndexEntry meta = fixture.store().meta(key("k" + i));
             if (meta != null && meta.tombstone()) {
                 long counter = meta.version().timestamp() - StoreFixture.version(0).timestamp();
                 model.reaped.put("k" + i, counter);
-                if (rig.giveUp("k" + i, meta.version())) {
+                if (fixture.giveUp("k" + i, meta.version())) {
                     model.gone.put("k" + i, counter);
                 }
             }
@@ -145,25 +145,25 @@ class StoreFuzzTest {
     void aCrashAtAnyDiskOperationIsSurvived() {
         long operations = workload(rig(0), new Model(), 30);
         for (long crash = 0; crash < operations; crash++) {
-            StoreFixture rig = rig(crash);
+            StoreFixture fixture = rig(crash);
             Model model = new Model();
-            rig.disk.crashAtOperation(crash);
-            workload(rig, model, 30);
-            rig.losePower();
+            fixture.disk.crashAtOperation(crash);
+            workload(fixture, model, 30);
+            fixture.losePower();
             if (crash % 3 == 0) {
-                rig.disk.crashAtOperation(rig.disk.operations() + crash % 31);
-                rig.open();
-                rig.losePower();
+                fixture.disk.crashAtOperation(fixture.disk.operations() + crash % 31);
+                fixture.open();
+                fixture.losePower();
             }
             String what = "crash at operation " + crash;
-            rig.open();
-            assertThat(rig.refused).as(what).isNull();
-            assertThat(rig.store().damagedLeaves().isEmpty()).as(what).isTrue();
-            model.assertHonest(rig, what);
-            rig.apply("after", live(1, "after"));
-            rig.losePower();
-            assertThat(rig.open().read("after")).as(what).isEqualTo("after");
-            model.assertHonest(rig, what + ", opened again");
+            fixture.open();
+            assertThat(fixture.refused).as(what).isNull();
+            assertThat(fixture.store().damagedLeaves().isEmpty()).as(what).isTrue();
+            model.assertHonest(fixture, what);
+            fixture.apply("after", live(1, "after"));
+            fixture.losePower();
+            assertThat(fixture.open().read("after")).as(what).isEqualTo("after");
+            model.assertHonest(fixture, what + ", opened again");
         }
     }
 
@@ -180,12 +180,12 @@ class StoreFuzzTest {
             for (long bit = path.hashCode() & 1; bit < bits; bit += bits > 4000 ? 3 : 1) {
                 SimDisk disk = SimDisk.copyOf(original.disk, new SimRandom(bit));
                 disk.file(path).flipBit(bit);
-                StoreFixture rig = new StoreFixture(disk, bit);
-                rig.options = original.options;
-                rig.open();
-                assertThat(rig.refused).as("bit %d of %s", bit, path).isNull();
-                if (rig.store().status().start().recovery().torn().isEmpty()) {
-                    model.assertHonest(rig, "bit " + bit + " of " + path);
+                StoreFixture fixture = new StoreFixture(disk, bit);
+                fixture.options = original.options;
+                fixture.open();
+                assertThat(fixture.refused).as("bit %d of %s", bit, path).isNull();
+                if (fixture.store().status().start().recovery().torn().isEmpty()) {
+                    model.assertHonest(fixture, "bit " + bit + " of " + path);
                 }
             }
         }
@@ -206,11 +206,11 @@ class StoreFuzzTest {
             SimDisk missing = SimDisk.copyOf(original.disk, new SimRandom(1));
             missing.remove(path);
             for (SimDisk disk : List.of(empty, missing)) {
-                StoreFixture rig = new StoreFixture(disk, 1);
-                rig.options = original.options;
-                rig.open();
-                assertThat(rig.refused).as(path).isNull();
-                model.assertHonest(rig, path);
+                StoreFixture fixture = new StoreFixture(disk, 1);
+                fixture.options = original.options;
+                fixture.open();
+                assertThat(fixture.refused).as(path).isNull();
+                model.assertHonest(fixture, path);
             }
         }
     }
@@ -220,23 +220,23 @@ class StoreFuzzTest {
             "P7, P11: in a long life with many deaths nothing acknowledged is lost or comes back")
     void aLongLifeWithManyDeaths() {
         for (long seed = 0; seed < 12; seed++) {
-            StoreFixture rig = rig(seed);
+            StoreFixture fixture = rig(seed);
             SimRandom random = new SimRandom(seed);
             Model model = new Model();
-            rig.open();
+            fixture.open();
             for (long round = 0; round < 60; round++) {
-                rig.disk.crashAtOperation(rig.disk.operations() + random.nextInt(150));
-                for (long step = 0; step < 9 && !rig.life.ended(); step++) {
-                    writeSome(rig, model, random, round * 9 + step);
-                    if (!rig.life.ended()) {
-                        act(rig, model, (int) step);
+                fixture.disk.crashAtOperation(fixture.disk.operations() + random.nextInt(150));
+                for (long step = 0; step < 9 && !fixture.process.ended(); step++) {
+                    writeSome(fixture, model, random, round * 9 + step);
+                    if (!fixture.process.ended()) {
+                        act(fixture, model, (int) step);
                     }
                 }
-                rig.losePower();
-                rig.open();
-                assertThat(rig.refused).isNull();
-                assertThat(rig.store().damagedLeaves().isEmpty()).isTrue();
-                model.assertHonest(rig, "seed " + seed + " round " + round);
+                fixture.losePower();
+                fixture.open();
+                assertThat(fixture.refused).isNull();
+                assertThat(fixture.store().damagedLeaves().isEmpty()).isTrue();
+                model.assertHonest(fixture, "seed " + seed + " round " + round);
             }
         }
     }

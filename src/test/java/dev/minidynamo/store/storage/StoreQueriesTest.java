@@ -27,19 +27,19 @@ class StoreQueriesTest {
 
     private static final byte[] K = {'k'};
 
-    private final StoreFixture rig = new StoreFixture(1).open();
+    private final StoreFixture fixture = new StoreFixture(1).open();
 
     private Reply.Page scan(Key after, int limit) {
         List<Reply.Page> pages = new ArrayList<>();
-        rig.store().scan(new Request.Scan(K, after, limit), pages::add);
-        rig.loop.runUntil(() -> !pages.isEmpty(), StoreFixture.MINUTE);
+        fixture.store().scan(new Request.Scan(K, after, limit), pages::add);
+        fixture.loop.runUntil(() -> !pages.isEmpty(), StoreFixture.MINUTE);
         return pages.getFirst();
     }
 
     @Test
     void aScanGivesKeysInOrderPageByPage() {
-        rig.fill(300, 1);
-        rig.apply("other", live(1, "x"));
+        fixture.fill(300, 1);
+        fixture.apply("other", live(1, "x"));
         List<String> seen = new ArrayList<>();
         Reply.Page page = scan(null, 7);
         while (true) {
@@ -57,10 +57,10 @@ class StoreQueriesTest {
 
     @Test
     void aScanBeginsWithWhatIsAliveHoweverMuchIsDeadBefore() {
-        rig.fill(300, 1);
+        fixture.fill(300, 1);
         for (int i = 0; i < 300; i++) {
             if (i != 99) {
-                rig.apply("k" + i, i % 2 == 0 ? tombstone(5000) : expired(5000));
+                fixture.apply("k" + i, i % 2 == 0 ? tombstone(5000) : expired(5000));
             }
         }
         Reply.Page page = scan(null, 7);
@@ -74,22 +74,22 @@ class StoreQueriesTest {
 
     @Test
     void cellsAreFoundByToken() {
-        rig.apply("a", live(3, "x"));
-        assertThat(rig.store().byToken(key("a").token()))
+        fixture.apply("a", live(3, "x"));
+        assertThat(fixture.store().byToken(key("a").token()))
                 .containsExactly(new KeyCell(key("a"), live(3, "x")));
-        assertThat(rig.store().byToken(key("b").token())).isEmpty();
+        assertThat(fixture.store().byToken(key("b").token())).isEmpty();
     }
 
     @Test
     void aListenerHearsOfEveryEntryAndEveryChange() {
-        rig.fill(50, 1);
+        fixture.fill(50, 1);
         Map<Integer, Long> sums = new HashMap<>();
-        rig.store().onChange((leaf, before, after) -> sums.merge(leaf, after - before, Long::sum));
-        rig.fill(80, 1000);
-        rig.apply("k3", tombstone(5000));
-        rig.giveUp("k3", version(5000));
+        fixture.store().onChange((leaf, before, after) -> sums.merge(leaf, after - before, Long::sum));
+        fixture.fill(80, 1000);
+        fixture.apply("k3", tombstone(5000));
+        fixture.giveUp("k3", version(5000));
         for (int leaf = 0; leaf < KeyIndex.LEAVES; leaf++) {
-            long sum = rig.store().leaf(leaf).stream().mapToLong(EntryDigest::hash).sum();
+            long sum = fixture.store().leaf(leaf).stream().mapToLong(EntryDigest::hash).sum();
             assertThat(sums.getOrDefault(leaf, 0L)).isEqualTo(sum);
         }
     }
@@ -99,17 +99,17 @@ class StoreQueriesTest {
     void anExpiredValueKeepsItsHashAndCountsAsDead() {
         long expiry = StoreFixture.START_MILLIS + 5000;
         Cell cell = new Cell.Live(version(1), new byte[1], Cell.DEFAULT_CONTENT_TYPE, expiry);
-        rig.apply("a", cell);
-        long before = rig.store().leaf(leafOf("a")).getFirst().hash();
-        assertThat(rig.store().tombstones(expiry, 0, 10).entries()).isEmpty();
-        rig.loop.runFor(10_000);
-        EntryPage page = rig.store().tombstones(expiry + 1, 0, 10);
+        fixture.apply("a", cell);
+        long before = fixture.store().leaf(leafOf("a")).getFirst().hash();
+        assertThat(fixture.store().tombstones(expiry, 0, 10).entries()).isEmpty();
+        fixture.loop.runFor(10_000);
+        EntryPage page = fixture.store().tombstones(expiry + 1, 0, 10);
         for (int leaf = page.nextLeaf(); page.entries().isEmpty(); leaf = page.nextLeaf()) {
-            page = rig.store().tombstones(expiry + 1, leaf, 10);
+            page = fixture.store().tombstones(expiry + 1, leaf, 10);
         }
         assertThat(page.entries().getFirst())
                 .isEqualTo(new IndexEntry(key("a"), version(1), 1, expiry, false, false));
-        assertThat(rig.store().leaf(leafOf("a")).getFirst().hash()).isEqualTo(before);
+        assertThat(fixture.store().leaf(leafOf("a")).getFirst().hash()).isEqualTo(before);
         assertThat(before).isEqualTo(CellRecord.of(key("a"), cell).hash());
     }
 
@@ -119,14 +119,14 @@ class StoreQueriesTest {
 
     @Test
     void anExpiredValueIsNoLongerCountedAsAlive() {
-        rig.fill(3, 1);
-        long inAMinute = StoreFixture.START_MILLIS + rig.loop.nowMillis() + StoreFixture.MINUTE;
-        rig.apply(
+        fixture.fill(3, 1);
+        long inAMinute = StoreFixture.START_MILLIS + fixture.loop.nowMillis() + StoreFixture.MINUTE;
+        fixture.apply(
                 "k1", new Cell.Live(version(9), new byte[1], Cell.DEFAULT_CONTENT_TYPE, inAMinute));
-        assertThat(rig.store().liveKeys()).isEqualTo(3);
-        rig.loop.runFor(2 * StoreFixture.MINUTE);
-        assertThat(rig.store().liveKeys()).isEqualTo(2);
-        rig.apply("k1", live(10, "x"));
-        assertThat(rig.store().liveKeys()).isEqualTo(3);
+        assertThat(fixture.store().liveKeys()).isEqualTo(3);
+        fixture.loop.runFor(2 * StoreFixture.MINUTE);
+        assertThat(fixture.store().liveKeys()).isEqualTo(2);
+        fixture.apply("k1", live(10, "x"));
+        assertThat(fixture.store().liveKeys()).isEqualTo(3);
     }
 }

@@ -25,174 +25,174 @@ import java.util.List;
 /** Which cells a store keeps, through power losses, snapshots and compaction. */
 class WalStoreTest {
 
-    private final StoreFixture rig = new StoreFixture(1).open();
+    private final StoreFixture fixture = new StoreFixture(1).open();
 
     @Test
     @DisplayName("P1: an applied cell is there after a power loss, with all its parts")
     void anAppliedCellSurvivesAPowerLoss() {
         Cell cell = new Cell.Live(version(5), new byte[] {0, -1, 7}, "text/plain", 1L << 41);
-        assertThat(rig.apply("a", cell)).isEqualTo(new Reply.Written());
-        rig.losePower();
-        rig.open();
-        assertThat(rig.store().read(key("a"))).isEqualTo(new Reply.Found(cell));
-        assertThat(rig.store().version(key("a"))).isEqualTo(version(5));
+        assertThat(fixture.apply("a", cell)).isEqualTo(new Reply.Written());
+        fixture.losePower();
+        fixture.open();
+        assertThat(fixture.store().read(key("a"))).isEqualTo(new Reply.Found(cell));
+        assertThat(fixture.store().version(key("a"))).isEqualTo(version(5));
     }
 
     @Test
     @DisplayName("P6: the higher version wins whatever the order of arrival")
     void theHigherVersionWins() {
-        rig.apply("a", live(5, "five"));
-        assertThat(rig.apply("a", live(4, "four"))).isEqualTo(new Reply.Superseded(version(5)));
-        assertThat(rig.apply("a", live(6, "six"))).isEqualTo(new Reply.Written());
-        rig.losePower();
-        assertThat(rig.open().read("a")).isEqualTo("six");
+        fixture.apply("a", live(5, "five"));
+        assertThat(fixture.apply("a", live(4, "four"))).isEqualTo(new Reply.Superseded(version(5)));
+        assertThat(fixture.apply("a", live(6, "six"))).isEqualTo(new Reply.Written());
+        fixture.losePower();
+        assertThat(fixture.open().read("a")).isEqualTo("six");
     }
 
     @Test
     @DisplayName("P6: at a full tie the tombstone, then the larger bytes win")
     void aFullTieIsSettledByTheContents() {
-        rig.apply("a", live(5, "abc"));
-        assertThat(rig.apply("a", live(5, "abb"))).isEqualTo(new Reply.Superseded(version(5)));
-        assertThat(rig.apply("a", live(5, "abc"))).isEqualTo(new Reply.Written());
-        assertThat(rig.apply("a", live(5, "abd"))).isEqualTo(new Reply.Written());
-        assertThat(rig.read("a")).isEqualTo("abd");
-        assertThat(rig.apply("a", tombstone(5))).isEqualTo(new Reply.Written());
-        rig.losePower();
-        assertThat(rig.open().read("a")).isEqualTo("deleted");
+        fixture.apply("a", live(5, "abc"));
+        assertThat(fixture.apply("a", live(5, "abb"))).isEqualTo(new Reply.Superseded(version(5)));
+        assertThat(fixture.apply("a", live(5, "abc"))).isEqualTo(new Reply.Written());
+        assertThat(fixture.apply("a", live(5, "abd"))).isEqualTo(new Reply.Written());
+        assertThat(fixture.read("a")).isEqualTo("abd");
+        assertThat(fixture.apply("a", tombstone(5))).isEqualTo(new Reply.Written());
+        fixture.losePower();
+        assertThat(fixture.open().read("a")).isEqualTo("deleted");
     }
 
     @Test
     void whatLosesAgainstACellOnItsWayIsToldSoOnceThatOneIsDurable() {
         List<Reply> results = new ArrayList<>();
-        rig.store().apply(key("a"), live(5, "five"), results::add);
-        rig.store().apply(key("a"), live(4, "four"), results::add);
-        rig.store().apply(key("a"), live(5, "five"), results::add);
-        rig.store().apply(key("a"), live(6, "six"), results::add);
+        fixture.store().apply(key("a"), live(5, "five"), results::add);
+        fixture.store().apply(key("a"), live(4, "four"), results::add);
+        fixture.store().apply(key("a"), live(5, "five"), results::add);
+        fixture.store().apply(key("a"), live(6, "six"), results::add);
         assertThat(results).isEmpty();
-        assertThat(rig.read("a")).isEqualTo("missing");
-        rig.loop.runUntil(() -> results.size() == 4, StoreFixture.MINUTE);
+        assertThat(fixture.read("a")).isEqualTo("missing");
+        fixture.loop.runUntil(() -> results.size() == 4, StoreFixture.MINUTE);
         assertThat(results)
                 .containsExactly(
                         new Reply.Written(),
                         new Reply.Written(),
                         new Reply.Superseded(version(5)),
                         new Reply.Written());
-        assertThat(rig.read("a")).isEqualTo("six");
+        assertThat(fixture.read("a")).isEqualTo("six");
     }
 
     @Test
     void anEntryIsGivenUpOnlyAtExactlyItsVersion() {
-        rig.apply("a", tombstone(5));
-        assertThat(rig.giveUp("a", version(4))).isFalse();
-        assertThat(rig.giveUp("a", version(5))).isTrue();
-        assertThat(rig.giveUp("a", version(5))).isFalse();
-        assertThat(rig.read("a")).isEqualTo("missing");
+        fixture.apply("a", tombstone(5));
+        assertThat(fixture.giveUp("a", version(4))).isFalse();
+        assertThat(fixture.giveUp("a", version(5))).isTrue();
+        assertThat(fixture.giveUp("a", version(5))).isFalse();
+        assertThat(fixture.read("a")).isEqualTo("missing");
     }
 
     @Test
     @DisplayName("P7: what a reaped tombstone covered stays gone through compaction and restart")
     void aReapedTombstoneTakesWhatItCoveredWithIt() {
-        rig.apply("a", live(1, "covered"));
-        rig.fill(200, 100);
-        rig.apply("a", tombstone(2));
-        rig.fill(200, 1000);
-        rig.giveUp("a", version(2));
+        fixture.apply("a", live(1, "covered"));
+        fixture.fill(200, 100);
+        fixture.apply("a", tombstone(2));
+        fixture.fill(200, 1000);
+        fixture.giveUp("a", version(2));
         for (int round = 0; round < 4; round++) {
-            rig.compact();
-            rig.losePower();
-            rig.open();
-            assertThat(rig.read("a")).isIn("missing", "deleted");
+            fixture.compact();
+            fixture.losePower();
+            fixture.open();
+            assertThat(fixture.read("a")).isIn("missing", "deleted");
         }
-        assertThat(rig.read("k7")).isEqualTo("value of k7");
+        assertThat(fixture.read("k7")).isEqualTo("value of k7");
     }
 
     @Test
     @DisplayName("P7: what was reaped is not there again after a restart, snapshot or not")
     void whatWasReapedStaysReaped() {
         for (boolean snapshot : new boolean[] {false, true}) {
-            rig.apply("a", live(1, "covered"));
-            rig.apply("a", tombstone(2));
+            fixture.apply("a", live(1, "covered"));
+            fixture.apply("a", tombstone(2));
             if (snapshot) {
-                rig.snapshot();
+                fixture.snapshot();
             }
-            rig.giveUp("a", version(2));
-            rig.loop.runFor(1_000);
-            rig.losePower();
-            rig.open();
-            assertThat(rig.read("a")).isEqualTo("missing");
+            fixture.giveUp("a", version(2));
+            fixture.loop.runFor(1_000);
+            fixture.losePower();
+            fixture.open();
+            assertThat(fixture.read("a")).isEqualTo("missing");
         }
     }
 
     @Test
     @DisplayName("P10: after a failed sync nothing is acknowledged, and fatal is called once")
     void afterAFailedSyncNothingIsAcknowledged() {
-        rig.apply("a", live(1, "kept"));
-        rig.disk.setFaults((operation, path, ordinal) ->
+        fixture.apply("a", live(1, "kept"));
+        fixture.disk.setFaults((operation, path, ordinal) ->
                 operation == SimDisk.Operation.SYNC && path.endsWith(".seg")
                         ? new IOException("EIO")
                         : null);
-        assertThat(rig.apply("b", live(1, "x"))).isNull();
-        rig.disk.setFaults(SimDisk.NONE);
-        assertThat(rig.apply("c", live(1, "x"))).isNull();
-        assertThat(rig.fatal).hasSize(1);
-        rig.losePower();
-        assertThat(rig.open().read("a")).isEqualTo("kept");
+        assertThat(fixture.apply("b", live(1, "x"))).isNull();
+        fixture.disk.setFaults(SimDisk.NONE);
+        assertThat(fixture.apply("c", live(1, "x"))).isNull();
+        assertThat(fixture.fatal).hasSize(1);
+        fixture.losePower();
+        assertThat(fixture.open().read("a")).isEqualTo("kept");
     }
 
     @Test
     void versionsOfManyWritersAreKeptApart() {
         for (int i = 0; i < 40; i++) {
             Version version = new Version(9, new NodeId("node-" + i), i);
-            rig.apply("key" + i, new Cell.Tombstone(version));
+            fixture.apply("key" + i, new Cell.Tombstone(version));
         }
-        rig.snapshot();
-        rig.losePower();
-        rig.open();
+        fixture.snapshot();
+        fixture.losePower();
+        fixture.open();
         for (int i = 0; i < 40; i++) {
-            assertThat(rig.store().version(key("key" + i)))
+            assertThat(fixture.store().version(key("key" + i)))
                     .isEqualTo(new Version(9, new NodeId("node-" + i), i));
         }
     }
 
     @Test
     void theIndexIsWrittenDownAfterItsIntervalIfAnythingWasWritten() {
-        rig.losePower();
-        rig.options = rig.options.withSnapshotEvery(60_000);
-        rig.open();
-        rig.apply("a", live(1, "x"));
-        rig.loop.runFor(61_000);
-        long first = rig.store().status().snapshot().atMillis();
+        fixture.losePower();
+        fixture.options = fixture.options.withSnapshotEvery(60_000);
+        fixture.open();
+        fixture.apply("a", live(1, "x"));
+        fixture.loop.runFor(61_000);
+        long first = fixture.store().status().snapshot().atMillis();
         assertThat(first).isPositive();
-        rig.loop.runFor(58_000);
-        assertThat(rig.store().status().snapshot().atMillis()).isEqualTo(first);
-        rig.apply("b", live(1, "x"));
-        rig.loop.runFor(3_000);
-        assertThat(rig.store().status().snapshot().atMillis()).isGreaterThan(first);
+        fixture.loop.runFor(58_000);
+        assertThat(fixture.store().status().snapshot().atMillis()).isEqualTo(first);
+        fixture.apply("b", live(1, "x"));
+        fixture.loop.runFor(3_000);
+        assertThat(fixture.store().status().snapshot().atMillis()).isGreaterThan(first);
     }
 
     @Test
     void compactionTakesASegmentInManyParts() {
         int keys = 30_000;
-        rig.losePower();
-        rig.options = rig.options.withLog(rig.options.log().withSegments(8 << 20, 64 << 10));
-        rig.open();
-        rig.fill(keys, 0);
-        rig.fill(keys / 4, keys);
+        fixture.losePower();
+        fixture.options = fixture.options.withLog(fixture.options.log().withSegments(8 << 20, 64 << 10));
+        fixture.open();
+        fixture.fill(keys, 0);
+        fixture.fill(keys / 4, keys);
         List<String> told = new ArrayList<>();
-        rig.store().compact(told::add);
+        fixture.store().compact(told::add);
         while (told.isEmpty()) {
-            rig.loop.runFor(1);
-            rig.apply("k" + keys / 2, live(2L * keys + rig.loop.nowMillis(), "new"));
+            fixture.loop.runFor(1);
+            fixture.apply("k" + keys / 2, live(2L * keys + fixture.loop.nowMillis(), "new"));
         }
 
-        StoreStatus.Compaction done = rig.store().status().compaction();
+        StoreStatus.Compaction done = fixture.store().status().compaction();
         assertThat(done.segments()).isEqualTo(1);
         assertThat(done.movedBytes()).isGreaterThan(1 << 20);
-        rig.losePower();
-        rig.open();
-        assertThat(rig.store().liveKeys()).isEqualTo(keys);
+        fixture.losePower();
+        fixture.open();
+        assertThat(fixture.store().liveKeys()).isEqualTo(keys);
         for (int i = 0; i < keys; i++) {
-            assertThat(rig.read("k" + i)).isEqualTo(i == keys / 2 ? "new" : "value of k" + i);
+            assertThat(fixture.read("k" + i)).isEqualTo(i == keys / 2 ? "new" : "value of k" + i);
         }
     }
 
@@ -218,21 +218,21 @@ class WalStoreTest {
     /** What is refused leaves what it came after on its way, however many are refused at once. */
     @Test
     void anOlderCellDoesNotPassOneThatWaitsAfterNewerOnesWereRefused() {
-        StoreFixture rig = new StoreFixture(6);
-        rig.options = rig.options.withLog(rig.options.log().withMaxQueueBytes(200));
-        WalStore store = rig.open().store();
-        rig.disk.setSyncMillis(1_000);
+        StoreFixture fixture = new StoreFixture(6);
+        fixture.options = fixture.options.withLog(fixture.options.log().withMaxQueueBytes(200));
+        WalStore store = fixture.open().store();
+        fixture.disk.setSyncMillis(1_000);
         List<Reply> results = new ArrayList<>();
         store.apply(key("other"), live(1, "is being written"), results::add);
-        rig.loop.runFor(100);
+        fixture.loop.runFor(100);
         String value = "a value that fills the queue".repeat(5);
         for (int counter = 10; counter <= 30; counter += 10) {
             store.apply(key("a"), live(counter, value), results::add);
         }
-        rig.loop.runFor(1);
+        fixture.loop.runFor(1);
         assertThat(results).hasSize(2).allMatch(r -> r.isRefusal(Reason.OVERLOADED));
-        assertThat(rig.apply("a", tombstone(5))).isInstanceOf(Reply.Superseded.class);
-        rig.loop.runFor(10_000);
-        assertThat(rig.read("a")).isEqualTo(value);
+        assertThat(fixture.apply("a", tombstone(5))).isInstanceOf(Reply.Superseded.class);
+        fixture.loop.runFor(10_000);
+        assertThat(fixture.read("a")).isEqualTo(value);
     }
 }

@@ -47,7 +47,7 @@ final class WriterProcess {
         PrintStream out =
                 new PrintStream(
                         new BufferedOutputStream(System.out), true, StandardCharsets.US_ASCII);
-        RealStoreFixture rig =
+        RealStoreFixture fixture =
                 new RealStoreFixture(
                         Path.of(args[0]),
                         options(),
@@ -57,6 +57,6 @@ final class WriterProcess {
                         });
         int first = Integer.parseInt(args[1]);
         out.println("open");
-        rig.write(Integer.MAX_VALUE, WAITING, i -> cell(first + i), i -> out.println(first + i));
+        fixture.write(Integer.MAX_VALUE, WAITING, i -> cell(first + i), i -> out.println(first + i));
     }
 }

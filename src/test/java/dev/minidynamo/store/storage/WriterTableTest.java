@@ -58,12 +58,12 @@ class WriterTableTest {
     @Test
     void aFullTableReplacesWritersThatNoEntryHas() {
         WriterTable table = new WriterTable();
-        IntStream.range(0, WriterTable.MOST).forEach(i -> table.numberOf(N1, i));
+        IntStream.range(0, WriterTable.MAX_WRITERS).forEach(i -> table.numberOf(N1, i));
         BitSet used = new BitSet();
-        used.set(0, WriterTable.MOST - 2);
+        used.set(0, WriterTable.MAX_WRITERS - 2);
         table.reuseAllBut(used);
-        assertThat(table.numberOf(N1, WriterTable.MOST - 2)).isEqualTo(WriterTable.MOST - 2);
-        assertThat(table.numberOf(N1, -1)).isEqualTo(WriterTable.MOST - 1);
-        assertThat(table.version(WriterTable.MOST - 1, 7)).isEqualTo(new Version(7, N1, -1));
+        assertThat(table.numberOf(N1, WriterTable.MAX_WRITERS - 2)).isEqualTo(WriterTable.MAX_WRITERS - 2);
+        assertThat(table.numberOf(N1, -1)).isEqualTo(WriterTable.MAX_WRITERS - 1);
+        assertThat(table.version(WriterTable.MAX_WRITERS - 1, 7)).isEqualTo(new Version(7, N1, -1));
     }
 }

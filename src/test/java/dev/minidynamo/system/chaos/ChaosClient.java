@@ -18,7 +18,7 @@ import java.util.function.BooleanSupplier;
 public final class ChaosClient implements Runnable {
 
     private static final int KEYS = 12;
-    private static final int LONGEST_REST_MILLIS = 40;
+    private static final int MAX_REST_MILLIS = 40;
 
     private final RealCluster cluster;
     private final List<String> nodes;
@@ -63,7 +63,7 @@ public final class ChaosClient implements Runnable {
                 case 2 -> write(node, history.delete(key, node, strict), key);
                 default -> get(cluster, history, node, key, strict);
             }
-            ChaosIT.rest(random.nextInt(LONGEST_REST_MILLIS));
+            ChaosIT.rest(random.nextInt(MAX_REST_MILLIS));
         }
     }
 

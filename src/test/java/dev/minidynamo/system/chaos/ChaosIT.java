@@ -42,7 +42,7 @@ class ChaosIT {
     private static final int SLOPPY_CLIENTS = 1;
 
     /** In which a slow machine gets through a round; a usual one needs 20. */
-    private static final int LONGEST_ROUND_SECONDS = 75;
+    private static final int MAX_ROUND_SECONDS = 75;
 
     @TempDir private Path temporary;
 
@@ -86,7 +86,7 @@ class ChaosIT {
         assertThat(history.acknowledged()).as("writes acknowledged").isGreaterThan(20);
         assertThat(Arrays.stream(disturbances).min().orElseThrow())
                 .as("kills, pauses and bad links each")
-                .isGreaterThanOrEqualTo(Math.max(1, (int) (seconds / LONGEST_ROUND_SECONDS)));
+                .isGreaterThanOrEqualTo(Math.max(1, (int) (seconds / MAX_ROUND_SECONDS)));
     }
 
     private static List<Thread> startClients(

@@ -26,7 +26,7 @@ import dev.minidynamo.system.support.RealCluster;
 class HeapIT {
 
     private static final int CLIENTS = 16;
-    private static final int MOST_UNANSWERED = 5;
+    private static final int MAX_UNANSWERED = 5;
     private static final int OUT_OF_MEMORY = 3;
     private static final int SMALL_VALUES = 2_000;
 
@@ -150,7 +150,7 @@ class HeapIT {
                 CLIENTS,
                 () -> {
                     int unanswered = 0;
-                    while (cluster.alive("n1") && unanswered < MOST_UNANSWERED) {
+                    while (cluster.alive("n1") && unanswered < MAX_UNANSWERED) {
                         int i = next.getAndIncrement();
                         boolean small = i < SMALL_VALUES;
                         try {

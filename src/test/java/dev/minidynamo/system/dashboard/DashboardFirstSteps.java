@@ -18,7 +18,7 @@ import java.util.List;
 /** The dashboard as somebody finds it who has never seen it, and in unusual surroundings. */
 abstract class DashboardFirstSteps {
 
-    private static final int MOST_CONTROLS = 20;
+    private static final int MAX_CONTROLS = 20;
 
     /** The names of all controls that can be seen without scrolling, but not links. */
     private static final String CONTROLS =
@@ -61,7 +61,7 @@ abstract class DashboardFirstSteps {
     @Test
     void threeStepsLeadThroughTheFirstFailureAndThenDisappear() {
         Page page = newcomer(1400, 900);
-        assertThat((List<?>) page.evaluate(CONTROLS)).hasSizeLessThanOrEqualTo(MOST_CONTROLS);
+        assertThat((List<?>) page.evaluate(CONTROLS)).hasSizeLessThanOrEqualTo(MAX_CONTROLS);
         assertThat(violations(page)).isEmpty();
 
         page.locator("#traffic").click();

@@ -31,7 +31,7 @@ abstract class DashboardUse {
     /** What a browser opens to one host over HTTP/1.1. */
     private static final int CONNECTIONS_OF_A_BROWSER = 6;
 
-    private static final int LONGEST_VALUE_BYTES = 1 << 20;
+    private static final int MAX_VALUE_BYTES = 1 << 20;
 
     @Test
     @Order(1)
@@ -376,7 +376,7 @@ abstract class DashboardUse {
     @Test
     void theLongestValueIsTakenInHexAndReadingItSaysWhyItIsNotShown() {
         String form =
-                "operation=put&key=long&format=hex&value=" + "00+".repeat(LONGEST_VALUE_BYTES);
+                "operation=put&key=long&format=hex&value=" + "00+".repeat(MAX_VALUE_BYTES);
         String url = cluster.dashboardUrl();
         String type = "application/x-www-form-urlencoded";
 

@@ -30,7 +30,7 @@ import dev.minidynamo.system.support.TestRequests;
 class KubernetesIT {
 
     private static final int KEYS = 60;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** Less than the 30 seconds for which Java usually remembers the address of a host. */
     private static final Duration SOON = Duration.ofSeconds(15);
@@ -157,7 +157,7 @@ class KubernetesIT {
 
     private void until(String what, Callable<Boolean> condition) {
         try {
-            await(what).atMost(PATIENCE).ignoreExceptions().until(condition);
+            await(what).atMost(TIMEOUT).ignoreExceptions().until(condition);
         } catch (ConditionTimeoutException late) {
             throw new AssertionError(folder.logs(), late);
         }

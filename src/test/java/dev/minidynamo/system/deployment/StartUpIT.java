@@ -27,8 +27,8 @@ import dev.minidynamo.system.support.RealProcess;
 class StartUpIT {
 
     private static final int STARTS = 5;
-    private static final Duration PATIENCE = Duration.ofSeconds(120);
-    private static final Duration MOST_PROCESSOR_TIME = Duration.ofSeconds(8);
+    private static final Duration TIMEOUT = Duration.ofSeconds(120);
+    private static final Duration MAX_PROCESSOR_TIME = Duration.ofSeconds(8);
 
     /** How long it took until the node answered, and how much of the processors. */
     private record Start(Duration wall, Duration processor) {
@@ -46,7 +46,7 @@ class StartUpIT {
         Start cached = best(RealProcess.unpacked());
 
         System.out.printf("start from the jar: %s%nwith the cache: %s%n", plain, cached);
-        assertThat(plain.processor()).isLessThan(MOST_PROCESSOR_TIME);
+        assertThat(plain.processor()).isLessThan(MAX_PROCESSOR_TIME);
         assertThat(cached.processor()).isLessThan(plain.processor().multipliedBy(3).dividedBy(4));
     }
 
@@ -76,7 +76,7 @@ class StartUpIT {
                         Map.of(),
                         folder.path().resolve("node.log"));
         try {
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofMillis(5))
                     .until(() -> answers(port));

@@ -40,7 +40,7 @@ import dev.minidynamo.system.support.RealProcess;
 class TlsIT {
 
     private static final String PASSWORD = "of-the-test";
-    private static final Duration PATIENCE = Duration.ofSeconds(120);
+    private static final Duration TIMEOUT = Duration.ofSeconds(120);
 
     private static RealFolder folder;
     private static List<Integer> ports;
@@ -75,8 +75,8 @@ class TlsIT {
                                 "--listen=127.0.0.1:" + ports.get(3)),
                         environment(),
                         folder.path().resolve("cluster.log"));
-        await().atMost(PATIENCE).ignoreExceptions().until(() -> put("n1", "first") == 204);
-        await().atMost(PATIENCE).ignoreExceptions().until(() -> dashboardStatus() == 200);
+        await().atMost(TIMEOUT).ignoreExceptions().until(() -> put("n1", "first") == 204);
+        await().atMost(TIMEOUT).ignoreExceptions().until(() -> dashboardStatus() == 200);
     }
 
     @AfterAll
@@ -150,8 +150,8 @@ class TlsIT {
                         "Origin",
                         dashboard);
         assertThat(restarted.statusCode()).isLessThan(400);
-        await().atMost(PATIENCE).ignoreExceptions().until(() -> put("n3", "back?w=3") == 204);
-        await().atMost(PATIENCE).until(() -> timesUp("n3") == 2);
+        await().atMost(TIMEOUT).ignoreExceptions().until(() -> put("n3", "back?w=3") == 204);
+        await().atMost(TIMEOUT).until(() -> timesUp("n3") == 2);
     }
 
     @Test
@@ -170,7 +170,7 @@ class TlsIT {
                 send(stranger, "POST", dashboard() + "/control/nodes", "Origin", dashboard());
         assertThat(added.statusCode()).as(added.body()).isLessThan(400);
         String ring = url("n1", "/admin/ring");
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() ->
                         send(member, "GET", ring)
                                 .body()
@@ -202,7 +202,7 @@ class TlsIT {
                         ? HttpRequest.BodyPublishers.noBody()
                         : HttpRequest.BodyPublishers.ofString("value");
         HttpRequest.Builder request =
-                HttpRequest.newBuilder(URI.create(url)).timeout(PATIENCE).method(method, body);
+                HttpRequest.newBuilder(URI.create(url)).timeout(TIMEOUT).method(method, body);
         if (headers.length > 0) {
             request.headers(headers);
         }

@@ -58,7 +58,7 @@ class LessonsFolderIT {
     private static final String FIREFOX = "'FIREFOX --headless --no-remote --profile '";
 
     private static final BlockingQueue<String> TOLD = new LinkedBlockingQueue<>();
-    private static final List<String> LIVES = lives();
+    private static final List<String> RUNS = lives();
     private static HttpServer server;
     private static String url;
 
@@ -69,7 +69,7 @@ class LessonsFolderIT {
                 SimpleFileServer.createFileServer(
                         address, FOLDER, SimpleFileServer.OutputLevel.NONE);
         server.createContext("/test", SimpleFileServer.createFileHandler(PAGES));
-        server.createContext("/lives", request -> answer(request, String.join("\n", LIVES)));
+        server.createContext("/lives", request -> answer(request, String.join("\n", RUNS)));
         server.createContext("/told", LessonsFolderIT::hear);
         server.start();
 
@@ -189,7 +189,7 @@ class LessonsFolderIT {
     private static List<String> hashes(int most) throws NoSuchAlgorithmException {
         MessageDigest digest = MessageDigest.getInstance("SHA-256");
         List<String> hashes = new ArrayList<>();
-        for (String life : LIVES.subList(0, most)) {
+        for (String life : RUNS.subList(0, most)) {
             var query = UriComponentsBuilder.fromUriString("?" + life).build().getQueryParams();
             byte[] json = JsonMapper.shared().writeValueAsBytes(RecordingFactory.recording(query));
             hashes.add(life + " " + HexFormat.of().formatHex(digest.digest(json)));
@@ -238,7 +238,7 @@ class LessonsFolderIT {
             page.locator("#rule .primary").first().click();
             seen(page.locator("#own"))
                     .isVisible(new LocatorAssertions.IsVisibleOptions().setTimeout(300_000));
-            seen(page.locator("#own-home")).hasText("Forgetting");
+            seen(page.locator("#own-home")).hasText("TombstonePurgeRule");
             assertThat(violations(page)).isEmpty();
             assertThat(chromium.foreignRequests()).allMatch(address -> address.startsWith("blob:"));
         }

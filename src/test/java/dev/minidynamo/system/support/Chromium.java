@@ -27,7 +27,7 @@ import java.util.function.Consumer;
  */
 public final class Chromium implements AutoCloseable {
 
-    private static final double PATIENCE_MILLIS = 45_000;
+    private static final double TIMEOUT_MILLIS = 45_000;
 
     private static final Map<String, String> NO_DOWNLOAD =
             Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1");
@@ -43,7 +43,7 @@ public final class Chromium implements AutoCloseable {
     private final List<String> brokenStreams = new CopyOnWriteArrayList<>();
 
     public Chromium() {
-        PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE_MILLIS);
+        PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT_MILLIS);
     }
 
     /**
@@ -73,7 +73,7 @@ public final class Chromium implements AutoCloseable {
      */
     public Page open(String url, Browser.NewContextOptions options, Consumer<Page> prepare) {
         BrowserContext context = browser().newContext(options);
-        context.setDefaultTimeout(PATIENCE_MILLIS);
+        context.setDefaultTimeout(TIMEOUT_MILLIS);
         Page page = context.newPage();
         String host = URI.create(url).getHost();
         page.onRequest(request -> {

@@ -34,7 +34,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class RealCluster implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final long LOOK_AGAIN_MILLIS = 50;
 
     private final ClusterPlan plan;
@@ -230,7 +230,7 @@ public final class RealCluster implements AutoCloseable {
 
     /** Waits for a condition, at most a minute; the failure carries what the nodes printed. */
     public void await(String what, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > deadline) {
                 throw new AssertionError("Not within a minute: " + what + "\n" + folder.logs());

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 /** A process that runs the packaged jar, with its output in a file. */
 public final class RealProcess {
 
-    private static final long PATIENCE_SECONDS = 30;
+    private static final long TIMEOUT_SECONDS = 30;
 
     private final Process process;
 
@@ -115,7 +115,7 @@ public final class RealProcess {
     public void terminate() {
         process.destroy();
         try {
-            if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 kill();
             }
         } catch (InterruptedException e) {
@@ -145,7 +145,7 @@ public final class RealProcess {
 
     private void awaitEnd() {
         try {
-            if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 throw new AssertionError("process " + process.pid() + " has not ended");
             }
         } catch (InterruptedException e) {

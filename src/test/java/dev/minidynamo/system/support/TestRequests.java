@@ -13,7 +13,7 @@ import java.time.Duration;
 /** Requests of a test to the servers that it started. */
 public final class TestRequests implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final HttpClient http =
             HttpClient.newBuilder()
@@ -36,7 +36,7 @@ public final class TestRequests implements AutoCloseable {
                         ? HttpRequest.BodyPublishers.noBody()
                         : HttpRequest.BodyPublishers.ofString(body);
         HttpRequest.Builder request =
-                HttpRequest.newBuilder(URI.create(url)).timeout(PATIENCE).method(method, publisher);
+                HttpRequest.newBuilder(URI.create(url)).timeout(TIMEOUT).method(method, publisher);
         if (secret != null) {
             request.setHeader("Authorization", "Bearer " + secret);
         }

@@ -80,7 +80,7 @@ public class ClientViewTest {
                                 .limit(15)
                                 .map(seed ->
                                         RecordingFactory.recording(Map.of("seed", List.of("" + seed))))
-                                .flatMap(life -> life.told().contradictions().stream()))
+                                .flatMap(recording -> recording.told().contradictions().stream()))
                 .isNotEmpty()
                 .noneMatch(ClientView.Contradiction::broken);
     }

@@ -25,8 +25,8 @@ class InterventionTest {
         return RecordingFactory.recording(Map.of(name, List.of(value), "do", List.of(acts)));
     }
 
-    private static List<String> told(Recording life) {
-        return life.events().stream().flatMap(event -> event.texts().stream()).toList();
+    private static List<String> told(Recording recording) {
+        return recording.events().stream().flatMap(event -> event.texts().stream()).toList();
     }
 
     @ParameterizedTest
@@ -94,13 +94,13 @@ class InterventionTest {
         "sloppy-quorum, HINTS, '', 'In the end, your change makes no difference.'",
     })
     void theEndSaysWhatHasBecomeOfIt(String lesson, String without, String acts, String end) {
-        Recording life =
+        Recording recording =
                 RecordingFactory.recording(
                         Map.of(
                                 "lesson", List.of(lesson),
                                 "without", List.of(without),
                                 "do", List.of(acts)));
-        assertThat(life.steps().getLast().text()).contains(end);
+        assertThat(recording.steps().getLast().text()).contains(end);
     }
 
     @ParameterizedTest

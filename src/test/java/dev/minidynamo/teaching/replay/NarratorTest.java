@@ -22,8 +22,8 @@ class NarratorTest {
     private static final MessageLabel NO = new MessageLabel(MessageLabel.NO, "no", "too few replicas answer");
     private static final MessageLabel FOUND = new MessageLabel(MessageLabel.YES, "pizza", "lunch is pizza");
 
-    private static Arguments says(ReplayEvent happening, String sentence) {
-        return Arguments.of(happening, sentence);
+    private static Arguments says(ReplayEvent event, String sentence) {
+        return Arguments.of(event, sentence);
     }
 
     private static ReplayEvent network(List<List<String>> sides, Link... links) {
@@ -97,7 +97,7 @@ class NarratorTest {
 
     @ParameterizedTest
     @MethodSource("sentences")
-    void eachStepIsDescribedInPlainSentences(ReplayEvent happening, String sentence) {
-        assertThat(Narrator.of(happening)).isEqualTo(sentence);
+    void eachStepIsDescribedInPlainSentences(ReplayEvent event, String sentence) {
+        assertThat(Narrator.of(event)).isEqualTo(sentence);
     }
 }

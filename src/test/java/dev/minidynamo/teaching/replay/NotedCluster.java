@@ -53,7 +53,7 @@ final class NotedCluster {
     private @Nullable Siblings seen;
 
     NotedCluster(int nodes, int spares, ClusterSpec.Comparison comparison) {
-        ClusterSpec shape =
+        ClusterSpec spec =
                 new ClusterSpec(
                         nodes,
                         spares,
@@ -68,7 +68,7 @@ final class NotedCluster {
                         SyncMode.ALWAYS,
                         8,
                         false);
-        cluster = new SimCluster(new SimulationPlan(7, shape, List.of()), this::assembly);
+        cluster = new SimCluster(new SimulationPlan(7, spec, List.of()), this::assembly);
         cluster.nodes.subList(0, nodes - spares).forEach(SimNode::boot);
         run(1_000);
         cluster.after(READ_MILLIS, this::readEverySecond);
@@ -79,10 +79,10 @@ final class NotedCluster {
     }
 
     private NodeAssembly assembly(NodeOptions options, NodePorts ports) {
-        NoteBuffer notebook = new NoteBuffer(ports.clock(), ++processes);
-        notebooks.put(options.self(), notebook);
+        NoteBuffer buffer = new NoteBuffer(ports.clock(), ++processes);
+        notebooks.put(options.self(), buffer);
         return new NoteTakingAssembly(
-                options, ports, notebook, () -> List.copyOf(faults(options.self()).values()));
+                options, ports, buffer, () -> List.copyOf(faults(options.self()).values()));
     }
 
     /** Returns the faults that a node injects. As in a real node, they end with its process. */
@@ -127,7 +127,7 @@ final class NotedCluster {
                 archive.past(),
                 new ReplayBuilder.Choice(
                         key == null ? null : Key.utf8(key), now - SHOWN_MICROS, now, requestMicros),
-                Membership.of(cluster.shape.config()));
+                Membership.of(cluster.spec.config()));
     }
 
     /** Returns the {@link #text} of all steps but the first. */
@@ -253,14 +253,14 @@ final class NotedCluster {
     }
 
     NotedCluster put(int node, String key, ClientValue what) {
-        OperationOptions how = new OperationOptions(2, QuorumMode.SLOPPY, 2_000, seen);
-        node(node).node().coordinator().put(Key.utf8(key), what, how, _ -> {});
+        OperationOptions options = new OperationOptions(2, QuorumMode.SLOPPY, 2_000, seen);
+        node(node).node().coordinator().put(Key.utf8(key), what, options, _ -> {});
         return run(400);
     }
 
     NotedCluster get(int node, String key) {
-        OperationOptions how = new OperationOptions(2, QuorumMode.SLOPPY, 2_000);
-        node(node).node().coordinator().get(Key.utf8(key), how, this::heard);
+        OperationOptions options = new OperationOptions(2, QuorumMode.SLOPPY, 2_000);
+        node(node).node().coordinator().get(Key.utf8(key), options, this::heard);
         return run(400);
     }
 

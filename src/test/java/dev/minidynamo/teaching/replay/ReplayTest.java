@@ -238,7 +238,7 @@ class ReplayTest {
                 ReplayBuilder.of(
                         new CollectedNotes(List.of(notes), List.of(seen)),
                         new ReplayBuilder.Choice(null, 0, 3_000_000, 0),
-                        Membership.of(NotedCluster.of(3).cluster.shape.config()));
+                        Membership.of(NotedCluster.of(3).cluster.spec.config()));
         assertThat(replay.recording().steps())
                 .extracting(NotedCluster::text)
                 .containsExactly(

@@ -60,7 +60,7 @@ public final class SimNodeTools {
     private static void afterJobsSoFar(SimWorker worker, Runnable then) {
         if (worker.backlog() > 0) {
             worker.add(() -> {
-                worker.loop.at(worker.loop.nowNanos(), worker.life, then);
+                worker.loop.at(worker.loop.nowNanos(), worker.process, then);
                 worker.startNext();
             });
         } else {
@@ -73,7 +73,7 @@ public final class SimNodeTools {
         SimWorker worker = node.background;
         long nanos = millis * 1_000_000;
         worker.add(() ->
-                worker.loop.at(worker.loop.nowNanos() + nanos, worker.life, worker::startNext));
+                worker.loop.at(worker.loop.nowNanos() + nanos, worker.process, worker::startNext));
     }
 
     /** The machine sleeps for a while: a pause that its monotonic clock knows nothing of. */
@@ -84,7 +84,7 @@ public final class SimNodeTools {
 
     /** Restarts one node with another file. */
     public static void restartWith(SimNode node, long members) {
-        node.cluster.files.add(node.cluster.shape.config(members));
+        node.cluster.files.add(node.cluster.spec.config(members));
         node.takeNewestFile();
     }
 

@@ -11,8 +11,8 @@ public final class SimPorts {
 
     private SimPorts() {}
 
-    private static SimWorker worker(SimLoop loop, SimProcess life, SimDisk disk) {
-        return new SimWorker(loop, life, disk, () -> 20_000);
+    private static SimWorker worker(SimLoop loop, SimProcess process, SimDisk disk) {
+        return new SimWorker(loop, process, disk, () -> 20_000);
     }
 
     /** A clock that shows virtual time, its wall part beginning at {@code wallStartMillis}. */
@@ -32,7 +32,7 @@ public final class SimPorts {
 
     public static NodePorts of(
             SimLoop loop,
-            SimProcess life,
+            SimProcess process,
             SimDisk disk,
             Clock clock,
             RandomGenerator random,
@@ -40,12 +40,12 @@ public final class SimPorts {
             Consumer<String> progress) {
         return new NodePorts(
                 clock,
-                loop.scheduler(life),
+                loop.scheduler(process),
                 disk,
-                worker(loop, life, disk),
-                worker(loop, life, disk),
-                worker(loop, life, disk),
-                worker(loop, life, disk),
+                worker(loop, process, disk),
+                worker(loop, process, disk),
+                worker(loop, process, disk),
+                worker(loop, process, disk),
                 random,
                 (to, request, priority, timeoutMillis, onReply) -> {},
                 fatal,

@@ -31,8 +31,8 @@ final class BatchQueue {
      * that limit by one batch.
      */
     boolean offer(Waiting record) {
-        long most = options.maxQueueBytes() + (record.urgent() ? LogOptions.MAX_BATCH_BYTES : 0);
-        boolean room = queue.isEmpty() || bytes + record.upperBytes() <= most;
+        long max = options.maxQueueBytes() + (record.urgent() ? LogOptions.MAX_BATCH_BYTES : 0);
+        boolean room = queue.isEmpty() || bytes + record.upperBytes() <= max;
         if (room) {
             add(record);
         }
@@ -68,7 +68,7 @@ final class BatchQueue {
     List<Waiting> take(long offset) {
         List<Waiting> batch = new ArrayList<>();
         long room = options.segmentBytes() - offset;
-        long most = Math.min(room, LogOptions.MAX_BATCH_BYTES);
+        long max = Math.min(room, LogOptions.MAX_BATCH_BYTES);
         long taken = 0;
         while (!queue.isEmpty()) {
             long next = queue.getFirst().upperBytes();
@@ -76,7 +76,7 @@ final class BatchQueue {
             boolean fits =
                     batch.isEmpty()
                             ? taken <= room || offset == SegmentHeader.BYTES
-                            : taken <= most;
+                            : taken <= max;
             if (!fits) {
                 break;
             }

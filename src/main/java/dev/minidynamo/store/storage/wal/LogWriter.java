@@ -25,7 +25,7 @@ final class LogWriter {
      * The number of unsynced bytes above which the log is synced before the {@link
      * SyncMode.Interval} ends, because unsynced records are kept in memory.
      */
-    private static final long MOST_UNSYNCED_BYTES = 16 << 20;
+    private static final long MAX_UNSYNCED_BYTES = 16 << 20;
 
     private final NodePorts ports;
     private final LogOptions options;
@@ -116,7 +116,7 @@ final class LogWriter {
             cutTail();
             hasRest = false;
         }
-        if (unsynced.bytes() > MOST_UNSYNCED_BYTES) {
+        if (unsynced.bytes() > MAX_UNSYNCED_BYTES) {
             sync();
         }
     }

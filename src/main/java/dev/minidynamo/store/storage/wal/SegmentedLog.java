@@ -265,9 +265,9 @@ public final class SegmentedLog {
             durable = upTo;
         }
         // These tasks wait only for records written before this sync: the worker works in order.
-        List<Runnable> told = List.copyOf(afterSync);
+        List<Runnable> callbacks = List.copyOf(afterSync);
         afterSync.clear();
-        told.forEach(Runnable::run);
+        callbacks.forEach(Runnable::run);
     }
 
     public long bytes() {
@@ -297,9 +297,9 @@ public final class SegmentedLog {
             finishClose();
             return;
         }
-        boolean asked = !afterRotation.isEmpty() && end.offset() != SegmentHeader.BYTES;
-        List<Waiting> fitting = asked ? List.of() : queue.take(end.offset());
-        boolean rotate = asked || (fitting.isEmpty() && queue.size() > 0);
+        boolean requested = !afterRotation.isEmpty() && end.offset() != SegmentHeader.BYTES;
+        List<Waiting> fitting = requested ? List.of() : queue.take(end.offset());
+        boolean rotate = requested || (fitting.isEmpty() && queue.size() > 0);
         List<Waiting> batch = rotate ? queue.take(SegmentHeader.BYTES) : fitting;
         long watermark = rotate ? end.sequence() : durable.sequence();
         List<Runnable> rotated = List.copyOf(afterRotation);

@@ -18,10 +18,10 @@ public final class Varint {
         out.put((byte) rest);
     }
 
-    /** Reads a number of at most {@code most} bytes; returns -1 if it is longer. */
-    public static int get(ByteBuffer in, int most) {
+    /** Reads a number of at most {@code max} bytes; returns -1 if it is longer. */
+    public static int get(ByteBuffer in, int max) {
         int value = 0;
-        for (int i = 0; i < most; i++) {
+        for (int i = 0; i < max; i++) {
             byte next = in.get();
             value |= (next & 0x7f) << (7 * i);
             if (next >= 0) {

@@ -29,19 +29,19 @@ import java.util.TreeMap;
  */
 final class CopyNoteTaker {
 
-    private static final int MOST_KEYS = 64;
+    private static final int MAX_KEYS = 64;
 
     /** Stands for the value of a damaged record. */
     private static final byte[] UNREADABLE = "(damaged)".getBytes(StandardCharsets.UTF_8);
 
-    private final NoteBuffer notebook;
+    private final NoteBuffer buffer;
     private final WalStore store;
     private final HintManager hints;
     private final Map<Key, LastSeen> keys =
-            new LinkedHashMap<>(MOST_KEYS, 0.75f, true) {
+            new LinkedHashMap<>(MAX_KEYS, 0.75f, true) {
                 @Override
                 protected boolean removeEldestEntry(Map.Entry<Key, LastSeen> eldest) {
-                    return size() > MOST_KEYS;
+                    return size() > MAX_KEYS;
                 }
             };
 
@@ -55,8 +55,8 @@ final class CopyNoteTaker {
         private Note.@Nullable Holds noted;
     }
 
-    CopyNoteTaker(NoteBuffer notebook, WalStore store, HintManager hints) {
-        this.notebook = notebook;
+    CopyNoteTaker(NoteBuffer buffer, WalStore store, HintManager hints) {
+        this.buffer = buffer;
         this.store = store;
         this.hints = hints;
     }
@@ -65,8 +65,8 @@ final class CopyNoteTaker {
     void lookAtHints() {
         for (CellLog log : hints.logs().values()) {
             int leaf = 0;
-            while (leaf != EntryPage.END && keys.size() < MOST_KEYS) {
-                EntryPage page = log.page(Long.MAX_VALUE, leaf, MOST_KEYS - keys.size());
+            while (leaf != EntryPage.END && keys.size() < MAX_KEYS) {
+                EntryPage page = log.page(Long.MAX_VALUE, leaf, MAX_KEYS - keys.size());
                 page.entries().forEach(hint -> look(hint.key(), null));
                 leaf = page.nextLeaf();
             }
@@ -90,7 +90,7 @@ final class CopyNoteTaker {
     /** Finds the changes without a request, such as a deleted hint or a removed tombstone. */
     void lookAgain() {
         keys.forEach((key, seen) -> {
-            if (notebook.isNoted(key)) {
+            if (buffer.isNoted(key)) {
                 look(key, seen, null);
             }
         });
@@ -111,7 +111,7 @@ final class CopyNoteTaker {
         Note.Holds now = new Note.Holds(key, seen.copy == null ? null : seen.copy.cell, kept);
         if (!now.equals(seen.noted)) {
             seen.noted = now;
-            notebook.add(now);
+            buffer.add(now);
         }
     }
 

@@ -16,10 +16,10 @@ import java.util.List;
  */
 public final class NoteBuffer {
 
-    static final int MOST_NOTES = 8_192;
+    static final int MAX_NOTES = 8_192;
 
     /** The limit of the total {@link ValueTruncator#weight} of all notes, which is about their size. */
-    private static final long MOST_BYTES = 8 << 20;
+    private static final long MAX_BYTES = 8 << 20;
 
     /** The number of notes in a second from which on the node notes fewer keys. */
     static final int BUSY = 500;
@@ -31,7 +31,7 @@ public final class NoteBuffer {
     static final int SAMPLE = 100;
 
     private static final long SECOND = 1_000_000;
-    private static final int MOST_BITS = 30;
+    private static final int MAX_BITS = 30;
 
     private final Clock clock;
     private final long process;
@@ -81,7 +81,7 @@ public final class NoteBuffer {
     private void put(Note note) {
         entries.add(new Entry(++last, nowMicros(), note));
         bytes += ValueTruncator.weight(note);
-        while (entries.size() > MOST_NOTES || bytes > MOST_BYTES) {
+        while (entries.size() > MAX_NOTES || bytes > MAX_BYTES) {
             bytes -= ValueTruncator.weight(entries.remove().note());
         }
     }
@@ -91,7 +91,7 @@ public final class NoteBuffer {
      * would take the few notes in the rest of this second for a low load.
      */
     private void thin(int bits) {
-        zeroBits = Math.min(bits, MOST_BITS);
+        zeroBits = Math.min(bits, MAX_BITS);
         recent = 0;
         recentSince = nowMicros();
         put(new Note.Thinned(zeroBits));

@@ -28,7 +28,7 @@ public final class NoteTakingAssembly extends NodeAssembly {
 
     private final NodeOptions options;
     private final NodePorts ports;
-    private final NoteBuffer notebook;
+    private final NoteBuffer buffer;
     private final Supplier<List<Note.Fault>> faults;
 
     /** Null at first, so that a new process notes that its links have no faults yet. */
@@ -48,12 +48,12 @@ public final class NoteTakingAssembly extends NodeAssembly {
     public NoteTakingAssembly(
             NodeOptions options,
             NodePorts ports,
-            NoteBuffer notebook,
+            NoteBuffer buffer,
             Supplier<List<Note.Fault>> faults) {
-        super(options, ports.withRemote(new MessageNoteTaker(notebook).sending(ports.remote())));
+        super(options, ports.withRemote(new MessageNoteTaker(buffer).sending(ports.remote())));
         this.options = options;
         this.ports = ports;
-        this.notebook = notebook;
+        this.buffer = buffer;
         this.faults = faults;
     }
 
@@ -62,19 +62,19 @@ public final class NoteTakingAssembly extends NodeAssembly {
         own = node;
         node.failureDetector()
                 .onChange((peer, liveness) ->
-                        notebook.add(
+                        buffer.add(
                                 new Note.Believes(peer, liveness.name().toLowerCase(Locale.ROOT))));
         return super.antiEntropy(node, hints);
     }
 
     @Override
-    protected QuorumCoordinator coordinator(QuorumCoordinator real, CoordinatorPorts world) {
-        return new NoteTakingCoordinator(own, world, options.coordinator(), notebook, this::lookAround);
+    protected QuorumCoordinator coordinator(QuorumCoordinator real, CoordinatorPorts ports) {
+        return new NoteTakingCoordinator(own, ports, options.coordinator(), buffer, this::lookAround);
     }
 
     @Override
     protected RequestHandler handler(RequestHandler real, WalStore store, HintManager hints) {
-        CopyNoteTaker copies = new CopyNoteTaker(notebook, store, hints);
+        CopyNoteTaker copies = new CopyNoteTaker(buffer, store, hints);
         copies.lookAtHints();
         lookAround();
         ports.scheduler()
@@ -83,9 +83,9 @@ public final class NoteTakingAssembly extends NodeAssembly {
                         () -> {
                             copies.lookAgain();
                             lookAround();
-                            notebook.relax();
+                            buffer.relax();
                         });
-        return new MessageNoteTaker(notebook).handling(options.self(), real, copies);
+        return new MessageNoteTaker(buffer).handling(options.self(), real, copies);
     }
 
     /** Notes a changed ring and changed faults of links. */
@@ -93,12 +93,12 @@ public final class NoteTakingAssembly extends NodeAssembly {
         Ring ring = own.ring();
         if (ring.fingerprint() != lastRing) {
             lastRing = ring.fingerprint();
-            notebook.add(new Note.Uses(ring.members()));
+            buffer.add(new Note.Uses(ring.members()));
         }
         List<Note.Fault> now = faults.get();
         if (!now.equals(lastFaults)) {
             lastFaults = now;
-            notebook.add(new Note.Links(now));
+            buffer.add(new Note.Links(now));
         }
     }
 }

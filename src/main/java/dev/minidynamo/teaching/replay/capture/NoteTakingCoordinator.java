@@ -20,7 +20,7 @@ import java.util.function.Function;
 /** A coordinator that notes the requests of clients and their answers. */
 final class NoteTakingCoordinator extends QuorumCoordinator {
 
-    private final NoteBuffer notebook;
+    private final NoteBuffer buffer;
 
     /** Notes what has changed around the node, so that a fault precedes the requests it affects. */
     private final Runnable lookAround;
@@ -29,37 +29,37 @@ final class NoteTakingCoordinator extends QuorumCoordinator {
             RepairContext node,
             CoordinatorPorts ports,
             CoordinatorOptions options,
-            NoteBuffer notebook,
+            NoteBuffer buffer,
             Runnable lookAround) {
         super(node.self(), node.ring(), ports, options);
-        this.notebook = notebook;
+        this.buffer = buffer;
         this.lookAround = lookAround;
     }
 
     @Override
-    public void put(Key key, ClientValue value, OperationOptions how, Consumer<WriteOutcome> done) {
-        if (notebook.isNoted(key)) {
+    public void put(Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
+        if (buffer.isNoted(key)) {
             String text = ValueTruncator.text(value.bytes(), value.contentType());
-            super.put(key, value, how, noted(key, Wish.WRITE, text, ClientResult::of, done));
+            super.put(key, value, options, noted(key, Wish.WRITE, text, ClientResult::of, done));
         } else {
-            super.put(key, value, how, done);
+            super.put(key, value, options, done);
         }
     }
 
     @Override
-    public void delete(Key key, OperationOptions how, Consumer<WriteOutcome> done) {
+    public void delete(Key key, OperationOptions options, Consumer<WriteOutcome> done) {
         super.delete(
                 key,
-                how,
-                notebook.isNoted(key) ? noted(key, Wish.DELETE, "", ClientResult::of, done) : done);
+                options,
+                buffer.isNoted(key) ? noted(key, Wish.DELETE, "", ClientResult::of, done) : done);
     }
 
     @Override
-    public void get(Key key, OperationOptions how, Consumer<ReadOutcome> done) {
+    public void get(Key key, OperationOptions options, Consumer<ReadOutcome> done) {
         super.get(
                 key,
-                how,
-                notebook.isNoted(key)
+                options,
+                buffer.isNoted(key)
                         ? noted(key, Wish.READ, "", outcome -> answer(key, outcome), done)
                         : done);
     }
@@ -80,10 +80,10 @@ final class NoteTakingCoordinator extends QuorumCoordinator {
     private <T> Consumer<T> noted(
             Key key, Wish wish, String value, Function<T, ClientResult> answer, Consumer<T> done) {
         lookAround.run();
-        long call = notebook.newCall();
-        notebook.add(new Note.Asked(call, key, wish, value));
+        long call = buffer.newCall();
+        buffer.add(new Note.Asked(call, key, wish, value));
         return outcome -> {
-            notebook.add(new Note.Told(call, key, answer.apply(outcome)));
+            buffer.add(new Note.Told(call, key, answer.apply(outcome)));
             done.accept(outcome);
         };
     }

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 /** Shortens values, so that notes need little memory and a replay can show them. */
 final class ValueTruncator {
 
-    private static final int MOST_BYTES_READ = 4 * VersionTable.LONGEST_IN_TEXT;
+    private static final int MAX_BYTES_READ = 4 * VersionTable.MAX_LENGTH_IN_TEXT;
     private static final int NOTE_BYTES = 200;
     private static final int VERSION_BYTES = 60;
     private static final Pattern SPACES = Pattern.compile("\\s+");
@@ -46,17 +46,17 @@ final class ValueTruncator {
         if (decoded == null || text.chars().anyMatch(Character::isISOControl)) {
             return value.length == 1 ? "1 byte" : value.length + " bytes";
         }
-        String whole = value.length > MOST_BYTES_READ ? text + "…" : text;
+        String whole = value.length > MAX_BYTES_READ ? text + "…" : text;
         return MISTAKABLE.matcher(whole).matches()
                 ? "“" + whole + "”"
-                : VersionTable.shortened(whole, VersionTable.LONGEST_IN_TEXT);
+                : VersionTable.shortened(whole, VersionTable.MAX_LENGTH_IN_TEXT);
     }
 
     /** Decodes the first bytes; returns null if they are not valid in the charset. */
     private static @Nullable String beginning(byte[] value, Charset charset) {
-        ByteBuffer bytes = ByteBuffer.wrap(value, 0, Math.min(value.length, MOST_BYTES_READ));
-        CharBuffer text = CharBuffer.allocate(2 * MOST_BYTES_READ);
-        boolean whole = value.length <= MOST_BYTES_READ;
+        ByteBuffer bytes = ByteBuffer.wrap(value, 0, Math.min(value.length, MAX_BYTES_READ));
+        CharBuffer text = CharBuffer.allocate(2 * MAX_BYTES_READ);
+        boolean whole = value.length <= MAX_BYTES_READ;
         return charset.newDecoder().decode(bytes, text, whole).isError()
                 ? null
                 : text.flip().toString();

@@ -34,8 +34,8 @@ public record MergedHistory(
             NodeId node, int process, long firstMicros, long lastMicros, List<Long> readMicros) {}
 
     /** Orders the notes about the keys for which {@code isShown} is true, and those about none. */
-    public static MergedHistory of(CollectedNotes past, Predicate<Key> isShown) {
-        List<CollectedNotes.Notes> processes = past.processes();
+    public static MergedHistory of(CollectedNotes collected, Predicate<Key> isShown) {
+        List<CollectedNotes.Notes> processes = collected.processes();
         CallMatcher calls = new CallMatcher(processes, isShown);
         List<MessageTimes> flights = new ArrayList<>(readings(processes));
         flights.addAll(calls.flights());
@@ -65,7 +65,7 @@ public record MergedHistory(
         }
         notes.sort(Comparator.comparingLong(TimedNote::micros));
         runs.sort(Comparator.comparingLong(Run::firstMicros));
-        return new MergedHistory(calls.exchanges(corrections), notes, runs, past.events());
+        return new MergedHistory(calls.exchanges(corrections), notes, runs, collected.events());
     }
 
     /** Returns the requests for notes and their answers as messages between the clocks. */

@@ -25,16 +25,16 @@ import java.util.Set;
 public final class NoteArchive {
 
     private static final long KEPT_MICROS = 180_000_000;
-    private static final int MOST_NOTES = 20_000;
+    private static final int MAX_NOTES = 20_000;
 
     /** Old notes are removed once in this many new notes, because removing scans all notes. */
     private static final int TRIM_STEP = 5_000;
 
     /** The maximum number of keys of a process whose old copies are remembered. */
-    static final int MOST_OLD_COPIES = 1_000;
+    static final int MAX_OLD_COPIES = 1_000;
 
-    private static final int MOST_READINGS = 60;
-    private static final int MOST_EVENTS = 500;
+    private static final int MAX_READINGS = 60;
+    private static final int MAX_EVENTS = 500;
 
     private final Map<NodeId, List<ProcessNotes>> nodes = new LinkedHashMap<>();
     private final List<Event> events = new ArrayList<>();
@@ -64,39 +64,39 @@ public final class NoteArchive {
     public record Mark(long process, long sequence) {}
 
     public synchronized Mark mark(NodeId node) {
-        List<ProcessNotes> shelves = nodes.getOrDefault(node, List.of());
-        return shelves.isEmpty()
+        List<ProcessNotes> byProcess = nodes.getOrDefault(node, List.of());
+        return byProcess.isEmpty()
                 ? new Mark(0, 0)
-                : new Mark(shelves.getLast().process, shelves.getLast().last);
+                : new Mark(byProcess.getLast().process, byProcess.getLast().last);
     }
 
     /** Adds new notes of a node, and removes old ones. */
     public synchronized void add(NodeId node, NotePage page, Reading reading) {
-        List<ProcessNotes> shelves = nodes.computeIfAbsent(node, _ -> new ArrayList<>());
-        if (shelves.isEmpty() || shelves.getLast().process != page.process()) {
-            shelves.add(new ProcessNotes(page.process()));
+        List<ProcessNotes> byProcess = nodes.computeIfAbsent(node, _ -> new ArrayList<>());
+        if (byProcess.isEmpty() || byProcess.getLast().process != page.process()) {
+            byProcess.add(new ProcessNotes(page.process()));
         }
-        ProcessNotes shelf = shelves.getLast();
-        shelf.readings.add(reading);
-        if (shelf.readings.size() > MOST_READINGS) {
-            shelf.readings.removeFirst();
+        ProcessNotes processNotes = byProcess.getLast();
+        processNotes.readings.add(reading);
+        if (processNotes.readings.size() > MAX_READINGS) {
+            processNotes.readings.removeFirst();
         }
         for (Entry entry : page.entries()) {
-            if (entry.sequence() > shelf.last) {
-                shelf.entries.add(entry);
-                shelf.last = entry.sequence();
+            if (entry.sequence() > processNotes.last) {
+                processNotes.entries.add(entry);
+                processNotes.last = entry.sequence();
             }
         }
-        if (shelf.entries.size() >= shelf.trimAt) {
-            shelf.trim();
+        if (processNotes.entries.size() >= processNotes.trimAt) {
+            processNotes.trim();
         }
         long oldest = reading.answeredMicros() - KEPT_MICROS;
-        shelves.removeIf(old -> old != shelf && old.readings.getLast().answeredMicros() < oldest);
+        byProcess.removeIf(old -> old != processNotes && old.readings.getLast().answeredMicros() < oldest);
     }
 
     public synchronized void add(Event event) {
         events.add(event);
-        if (events.size() > MOST_EVENTS) {
+        if (events.size() > MAX_EVENTS) {
             events.remove(oldestReplaced());
         }
     }
@@ -122,13 +122,13 @@ public final class NoteArchive {
         Set<Object> replaced = new HashSet<>();
         int copies = 0;
         for (Entry entry : entries.reversed()) {
-            boolean recent = entry.micros() >= oldestMicros && kept.size() < MOST_NOTES;
+            boolean recent = entry.micros() >= oldestMicros && kept.size() < MAX_NOTES;
             Object state = state(entry.note());
             boolean ofKey = entry.note().key() != null;
             if (recent) {
                 kept.add(entry);
             } else if (state != null
-                    && (!ofKey || copies < MOST_OLD_COPIES)
+                    && (!ofKey || copies < MAX_OLD_COPIES)
                     && replaced.add(state)) {
                 kept.add(entry);
                 copies += ofKey ? 1 : 0;
@@ -149,14 +149,14 @@ public final class NoteArchive {
 
     public synchronized CollectedNotes past() {
         List<CollectedNotes.Notes> processes = new ArrayList<>();
-        nodes.forEach((node, shelves) ->
-                shelves.forEach(shelf ->
+        nodes.forEach((node, byProcess) ->
+                byProcess.forEach(processNotes ->
                         processes.add(
                                 new CollectedNotes.Notes(
                                         node,
-                                        shelf.process,
-                                        List.copyOf(shelf.trim()),
-                                        List.copyOf(shelf.readings)))));
+                                        processNotes.process,
+                                        List.copyOf(processNotes.trim()),
+                                        List.copyOf(processNotes.readings)))));
         return new CollectedNotes(processes, List.copyOf(events));
     }
 }

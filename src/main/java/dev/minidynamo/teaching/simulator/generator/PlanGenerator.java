@@ -101,10 +101,10 @@ public final class PlanGenerator {
 
     private SimulationPlan generate(Set<FaultKind> all) {
         PlanTheme theme = theme();
-        ClusterSpec shape = shape(theme);
+        ClusterSpec spec = shape(theme);
         Set<FaultKind> menu = EnumSet.copyOf(theme.menu);
         menu.retainAll(all);
-        destructionsLeft = shape.w() - 1;
+        destructionsLeft = spec.w() - 1;
         if (theme == NEW_RING) {
             removalsLeft = random.nextInt(destructionsLeft + 1);
             destructionsLeft -= removalsLeft;
@@ -118,29 +118,29 @@ public final class PlanGenerator {
                 chosen.add(kind);
             }
         }
-        workload = new RequestGenerator(random, theme, shape, steps);
+        workload = new RequestGenerator(random, theme, spec, steps);
         workload.addAll();
         if (!chosen.isEmpty()) {
             List<FaultKind> kinds = List.copyOf(chosen);
             int faults = 1 + random.nextInt(10);
             for (int i = 0; i < faults; i++) {
-                fault(theme, shape, kinds.get(random.nextInt(kinds.size())));
+                fault(theme, spec, kinds.get(random.nextInt(kinds.size())));
             }
         }
         if (theme == MISLED) {
-            fault(theme, shape, READ_ERROR);
+            fault(theme, spec, READ_ERROR);
         }
         if (all.containsAll(theme.menu)) {
             if (theme == NEW_FILE) {
-                new NodesFileStepGenerator(random, shape, steps, workload)
-                        .add(shape.w() - 1 - destructionsLeft);
+                new NodesFileStepGenerator(random, spec, steps, workload)
+                        .add(spec.w() - 1 - destructionsLeft);
             } else {
-                new ThemeFaults(random, shape, steps, workload).stage(theme, removalsLeft);
+                new ThemeFaults(random, spec, steps, workload).stage(theme, removalsLeft);
             }
-            losePower(shape);
+            losePower(spec);
         }
         if (seed >= SPEEDS) {
-            SpeedGenerator speeds = new SpeedGenerator(late, shape, steps);
+            SpeedGenerator speeds = new SpeedGenerator(late, spec, steps);
             speeds.add();
             if (theme != SOME_DOWN && theme != FULL_DISK) { // there, some nodes must be healthy
                 speeds.addLateOperations();
@@ -153,18 +153,18 @@ public final class PlanGenerator {
                             : step);
         }
         steps.sort(Comparator.comparingLong(PlanStep::atMillis));
-        return new SimulationPlan(seed, shape, steps);
+        return new SimulationPlan(seed, spec, steps);
     }
 
     /**
      * Adds power losses if nodes sync at intervals. Scenarios with an old backup get none, because
      * a node recognises that its data is old only with the help of a peer that has not restarted.
      */
-    private void losePower(ClusterSpec shape) {
+    private void losePower(ClusterSpec spec) {
         boolean backup =
                 steps.stream().anyMatch(s -> s instanceof PlanStep.Fault f && f.kind() == OLD_BACKUP);
-        if (shape.sync() instanceof SyncMode.Interval interval && !backup) {
-            new ThemeFaults(late, shape, steps, workload).losePower(interval);
+        if (spec.sync() instanceof SyncMode.Interval interval && !backup) {
+            new ThemeFaults(late, spec, steps, workload).losePower(interval);
         }
     }
 
@@ -306,7 +306,7 @@ public final class PlanGenerator {
                 seed >= SPEEDS ? rates.withSweeps() : rates,
                 comparison,
                 theme == SOME_DOWN || theme == FULL_DISK ? SyncMode.ALWAYS : sync(comparison),
-                ClusterSpec.USUAL_VNODES,
+                ClusterSpec.DEFAULT_VNODES,
                 patient);
     }
 
@@ -335,19 +335,19 @@ public final class PlanGenerator {
 
     // ---- faults
 
-    private void fault(PlanTheme theme, ClusterSpec shape, FaultKind kind) {
+    private void fault(PlanTheme theme, ClusterSpec spec, FaultKind kind) {
         if (DESTROYS.contains(kind)) {
             if (destructionsLeft == 0) {
                 return;
             }
             destructionsLeft--;
         }
-        int node = random.nextInt(shape.nodes());
+        int node = random.nextInt(spec.nodes());
         if (theme == HINTS_ALONE && ENDS_PROCESS.contains(kind)) {
-            node = shape.nodes() - 1; // this node coordinates no requests
+            node = spec.nodes() - 1; // this node coordinates no requests
         }
-        int other = (node + 1 + random.nextInt(shape.nodes() - 1)) % shape.nodes();
-        long at = random.nextInt((int) shape.activeMillis());
+        int other = (node + 1 + random.nextInt(spec.nodes() - 1)) % spec.nodes();
+        long at = random.nextInt((int) spec.activeMillis());
         long millis = 100L + random.nextInt(random.nextInt(2) == 0 ? 1_500 : 12_000);
         if (theme == HINTS_ALONE) {
             at = random.nextInt(5_000);
@@ -363,13 +363,13 @@ public final class PlanGenerator {
             millis = SimOptions.GRACE_MILLIS + 1_000 + random.nextInt(120_000);
             workload.addAfterPause(at + millis, node);
         }
-        steps.add(new PlanStep.Fault(at, kind, node, other, millis, amount(shape, kind)));
+        steps.add(new PlanStep.Fault(at, kind, node, other, millis, amount(spec, kind)));
     }
 
-    private long amount(ClusterSpec shape, FaultKind kind) {
+    private long amount(ClusterSpec spec, FaultKind kind) {
         return switch (kind) {
             case CRASH_AT_DISK_OPERATION -> 1L + random.nextInt(200);
-            case SPLIT -> 1L + random.nextInt((1 << shape.nodes()) - 2);
+            case SPLIT -> 1L + random.nextInt((1 << spec.nodes()) - 2);
             case FLAP -> 50L + random.nextInt(1_000);
             case LOSS -> 5L + random.nextInt(60);
             case DUPLICATE -> 5L + random.nextInt(60);

@@ -19,15 +19,15 @@ final class RequestGenerator {
 
     private final SimRandom random;
     private final PlanTheme theme;
-    private final ClusterSpec shape;
+    private final ClusterSpec spec;
     private final List<PlanStep> steps;
     private int nextId = 1;
     private int namedPercent;
 
-    RequestGenerator(SimRandom random, PlanTheme theme, ClusterSpec shape, List<PlanStep> steps) {
+    RequestGenerator(SimRandom random, PlanTheme theme, ClusterSpec spec, List<PlanStep> steps) {
         this.random = random;
         this.theme = theme;
-        this.shape = shape;
+        this.spec = spec;
         this.steps = steps;
     }
 
@@ -67,7 +67,7 @@ final class RequestGenerator {
             boolean expires = random.nextInt(100) < expiring;
             boolean writes = theme == LATE_WRITES && i % clients == 0;
             add(
-                    Math.min(at, shape.activeMillis()),
+                    Math.min(at, spec.activeMillis()),
                     writes ? PUT : verb(at, reads, deletes),
                     writes ? stranger() : coordinator(at),
                     expires ? 1 + random.nextInt(8_000) : 0,
@@ -82,8 +82,8 @@ final class RequestGenerator {
     void addAfterPause(long atMillis, int node) {
         for (int i = 0; i < 10; i++) {
             Verb verb = random.nextInt(3) == 0 ? PUT : GET;
-            int asked = random.nextInt(3) == 0 ? coordinator(atMillis) : node;
-            add(atMillis - 20 + random.nextInt(i < 5 ? 40 : 1_000), verb, asked, 0, 0);
+            int coordinator = random.nextInt(3) == 0 ? coordinator(atMillis) : node;
+            add(atMillis - 20 + random.nextInt(i < 5 ? 40 : 1_000), verb, coordinator, 0, 0);
         }
     }
 
@@ -106,7 +106,7 @@ final class RequestGenerator {
     void addBurst(long atMillis, int millis) {
         for (int i = 0; i < SimulationPlan.BURST_PUTS + 10; i++) {
             Verb verb = i < SimulationPlan.BURST_PUTS ? PUT : GET;
-            int key = random.nextInt(shape.keys());
+            int key = random.nextInt(spec.keys());
             long at = atMillis + random.nextInt(millis);
             int node = any();
             int bytes = SimulationPlan.LARGE_BYTES;
@@ -125,9 +125,9 @@ final class RequestGenerator {
 
     private void add(long atMillis, Verb verb, int node, long ttlMillis, int after) {
         int id = nextId++;
-        int key = random.nextInt(shape.keys());
+        int key = random.nextInt(spec.keys());
         boolean strict = strict();
-        int quorum = random.nextInt(100) < namedPercent ? 1 + random.nextInt(shape.n()) : 0;
+        int quorum = random.nextInt(100) < namedPercent ? 1 + random.nextInt(spec.n()) : 0;
         int bytes = random.nextInt(10) == 0 ? SimulationPlan.LARGE_BYTES : 12 + random.nextInt(60);
         long ttl = verb == PUT ? ttlMillis : 0;
         steps.add(
@@ -138,7 +138,7 @@ final class RequestGenerator {
         return switch (theme) {
             case AWAY, LAST_HOLDER, RESTORED -> 2 * TURN_MILLIS;
             case HINTS_ALONE, FORGETTING -> 4_000;
-            default -> (int) shape.activeMillis();
+            default -> (int) spec.activeMillis();
         };
     }
 
@@ -153,27 +153,27 @@ final class RequestGenerator {
 
     private int coordinator(long atMillis) {
         if (theme == HINTS_ALONE) {
-            return random.nextInt(shape.nodes() - 1);
+            return random.nextInt(spec.nodes() - 1);
         }
         return theme == LAST_HOLDER && atMillis < TURN_MILLIS ? holder() : any();
     }
 
     private int any() {
-        return random.nextInt(shape.nodes());
+        return random.nextInt(spec.nodes());
     }
 
     /** Returns one of the first two owners of the first key. */
     private int holder() {
-        return shape.byOwnership(0).get(random.nextInt(2));
+        return spec.byOwnership(0).get(random.nextInt(2));
     }
 
     /** Returns a node that does not own the only key. */
     private int stranger() {
-        return shape.byOwnership(0).getLast();
+        return spec.byOwnership(0).getLast();
     }
 
     private boolean strict() {
-        return shape.traffic() == ClusterSpec.Traffic.STRICT
-                || (shape.traffic() == ClusterSpec.Traffic.MIXED && random.nextInt(2) == 0);
+        return spec.traffic() == ClusterSpec.Traffic.STRICT
+                || (spec.traffic() == ClusterSpec.Traffic.MIXED && random.nextInt(2) == 0);
     }
 }

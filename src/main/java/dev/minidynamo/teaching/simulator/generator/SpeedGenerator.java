@@ -19,7 +19,7 @@ import java.util.List;
  */
 record SpeedGenerator(SimRandom random, ClusterSpec shape, List<PlanStep> steps) {
 
-    private static final int MOST_LATE = 5;
+    private static final int MAX_LATE = 5;
 
     /** Draws a speed for each disk and each link. */
     void add() {
@@ -35,7 +35,7 @@ record SpeedGenerator(SimRandom random, ClusterSpec shape, List<PlanStep> steps)
 
     /** Delays up to five single messages or jobs of a disk. */
     void addLateOperations() {
-        for (int late = random.nextInt(MOST_LATE + 1); late > 0; late--) {
+        for (int late = random.nextInt(MAX_LATE + 1); late > 0; late--) {
             int node = random.nextInt(shape.nodes());
             int other = (node + 1 + random.nextInt(shape.nodes() - 1)) % shape.nodes();
             FaultKind kind = random.nextInt(2) == 0 ? LATE_MESSAGE : LATE_JOB;

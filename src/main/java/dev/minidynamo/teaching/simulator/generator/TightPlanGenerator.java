@@ -63,52 +63,52 @@ public final class TightPlanGenerator {
     /** Generates a scenario without the faults that {@code menu} lacks. */
     static SimulationPlan of(long seed, Set<FaultKind> menu) {
         TightPlanGenerator generator = new TightPlanGenerator(seed, menu);
-        ClusterSpec shape =
+        ClusterSpec spec =
                 switch ((int) (seed % 3)) {
                     case 0 -> generator.changeRingTwice();
                     case 1 -> generator.cutOffThenStayAway();
                     default -> generator.slowDownAndRestart();
                 };
         generator.steps.sort(Comparator.comparingLong(PlanStep::atMillis));
-        return new SimulationPlan(seed, shape, generator.steps);
+        return new SimulationPlan(seed, spec, generator.steps);
     }
 
     private ClusterSpec changeRingTwice() {
-        ClusterSpec shape = begin(7, 4, ClusterSpec.Traffic.STRICT, 18_000);
+        ClusterSpec spec = begin(7, 4, ClusterSpec.Traffic.STRICT, 18_000);
         long first = random.nextInt(4) == 0 ? 0b1111 : 0b11111;
         long second =
-                ((1L << shape.nodes()) - 1)
+                ((1L << spec.nodes()) - 1)
                         & ~(random.nextInt(4) == 0 ? 0 : 1L << random.nextInt(3));
         long at = FILLED_MILLIS + 1_500L + random.nextInt(2_000);
         steps.add(new PlanStep.NewRing(FILLED_MILLIS, first, 0));
         steps.add(new PlanStep.NewRing(at, second, 0));
         for (int busy = 0; busy < 3; busy++) { // the first members, from which all others copy
             long late = random.nextInt(100);
-            for (int node = 3; node < shape.nodes(); node++) {
+            for (int node = 3; node < spec.nodes(); node++) {
                 fault(
                         FILLED_MILLIS,
                         FaultKind.SLOW_LINK,
                         busy,
                         node,
-                        shape.activeMillis() - FILLED_MILLIS,
+                        spec.activeMillis() - FILLED_MILLIS,
                         late);
             }
         }
         for (int key = 0; key < 2 * KEYS; key++) {
             request(
-                    shape,
+                    spec,
                     at + 2_000 + random.nextInt(5_000),
                     Verb.GET,
-                    random.nextInt(shape.nodes()),
+                    random.nextInt(spec.nodes()),
                     key % KEYS);
         }
-        return shape;
+        return spec;
     }
 
     private ClusterSpec cutOffThenStayAway() {
-        ClusterSpec shape = begin(4 + random.nextInt(2), 0, ClusterSpec.Traffic.MIXED, 40_000);
-        int one = random.nextInt(shape.nodes());
-        int other = another(shape, one);
+        ClusterSpec spec = begin(4 + random.nextInt(2), 0, ClusterSpec.Traffic.MIXED, 40_000);
+        int one = random.nextInt(spec.nodes());
+        int other = another(spec, one);
         long down = FILLED_MILLIS + 5_000;
         fault(FILLED_MILLIS, FaultKind.SPLIT, 0, 0, down - FILLED_MILLIS, 1L << one | 1L << other);
         for (int node : List.of(one, other)) {
@@ -120,28 +120,28 @@ public final class TightPlanGenerator {
                     SimOptions.GRACE_MILLIS + 1_000 + random.nextInt(15_000),
                     0);
         }
-        for (int key = KEYS; key < shape.keys(); key++) { // keys that only these two have
-            request(shape, down - 200 - random.nextInt(1_000), Verb.PUT, one, key);
+        for (int key = KEYS; key < spec.keys(); key++) { // keys that only these two have
+            request(spec, down - 200 - random.nextInt(1_000), Verb.PUT, one, key);
         }
         // An owner keeps the hints of these writes, and they expire. So the two have to copy them.
         for (int key = 0; key < KEYS; key++) {
             int owner =
-                    shape.byOwnership(key).stream()
+                    spec.byOwnership(key).stream()
                             .filter(node -> node != one && node != other)
                             .findFirst()
                             .orElseThrow();
             add(down + random.nextInt(1_000), Verb.PUT, owner, key, Style.STRICT);
         }
-        return shape;
+        return spec;
     }
 
     private ClusterSpec slowDownAndRestart() {
-        ClusterSpec shape = begin(5, 0, ClusterSpec.Traffic.SLOPPY, 40_000);
-        for (long at = FILLED_MILLIS; at < shape.activeMillis(); ) {
-            int slow = random.nextInt(shape.nodes());
+        ClusterSpec spec = begin(5, 0, ClusterSpec.Traffic.SLOPPY, 40_000);
+        for (long at = FILLED_MILLIS; at < spec.activeMillis(); ) {
+            int slow = random.nextInt(spec.nodes());
             long millis = 5_000L + random.nextInt(20_000);
             long late = 150L + random.nextInt(200);
-            for (int node = 0; node < shape.nodes(); node++) {
+            for (int node = 0; node < spec.nodes(); node++) {
                 if (node != slow) {
                     fault(at, FaultKind.SLOW_LINK, slow, node, millis, late);
                     fault(at, FaultKind.SLOW_LINK, node, slow, millis, late);
@@ -150,24 +150,24 @@ public final class TightPlanGenerator {
             fault(
                     at + random.nextInt((int) millis),
                     FaultKind.KILL,
-                    another(shape, slow),
+                    another(spec, slow),
                     0,
                     100L + random.nextInt(3_000),
                     0);
             at += millis;
         }
-        for (long at = FILLED_MILLIS; at < shape.activeMillis(); at += 2 * BUSY_PERIOD_MILLIS) {
-            request(shape, at, Verb.PUT, random.nextInt(shape.nodes()), random.nextInt(KEYS));
+        for (long at = FILLED_MILLIS; at < spec.activeMillis(); at += 2 * BUSY_PERIOD_MILLIS) {
+            request(spec, at, Verb.PUT, random.nextInt(spec.nodes()), random.nextInt(KEYS));
         }
-        keepFirstKeyBusy(shape);
-        return shape;
+        keepFirstKeyBusy(spec);
+        return spec;
     }
 
     /** Returns the shape, and adds a write of each of the first keys. */
     private ClusterSpec begin(int nodes, int spares, ClusterSpec.Traffic traffic, long activeMillis) {
         SimNetwork.Rates rates =
                 new SimNetwork.Rates(0, 5, 0, 100, 300 + random.nextInt(2) * 4_000);
-        ClusterSpec shape =
+        ClusterSpec spec =
                 new ClusterSpec(
                         nodes,
                         spares,
@@ -180,36 +180,36 @@ public final class TightPlanGenerator {
                         rates,
                         ClusterSpec.Comparison.ALWAYS,
                         SyncMode.ALWAYS,
-                        ClusterSpec.USUAL_VNODES,
+                        ClusterSpec.DEFAULT_VNODES,
                         false,
                         ClusterSpec.Sizes.TIGHT);
         for (int key = 0; key < KEYS; key++) {
             request(
-                    shape,
+                    spec,
                     1_500L + random.nextInt(1_000),
                     Verb.PUT,
                     random.nextInt(nodes - spares),
                     key);
         }
-        return shape;
+        return spec;
     }
 
     /** Writes the first key all the time. In half of the scenarios, no client reads it first. */
-    private void keepFirstKeyBusy(ClusterSpec shape) {
+    private void keepFirstKeyBusy(ClusterSpec spec) {
         int readingPercent = random.nextInt(2) == 0 ? 0 : 5 + random.nextInt(50);
-        for (long at = 1_500; at < shape.activeMillis(); at += BUSY_PERIOD_MILLIS) {
+        for (long at = 1_500; at < spec.activeMillis(); at += BUSY_PERIOD_MILLIS) {
             Style style = random.nextInt(100) < readingPercent ? Style.READING_FIRST : Style.SLOPPY;
-            add(at, Verb.PUT, random.nextInt(shape.nodes()), 0, style);
+            add(at, Verb.PUT, random.nextInt(spec.nodes()), 0, style);
         }
     }
 
-    private void request(ClusterSpec shape, long at, Verb verb, int node, int key) {
+    private void request(ClusterSpec spec, long at, Verb verb, int node, int key) {
         add(
                 at,
                 verb,
                 node,
                 key,
-                shape.traffic() == ClusterSpec.Traffic.STRICT ? Style.STRICT : Style.SLOPPY);
+                spec.traffic() == ClusterSpec.Traffic.STRICT ? Style.STRICT : Style.SLOPPY);
     }
 
     private void add(long at, Verb verb, int node, int key, Style style) {
@@ -223,7 +223,7 @@ public final class TightPlanGenerator {
         }
     }
 
-    private int another(ClusterSpec shape, int node) {
-        return (node + 1 + random.nextInt(shape.nodes() - 1)) % shape.nodes();
+    private int another(ClusterSpec spec, int node) {
+        return (node + 1 + random.nextInt(spec.nodes() - 1)) % spec.nodes();
     }
 }

@@ -45,8 +45,8 @@ public class LessonsController {
 
     private final boolean live;
 
-    LessonsController(ObjectProvider<ProcessSupervisor> fleet) {
-        live = fleet.getIfAvailable() != null;
+    LessonsController(ObjectProvider<ProcessSupervisor> supervisor) {
+        live = supervisor.getIfAvailable() != null;
     }
 
     /**

@@ -47,7 +47,7 @@ public final class NotesReader {
     /** The time after which a node that takes no notes is asked again. */
     private static final long ASK_AGAIN_MILLIS = 30_000;
 
-    private final ProcessSupervisor fleet;
+    private final ProcessSupervisor supervisor;
     private final NodeClient http;
     private final TaskScheduler timer;
     private final NoteArchive archive = new NoteArchive();
@@ -60,12 +60,12 @@ public final class NotesReader {
     /**
      * @param timer used instead of {@code @Scheduled}, which would name this class in a metric
      */
-    NotesReader(ProcessSupervisor fleet, NodeClient http, TaskScheduler timer) {
-        this.fleet = fleet;
+    NotesReader(ProcessSupervisor supervisor, NodeClient http, TaskScheduler timer) {
+        this.supervisor = supervisor;
         this.http = http;
         this.timer = timer;
-        fleet.onEvent(this::add);
-        fleet.beforeEnd(this::read);
+        supervisor.onEvent(this::add);
+        supervisor.beforeEnd(this::read);
         var _ = timer.scheduleWithFixedDelay(this::readSoon, INTERVAL);
     }
 
@@ -90,12 +90,12 @@ public final class NotesReader {
 
     /** Whether a node takes notes, as far as is known. */
     boolean mayHaveNotes() {
-        return fleet.views().stream().anyMatch(node -> !withoutNotes.containsKey(node.id()));
+        return supervisor.views().stream().anyMatch(node -> !withoutNotes.containsKey(node.id()));
     }
 
     /** Spreads the reads over the interval, so that they do not take all processors at once. */
     private void readSoon() {
-        List<NodeProcessView> nodes = fleet.views();
+        List<NodeProcessView> nodes = supervisor.views();
         for (int i = 0; i < nodes.size(); i++) {
             NodeProcessView node = nodes.get(i);
             Instant turn = Instant.now().plus(INTERVAL.multipliedBy(i).dividedBy(nodes.size()));
@@ -106,7 +106,7 @@ public final class NotesReader {
     /** Reads the latest notes of all nodes. */
     void readAll() {
         List<Callable<Object>> reads =
-                fleet.views().stream().map(node -> Executors.callable(() -> read(node))).toList();
+                supervisor.views().stream().map(node -> Executors.callable(() -> read(node))).toList();
         try {
             threads.invokeAll(reads);
         } catch (InterruptedException e) {
@@ -128,13 +128,13 @@ public final class NotesReader {
         synchronized (locks.computeIfAbsent(node.id(), _ -> new Object())) {
             NoteArchive.Mark mark = archive.mark(node.id());
             String path = "/notes?process=" + mark.process() + "&after=" + mark.sequence();
-            long asked = nowMicros();
+            long askedAt = nowMicros();
             try {
                 Response answer = http.send("GET", node.address(), path, null, TIMEOUT);
                 long answered = nowMicros();
                 if (answer.ok()) {
                     NotePage page = NotesJson.read(answer.bytes());
-                    CollectedNotes.Reading reading = new CollectedNotes.Reading(asked, page.nowMicros(), answered);
+                    CollectedNotes.Reading reading = new CollectedNotes.Reading(askedAt, page.nowMicros(), answered);
                     archive.add(node.id(), page, reading);
                     withoutNotes.remove(node.id());
                 } else if (answer.status() == HttpStatus.NOT_FOUND.value()) {

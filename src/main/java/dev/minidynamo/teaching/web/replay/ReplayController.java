@@ -25,32 +25,32 @@ import java.util.Map;
 @Controller
 final class ReplayController {
 
-    private static final long LONGEST_MILLIS = 180_000;
+    private static final long MAX_MILLIS = 180_000;
 
     private final NotesReader notes;
-    private final ClusterPoller watch;
+    private final ClusterPoller poller;
     private final ReplayCache cache = new ReplayCache();
 
-    ReplayController(NotesReader notes, ClusterPoller watch) {
+    ReplayController(NotesReader notes, ClusterPoller poller) {
         this.notes = notes;
-        this.watch = watch;
+        this.poller = poller;
     }
 
     /**
      * Makes a replay and opens it in the player.
      *
-     * @param asked can have a key, as {@code key} and {@code keyEncoded}
+     * @param parameters can have a key, as {@code key} and {@code keyEncoded}
      * @param from the time at which the replay begins, in milliseconds since 1970
      * @param to the time at which it ends
      * @param at opens the replay at the last request before this time, and not at the latest fault
      */
     @GetMapping("/replay")
     RedirectView replay(
-            @RequestParam Map<String, String> asked,
+            @RequestParam Map<String, String> parameters,
             @RequestParam(defaultValue = "0") long from,
             @RequestParam(required = false) @Nullable Long to,
             @RequestParam(defaultValue = "0") long at) {
-        Key key = key(KeyText.of(asked));
+        Key key = key(KeyText.of(parameters));
         Replay replay = make(key, from, to == null ? Long.MAX_VALUE : to, at);
         int step = at == 0 ? replay.latestFaultStep() : replay.requestAt(at);
         return show(replay, new Origin(key, from, at, replay.lastStepMillis()), step);
@@ -69,14 +69,14 @@ final class ReplayController {
 
     private Replay make(@Nullable Key key, long fromMillis, long toMillis, long atMillis) {
         long now = System.currentTimeMillis();
-        long first = Math.max(fromMillis, now - LONGEST_MILLIS);
+        long first = Math.max(fromMillis, now - MAX_MILLIS);
         long last = Math.min(toMillis, now);
         long request = Math.clamp(atMillis, 0, now) * 1_000 + 999;
         ReplayBuilder.Choice choice = new ReplayBuilder.Choice(key, first * 1_000, last * 1_000, request);
         notes.readAll();
         synchronized (
                 this) { // one at a time, because each needs a processor and a copy of all notes
-            return ReplayBuilder.of(notes.past(), choice, watch.ring().members());
+            return ReplayBuilder.of(notes.past(), choice, poller.ring().members());
         }
     }
 

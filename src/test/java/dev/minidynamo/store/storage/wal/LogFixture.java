@@ -28,7 +28,7 @@ final class LogFixture {
     final List<String> fatal = new ArrayList<>();
     LogOptions options =
             LogOptions.defaults("kv", 1).withSegments(1 << 20, 16 << 10).withReserve(64 << 10);
-    SimProcess life = new SimProcess();
+    SimProcess process = new SimProcess();
     @Nullable SegmentedLog log;
     @Nullable RecoveryResult recovery;
     @Nullable IOException refused;
@@ -44,7 +44,7 @@ final class LogFixture {
     private NodePorts ports() {
         return SimPorts.of(
                 loop,
-                life,
+                process,
                 disk,
                 SimPorts.clock(loop, 1_700_000_000_000L),
                 new SimRandom(1),
@@ -54,7 +54,7 @@ final class LogFixture {
 
     /** Opens the log; {@link #log} stays null if it refuses or the process dies. */
     LogFixture open(LogPosition from, LogPosition durable) {
-        life = new SimProcess();
+        process = new SimProcess();
         replayed.clear();
         positions.clear();
         frames.clear();
@@ -79,7 +79,7 @@ final class LogFixture {
                             recovery = opened.recovery();
                         },
                         failure -> refused = failure);
-        loop.runUntil(() -> log != null || refused != null || life.ended(), MINUTE);
+        loop.runUntil(() -> log != null || refused != null || process.ended(), MINUTE);
         return this;
     }
 
@@ -130,7 +130,7 @@ final class LogFixture {
     List<String> appendAll(List<String> texts) {
         List<String> outcomes = new ArrayList<>();
         texts.forEach(text -> append(text, outcomes));
-        loop.runUntil(() -> outcomes.size() == texts.size() || life.ended(), MINUTE);
+        loop.runUntil(() -> outcomes.size() == texts.size() || process.ended(), MINUTE);
         return outcomes;
     }
 
@@ -143,12 +143,12 @@ final class LogFixture {
     }
 
     void killProcess() {
-        life.end();
+        process.end();
         disk.killProcess();
     }
 
     void losePower() {
-        life.end();
+        process.end();
         disk.losePower();
     }
 }

@@ -31,44 +31,44 @@ class LogFuzzTest {
 
     /** Three segments of records, closed by SIGKILL. */
     private LogFixture threeSegments() {
-        LogFixture rig = new LogFixture(1);
-        rig.options = rig.options.withSegments(1024, 256).withReserve(0);
-        rig.open();
+        LogFixture fixture = new LogFixture(1);
+        fixture.options = fixture.options.withSegments(1024, 256).withReserve(0);
+        fixture.open();
         for (int i = 0; i < written.size(); i += 4) {
-            rig.appendAll(written.subList(i, i + 4));
+            fixture.appendAll(written.subList(i, i + 4));
         }
-        rig.killProcess();
-        assertThat(rig.disk.paths()).filteredOn(path -> path.endsWith(".seg")).hasSize(3);
-        return rig;
+        fixture.killProcess();
+        assertThat(fixture.disk.paths()).filteredOn(path -> path.endsWith(".seg")).hasSize(3);
+        return fixture;
     }
 
     private static LogFixture reopened(LogFixture original, SimDisk disk) {
-        LogFixture rig = new LogFixture(disk);
-        rig.options = original.options;
-        return rig.open();
+        LogFixture fixture = new LogFixture(disk);
+        fixture.options = original.options;
+        return fixture.open();
     }
 
-    private static SimDisk copy(LogFixture rig) {
-        return SimDisk.copyOf(rig.disk, new SimRandom(7));
+    private static SimDisk copy(LogFixture fixture) {
+        return SimDisk.copyOf(fixture.disk, new SimRandom(7));
     }
 
     /** Nothing invented, nothing out of order, and nothing lost without a word. */
-    private void assertHonest(LogFixture rig, String what) {
-        assertThat(rig.refused).as("%s: refusal", what).isNull();
+    private void assertHonest(LogFixture fixture, String what) {
+        assertThat(fixture.refused).as("%s: refusal", what).isNull();
         int at = 0;
-        for (String text : rig.replayed) {
+        for (String text : fixture.replayed) {
             while (at < written.size() && !written.get(at).equals(text)) {
                 at++;
             }
             assertThat(at).as("%s: %s is there in order", what, text).isLessThan(written.size());
             at++;
         }
-        boolean prefix = rig.replayed.equals(written.subList(0, rig.replayed.size()));
-        boolean whole = rig.replayed.size() == written.size();
-        boolean damageTold = !rig.recovery().damage().isEmpty();
-        boolean tornTold = !rig.recovery().torn().isEmpty();
+        boolean prefix = fixture.replayed.equals(written.subList(0, fixture.replayed.size()));
+        boolean whole = fixture.replayed.size() == written.size();
+        boolean damageTold = !fixture.recovery().damage().isEmpty();
+        boolean tornTold = !fixture.recovery().torn().isEmpty();
         assertThat(whole || damageTold || (prefix && tornTold))
-                .as("%s: %d of %d records are told", what, rig.replayed.size(), written.size())
+                .as("%s: %d of %d records are told", what, fixture.replayed.size(), written.size())
                 .isTrue();
     }
 
@@ -81,10 +81,10 @@ class LogFuzzTest {
         for (int length = 0; length <= bytes.length; length++) {
             SimDisk disk = copy(original);
             disk.put(last, Arrays.copyOf(bytes, length));
-            LogFixture rig = reopened(original, disk);
-            assertThat(rig.refused).isNull();
-            assertThat(rig.replayed).isEqualTo(written.subList(0, rig.replayed.size()));
-            assertThat(rig.recovery().damage().isEmpty()).isEqualTo(length >= SegmentHeader.BYTES);
+            LogFixture fixture = reopened(original, disk);
+            assertThat(fixture.refused).isNull();
+            assertThat(fixture.replayed).isEqualTo(written.subList(0, fixture.replayed.size()));
+            assertThat(fixture.recovery().damage().isEmpty()).isEqualTo(length >= SegmentHeader.BYTES);
         }
     }
 
@@ -97,10 +97,10 @@ class LogFuzzTest {
         for (int length = 0; length < bytes.length; length++) {
             SimDisk disk = copy(original);
             disk.put(sealed, Arrays.copyOf(bytes, length));
-            LogFixture rig = reopened(original, disk);
-            assertHonest(rig, "cut at " + length);
-            assertThat(rig.replayed).endsWith(written.getLast());
-            assertThat(rig.recovery().damage()).isNotEmpty();
+            LogFixture fixture = reopened(original, disk);
+            assertHonest(fixture, "cut at " + length);
+            assertThat(fixture.replayed).endsWith(written.getLast());
+            assertThat(fixture.recovery().damage()).isNotEmpty();
         }
     }
 
@@ -153,9 +153,9 @@ class LogFuzzTest {
             assertHonest(reopened(original, empty), path + " empty");
             SimDisk missing = copy(original);
             missing.remove(path);
-            LogFixture rig = reopened(original, missing);
-            assertHonest(rig, path + " missing");
-            assertThat(rig.recovery().damage()).isNotEmpty();
+            LogFixture fixture = reopened(original, missing);
+            assertHonest(fixture, path + " missing");
+            assertThat(fixture.recovery().damage()).isNotEmpty();
         }
     }
 
@@ -169,12 +169,12 @@ class LogFuzzTest {
         original.killProcess();
         SimDisk disk = copy(original);
         disk.put("kv/manifest", manifest);
-        LogFixture rig = reopened(original, disk);
-        assertThat(rig.replayed)
+        LogFixture fixture = reopened(original, disk);
+        assertThat(fixture.replayed)
                 .startsWith(written.toArray(String[]::new))
                 .endsWith("a record of some length, written later 59")
                 .hasSize(written.size() + 60);
-        assertThat(rig.recovery().damage()).isNotEmpty();
+        assertThat(fixture.recovery().damage()).isNotEmpty();
     }
 
     @Test
@@ -194,9 +194,9 @@ class LogFuzzTest {
             SimDisk disk = copy(original);
             disk.put("kv/0000000001.seg", dropped);
             disk.put(path, foreign);
-            LogFixture rig = reopened(original, disk);
-            assertThat(rig.replayed).endsWith(written.getLast()).doesNotContain("of another log");
-            assertThat(rig.recovery().damage()).isEmpty();
+            LogFixture fixture = reopened(original, disk);
+            assertThat(fixture.replayed).endsWith(written.getLast()).doesNotContain("of another log");
+            assertThat(fixture.recovery().damage()).isEmpty();
             assertThat(disk.paths()).filteredOn(p -> p.startsWith("quarantine/")).hasSize(1);
             assertThat(disk.paths()).doesNotContain("kv/0000000001.seg", "kv/0000000009.seg");
         }
@@ -210,11 +210,11 @@ class LogFuzzTest {
         LogPosition durable = first.log().durable();
         SimDisk disk = copy(original);
         disk.file("kv/0000000003.seg").flipBit((durable.offset() - 3) * 8);
-        LogFixture rig = new LogFixture(disk);
-        rig.options = original.options;
-        rig.open(LogPosition.START, durable);
-        assertThat(rig.recovery().damage()).hasSize(1);
-        assertThat(rig.recovery().torn()).isEmpty();
+        LogFixture fixture = new LogFixture(disk);
+        fixture.options = original.options;
+        fixture.open(LogPosition.START, durable);
+        assertThat(fixture.recovery().damage()).hasSize(1);
+        assertThat(fixture.recovery().torn()).isEmpty();
     }
 
     @Test
@@ -222,15 +222,15 @@ class LogFuzzTest {
         LogFixture original = threeSegments();
         SimDisk disk = copy(original);
         disk.file("kv/0000000002.seg").flipBit(500 * 8);
-        LogFixture rig = reopened(original, disk);
-        assertThat(rig.recovery().damage()).hasSize(1);
+        LogFixture fixture = reopened(original, disk);
+        assertThat(fixture.recovery().damage()).hasSize(1);
         assertThat(disk.paths()).anyMatch(path -> path.endsWith(".damaged"));
-        List<String> replayed = List.copyOf(rig.replayed);
-        rig.log().acknowledgeDamage();
-        rig.losePower();
-        rig.open();
-        assertThat(rig.recovery().damage()).isEmpty();
-        assertThat(rig.replayed).isEqualTo(replayed);
+        List<String> replayed = List.copyOf(fixture.replayed);
+        fixture.log().acknowledgeDamage();
+        fixture.losePower();
+        fixture.open();
+        assertThat(fixture.recovery().damage()).isEmpty();
+        assertThat(fixture.replayed).isEqualTo(replayed);
     }
 
     @Test
@@ -238,20 +238,20 @@ class LogFuzzTest {
         LogFixture original = threeSegments();
         LogPosition end = reopened(original, copy(original)).log().durable();
         LogPosition durable = new LogPosition(end.segment(), end.offset(), end.sequence() + 2);
-        LogFixture rig = new LogFixture(copy(original));
-        rig.options = original.options;
-        rig.open(LogPosition.START, durable);
-        assertThat(rig.recovery().damage()).hasSize(1);
-        rig.log().acknowledgeDamage();
-        rig.losePower();
+        LogFixture fixture = new LogFixture(copy(original));
+        fixture.options = original.options;
+        fixture.open(LogPosition.START, durable);
+        assertThat(fixture.recovery().damage()).hasSize(1);
+        fixture.log().acknowledgeDamage();
+        fixture.losePower();
 
-        rig.open(LogPosition.START, durable);
-        assertThat(rig.recovery().damage()).isEmpty();
-        rig.appendAll(List.of("after the gap"));
-        rig.losePower();
+        fixture.open(LogPosition.START, durable);
+        assertThat(fixture.recovery().damage()).isEmpty();
+        fixture.appendAll(List.of("after the gap"));
+        fixture.losePower();
 
-        rig.open(LogPosition.START, durable);
-        assertThat(rig.replayed).hasSize(written.size() + 1).endsWith("after the gap");
+        fixture.open(LogPosition.START, durable);
+        assertThat(fixture.replayed).hasSize(written.size() + 1).endsWith("after the gap");
     }
 
     @Test
@@ -260,43 +260,43 @@ class LogFuzzTest {
         long operations = workload(new LogFixture(0), new ArrayList<>());
         for (long seed = 0; seed < 8; seed++) {
             for (long crash = 0; crash < operations; crash++) {
-                LogFixture rig = new LogFixture(seed * 1000 + crash);
-                rig.disk.crashAtOperation(crash);
+                LogFixture fixture = new LogFixture(seed * 1000 + crash);
+                fixture.disk.crashAtOperation(crash);
                 List<String> acknowledged = new ArrayList<>();
-                workload(rig, acknowledged);
-                rig.losePower();
-                rig.disk.crashAtOperation(rig.disk.operations() + crash % 23);
-                rig.open();
-                rig.losePower();
-                rig.open();
-                assertPrefix(rig, acknowledged, "seed " + seed + " crash " + crash);
-                assertThat(rig.appendAll(List.of("after"))).containsExactly("after");
-                rig.losePower();
-                assertThat(rig.open().replayed).endsWith("after");
+                workload(fixture, acknowledged);
+                fixture.losePower();
+                fixture.disk.crashAtOperation(fixture.disk.operations() + crash % 23);
+                fixture.open();
+                fixture.losePower();
+                fixture.open();
+                assertPrefix(fixture, acknowledged, "seed " + seed + " crash " + crash);
+                assertThat(fixture.appendAll(List.of("after"))).containsExactly("after");
+                fixture.losePower();
+                assertThat(fixture.open().replayed).endsWith("after");
             }
         }
     }
 
-    private void assertPrefix(LogFixture rig, List<String> acknowledged, String what) {
-        assertThat(rig.refused).as(what).isNull();
-        assertThat(rig.recovery().damage()).as(what).isEmpty();
-        int last = rig.replayed.isEmpty() ? -1 : written.indexOf(rig.replayed.getLast());
+    private void assertPrefix(LogFixture fixture, List<String> acknowledged, String what) {
+        assertThat(fixture.refused).as(what).isNull();
+        assertThat(fixture.recovery().damage()).as(what).isEmpty();
+        int last = fixture.replayed.isEmpty() ? -1 : written.indexOf(fixture.replayed.getLast());
         assertThat(last + 1).as(what).isGreaterThanOrEqualTo(acknowledged.size());
-        int first = last + 1 - rig.replayed.size();
-        assertThat(rig.replayed).as(what).isEqualTo(written.subList(first, last + 1));
+        int first = last + 1 - fixture.replayed.size();
+        assertThat(fixture.replayed).as(what).isEqualTo(written.subList(first, last + 1));
     }
 
     /** Appends, rotates and drops; returns the operations it took. */
-    private long workload(LogFixture rig, List<String> acknowledged) {
-        rig.options = rig.options.withSegments(1024, 256).withReserve(0);
-        rig.open();
-        for (int i = 0; i < written.size() && !rig.life.ended(); i += 3) {
-            acknowledged.addAll(rig.appendAll(written.subList(i, i + 3)));
-            if (i == 45 && !rig.life.ended()) {
-                rig.log().dropBefore(2, dropped -> {});
+    private long workload(LogFixture fixture, List<String> acknowledged) {
+        fixture.options = fixture.options.withSegments(1024, 256).withReserve(0);
+        fixture.open();
+        for (int i = 0; i < written.size() && !fixture.process.ended(); i += 3) {
+            acknowledged.addAll(fixture.appendAll(written.subList(i, i + 3)));
+            if (i == 45 && !fixture.process.ended()) {
+                fixture.log().dropBefore(2, dropped -> {});
             }
         }
-        rig.loop.runFor(100);
-        return rig.disk.operations();
+        fixture.loop.runFor(100);
+        return fixture.disk.operations();
     }
 }

@@ -27,146 +27,146 @@ class SegmentedLogTest {
     @Test
     @DisplayName("P1: what was acknowledged is there again after a power loss")
     void whatWasAcknowledgedSurvivesAPowerLoss() {
-        LogFixture rig = new LogFixture(1).open();
+        LogFixture fixture = new LogFixture(1).open();
         List<String> written = texts("a", 200);
-        assertThat(rig.appendAll(written)).isEqualTo(written);
-        rig.losePower();
-        assertThat(rig.open().replayed).isEqualTo(written);
-        assertThat(rig.recovery().damage()).isEmpty();
+        assertThat(fixture.appendAll(written)).isEqualTo(written);
+        fixture.losePower();
+        assertThat(fixture.open().replayed).isEqualTo(written);
+        assertThat(fixture.recovery().damage()).isEmpty();
     }
 
     @Test
     void aRecordIsReadAtThePlaceThatWasTold() {
-        LogFixture rig = new LogFixture(2).open();
-        rig.appendAll(texts("record", 3));
+        LogFixture fixture = new LogFixture(2).open();
+        fixture.appendAll(texts("record", 3));
         ByteBuffer payload =
-                Objects.requireNonNull(rig.log().read(rig.positions.get(1), rig.frames.get(1)));
+                Objects.requireNonNull(fixture.log().read(fixture.positions.get(1), fixture.frames.get(1)));
         assertThat(text(payload)).isEqualTo("record1");
-        assertThat(rig.log().read(rig.positions.get(1) + 1, rig.frames.get(1))).isNull();
+        assertThat(fixture.log().read(fixture.positions.get(1) + 1, fixture.frames.get(1))).isNull();
     }
 
     @Test
     void whatWaitsTogetherIsOneWriteAndOneSync() {
-        LogFixture rig = new LogFixture(3).open();
-        rig.appendAll(texts("a", 64));
-        assertThat(rig.log().status().syncs()).isEqualTo(1);
-        assertThat(rig.log().status().appended()).isEqualTo(64);
+        LogFixture fixture = new LogFixture(3).open();
+        fixture.appendAll(texts("a", 64));
+        assertThat(fixture.log().status().syncs()).isEqualTo(1);
+        assertThat(fixture.log().status().appended()).isEqualTo(64);
     }
 
     @Test
     void whatComesDuringAWriteIsTheNextBatch() {
-        LogFixture rig = new LogFixture(3).open();
+        LogFixture fixture = new LogFixture(3).open();
         List<String> outcomes = new ArrayList<>();
-        rig.append("first", outcomes);
-        rig.loop.runFor(0);
-        texts("a", 1000).forEach(text -> rig.append(text, outcomes));
-        rig.loop.runFor(10);
+        fixture.append("first", outcomes);
+        fixture.loop.runFor(0);
+        texts("a", 1000).forEach(text -> fixture.append(text, outcomes));
+        fixture.loop.runFor(10);
         assertThat(outcomes).hasSize(1001).startsWith("first", "a0").endsWith("a999");
-        assertThat(rig.log().status().syncs()).isEqualTo(2);
+        assertThat(fixture.log().status().syncs()).isEqualTo(2);
     }
 
     @Test
     void aSingleWriterIsNeverHeldUp() {
-        LogFixture rig = new LogFixture(3).open();
+        LogFixture fixture = new LogFixture(3).open();
         for (String text : texts("a", 20)) {
             List<String> outcomes = new ArrayList<>();
-            rig.append(text, outcomes);
-            rig.loop.runFor(1);
+            fixture.append(text, outcomes);
+            fixture.loop.runFor(1);
             assertThat(outcomes).containsExactly(text);
         }
-        assertThat(rig.log().status().syncs()).isEqualTo(20);
+        assertThat(fixture.log().status().syncs()).isEqualTo(20);
     }
 
     @Test
     void aFullSegmentIsFollowedByTheNextAndAllAreReplayed() {
-        LogFixture rig = new LogFixture(4);
-        rig.options = rig.options.withSegments(1024, 256);
-        rig.open();
+        LogFixture fixture = new LogFixture(4);
+        fixture.options = fixture.options.withSegments(1024, 256);
+        fixture.open();
         List<String> written = texts("a record of some length ", 300);
-        rig.appendAll(written);
-        assertThat(rig.log().status().segments()).isGreaterThan(8);
-        rig.losePower();
-        assertThat(rig.open().replayed).isEqualTo(written);
-        assertThat(rig.recovery().damage()).isEmpty();
+        fixture.appendAll(written);
+        assertThat(fixture.log().status().segments()).isGreaterThan(8);
+        fixture.losePower();
+        assertThat(fixture.open().replayed).isEqualTo(written);
+        assertThat(fixture.recovery().damage()).isEmpty();
     }
 
     @Test
     void droppedSegmentsAreGoneForGood() {
-        LogFixture rig = new LogFixture(5);
-        rig.options = rig.options.withSegments(1024, 0);
-        rig.open();
-        rig.appendAll(texts("a record of some length ", 100));
-        long keep = rig.log().end().segment();
+        LogFixture fixture = new LogFixture(5);
+        fixture.options = fixture.options.withSegments(1024, 0);
+        fixture.open();
+        fixture.appendAll(texts("a record of some length ", 100));
+        long keep = fixture.log().end().segment();
         List<Integer> gone = new ArrayList<>();
-        rig.log().dropBefore(keep, gone::add);
-        rig.loop.runFor(1000);
+        fixture.log().dropBefore(keep, gone::add);
+        fixture.loop.runFor(1000);
         assertThat(gone.getFirst()).isPositive();
-        rig.losePower();
-        rig.open();
-        assertThat(rig.replayed.getLast()).isEqualTo("a record of some length 99");
-        assertThat(rig.replayed.size()).isLessThan(40);
-        assertThat(rig.recovery().damage()).isEmpty();
+        fixture.losePower();
+        fixture.open();
+        assertThat(fixture.replayed.getLast()).isEqualTo("a record of some length 99");
+        assertThat(fixture.replayed.size()).isLessThan(40);
+        assertThat(fixture.recovery().damage()).isEmpty();
     }
 
     @Test
     @DisplayName("P10: a failed sync is fatal once, and nothing is acknowledged after it")
     void aFailedSyncIsFatalOnceAndNothingIsAcknowledgedAfterIt() {
-        LogFixture rig = new LogFixture(6).open();
-        rig.appendAll(texts("a", 5));
-        rig.disk.setFaults((operation, path, ordinal) ->
+        LogFixture fixture = new LogFixture(6).open();
+        fixture.appendAll(texts("a", 5));
+        fixture.disk.setFaults((operation, path, ordinal) ->
                 operation == Operation.SYNC ? new IOException("EIO") : null);
-        assertThat(rig.appendAll(texts("b", 5))).isEmpty();
-        rig.disk.setFaults(SimDisk.NONE);
-        assertThat(rig.appendAll(texts("c", 5))).isEmpty();
-        assertThat(rig.fatal).hasSize(1);
-        rig.losePower();
-        assertThat(rig.open().replayed).startsWith("a0", "a1", "a2", "a3", "a4");
+        assertThat(fixture.appendAll(texts("b", 5))).isEmpty();
+        fixture.disk.setFaults(SimDisk.NONE);
+        assertThat(fixture.appendAll(texts("c", 5))).isEmpty();
+        assertThat(fixture.fatal).hasSize(1);
+        fixture.losePower();
+        assertThat(fixture.open().replayed).startsWith("a0", "a1", "a2", "a3", "a4");
     }
 
     @ParameterizedTest
     @EnumSource
     @DisplayName("P9: a full disk refuses, keeps what it has, and takes records again later")
     void aFullDiskRefusesAndRecovers(SimDisk.Full when) {
-        LogFixture rig = new LogFixture(7);
-        rig.disk.setFull(when);
-        rig.options = rig.options.withSegments(16 << 10, 1024).withReserve(4096);
-        rig.open();
-        rig.loop.runFor(100);
-        rig.disk.setCapacityBytes(rig.disk.usedBytes() + 100);
-        List<String> outcomes = rig.appendAll(texts("a record of some length ", 2000));
+        LogFixture fixture = new LogFixture(7);
+        fixture.disk.setFull(when);
+        fixture.options = fixture.options.withSegments(16 << 10, 1024).withReserve(4096);
+        fixture.open();
+        fixture.loop.runFor(100);
+        fixture.disk.setCapacityBytes(fixture.disk.usedBytes() + 100);
+        List<String> outcomes = fixture.appendAll(texts("a record of some length ", 2000));
         assertThat(outcomes).contains("full");
-        rig.loop.runFor(3000);
-        assertThat(rig.log().status().spaceShort()).isTrue();
-        rig.disk.setCapacityBytes(Long.MAX_VALUE);
-        rig.loop.runFor(3000);
-        assertThat(rig.log().status().spaceShort()).isFalse();
-        outcomes.addAll(rig.appendAll(texts("later", 3)));
+        fixture.loop.runFor(3000);
+        assertThat(fixture.log().status().spaceShort()).isTrue();
+        fixture.disk.setCapacityBytes(Long.MAX_VALUE);
+        fixture.loop.runFor(3000);
+        assertThat(fixture.log().status().spaceShort()).isFalse();
+        outcomes.addAll(fixture.appendAll(texts("later", 3)));
         outcomes.removeIf("full"::equals);
         assertThat(outcomes).contains("later2");
-        rig.losePower();
-        assertThat(rig.open().replayed).isEqualTo(outcomes);
-        assertThat(rig.fatal).isEmpty();
+        fixture.losePower();
+        assertThat(fixture.open().replayed).isEqualTo(outcomes);
+        assertThat(fixture.fatal).isEmpty();
     }
 
     @Test
     void aRefusedBatchIsCutOffOnlyOnceAfterTheDiskHasSpace() {
-        LogFixture rig = new LogFixture(7).open();
-        rig.appendAll(texts("a", 3));
+        LogFixture fixture = new LogFixture(7).open();
+        fixture.appendAll(texts("a", 3));
         int[] resized = {0};
         boolean[] full = {true};
-        rig.disk.setFaults((operation, path, ordinal) -> {
+        fixture.disk.setFaults((operation, path, ordinal) -> {
             boolean resizes = operation == Operation.RESIZE && path.endsWith(".seg");
             resized[0] += resizes ? 1 : 0;
             return full[0] && (resizes || operation == Operation.SYNC)
                     ? new DiskFullException("no space left")
                     : null;
         });
-        assertThat(rig.appendAll(List.of("refused"))).containsExactly("full");
+        assertThat(fixture.appendAll(List.of("refused"))).containsExactly("full");
         full[0] = false;
         resized[0] = 0;
-        rig.loop.runFor(3_000);
+        fixture.loop.runFor(3_000);
         for (String text : texts("later", 5)) {
-            assertThat(rig.appendAll(List.of(text))).containsExactly(text);
+            assertThat(fixture.appendAll(List.of(text))).containsExactly(text);
         }
         assertThat(resized[0]).isEqualTo(1);
     }
@@ -176,91 +176,91 @@ class SegmentedLogTest {
     @ValueSource(longs = {1, 2, 3, 4})
     @DisplayName("P1, P9: a sync that finds the disk full loses nothing that was acknowledged")
     void aSyncThatFindsTheDiskFullLosesNothing(long seed) {
-        LogFixture rig = new LogFixture(seed);
-        rig.options = rig.options.withSync(new SyncMode.Interval(200)).withReserve(16 << 10);
-        rig.open();
-        rig.loop.runFor(300);
-        rig.disk.setFull(SimDisk.Full.SYNC);
-        rig.disk.setCapacityBytes(rig.disk.usedBytes());
-        List<String> outcomes = rig.appendAll(texts("a", 50));
+        LogFixture fixture = new LogFixture(seed);
+        fixture.options = fixture.options.withSync(new SyncMode.Interval(200)).withReserve(16 << 10);
+        fixture.open();
+        fixture.loop.runFor(300);
+        fixture.disk.setFull(SimDisk.Full.SYNC);
+        fixture.disk.setCapacityBytes(fixture.disk.usedBytes());
+        List<String> outcomes = fixture.appendAll(texts("a", 50));
         assertThat(outcomes).containsExactlyElementsOf(texts("a", 50));
-        rig.loop.runFor(1_000);
-        assertThat(rig.log().durable().sequence()).isEqualTo(50);
-        assertThat(rig.log().status().spaceShort()).isTrue();
-        assertThat(rig.appendAll(List.of("b"))).containsExactly("full");
-        assertThat(rig.fatal).isEmpty();
-        rig.losePower();
-        assertThat(rig.open().replayed).isEqualTo(outcomes);
+        fixture.loop.runFor(1_000);
+        assertThat(fixture.log().durable().sequence()).isEqualTo(50);
+        assertThat(fixture.log().status().spaceShort()).isTrue();
+        assertThat(fixture.appendAll(List.of("b"))).containsExactly("full");
+        assertThat(fixture.fatal).isEmpty();
+        fixture.losePower();
+        assertThat(fixture.open().replayed).isEqualTo(outcomes);
     }
 
     @Test
     @DisplayName("P9: a log opens on a disk that has no space to write in place")
     void aLogOpensWithoutSpaceToWriteInPlace() {
-        LogFixture rig = new LogFixture(1);
-        rig.options = rig.options.withReserve(0);
-        rig.open();
-        rig.appendAll(texts("a", 10));
-        rig.killProcess();
-        rig.disk.setFull(SimDisk.Full.ANY_WRITE);
-        rig.disk.setCapacityBytes(rig.disk.usedBytes());
-        assertThat(rig.open().replayed).isEqualTo(texts("a", 10));
-        assertThat(rig.refused).isNull();
+        LogFixture fixture = new LogFixture(1);
+        fixture.options = fixture.options.withReserve(0);
+        fixture.open();
+        fixture.appendAll(texts("a", 10));
+        fixture.killProcess();
+        fixture.disk.setFull(SimDisk.Full.ANY_WRITE);
+        fixture.disk.setCapacityBytes(fixture.disk.usedBytes());
+        assertThat(fixture.open().replayed).isEqualTo(texts("a", 10));
+        assertThat(fixture.refused).isNull();
     }
 
     @Test
     void anIntervalLogAcknowledgesBeforeTheSyncAndSyncsInTime() {
-        LogFixture rig = new LogFixture(8);
-        rig.options = rig.options.withSync(new SyncMode.Interval(200));
-        rig.open();
-        rig.appendAll(texts("a", 10));
-        assertThat(rig.log().durable().sequence()).isZero();
-        rig.loop.runFor(250);
-        assertThat(rig.log().durable().sequence()).isEqualTo(10);
-        rig.losePower();
-        assertThat(rig.open().replayed).isEqualTo(texts("a", 10));
+        LogFixture fixture = new LogFixture(8);
+        fixture.options = fixture.options.withSync(new SyncMode.Interval(200));
+        fixture.open();
+        fixture.appendAll(texts("a", 10));
+        assertThat(fixture.log().durable().sequence()).isZero();
+        fixture.loop.runFor(250);
+        assertThat(fixture.log().durable().sequence()).isEqualTo(10);
+        fixture.losePower();
+        assertThat(fixture.open().replayed).isEqualTo(texts("a", 10));
     }
 
     @Test
     void aCleanCloseSyncsEverything() {
-        LogFixture rig = new LogFixture(9);
-        rig.options = rig.options.withSync(new SyncMode.Os());
-        rig.open();
+        LogFixture fixture = new LogFixture(9);
+        fixture.options = fixture.options.withSync(new SyncMode.Os());
+        fixture.open();
         List<String> done = new ArrayList<>();
-        rig.append("last", done);
-        rig.log().close(() -> done.add("closed"));
-        rig.loop.runFor(1000);
+        fixture.append("last", done);
+        fixture.log().close(() -> done.add("closed"));
+        fixture.loop.runFor(1000);
         assertThat(done).containsExactly("last", "closed");
-        rig.losePower();
-        assertThat(rig.open().replayed).containsExactly("last");
+        fixture.losePower();
+        assertThat(fixture.open().replayed).containsExactly("last");
     }
 
     @Test
     @DisplayName("P11: a torn tail is cut although the disk is too full to set it aside")
     void aTornTailIsCutOnAFullDiskToo() {
-        LogFixture rig = new LogFixture(1).open();
-        rig.appendAll(List.of("one", "two"));
-        int end = (int) rig.log().end().offset();
-        rig.killProcess();
-        rig.disk.file("kv/0000000001.seg").scribble(end, new byte[] {1, 2, 3, 4, 5, 6, 7, 8});
-        rig.disk.setFaults((operation, path, ordinal) ->
+        LogFixture fixture = new LogFixture(1).open();
+        fixture.appendAll(List.of("one", "two"));
+        int end = (int) fixture.log().end().offset();
+        fixture.killProcess();
+        fixture.disk.file("kv/0000000001.seg").scribble(end, new byte[] {1, 2, 3, 4, 5, 6, 7, 8});
+        fixture.disk.setFaults((operation, path, ordinal) ->
                 operation == SimDisk.Operation.MAKE_DIRECTORY && path.equals("quarantine")
                         ? new DiskFullException("no space left")
                         : null);
-        rig.open();
-        assertThat(rig.refused).isNull();
-        assertThat(rig.replayed).containsExactly("one", "two");
+        fixture.open();
+        assertThat(fixture.refused).isNull();
+        assertThat(fixture.replayed).containsExactly("one", "two");
     }
 
     @Test
     void aCopyWhoseLastSegmentEndsTooSoonIsReportedOnce() {
-        LogFixture rig = new LogFixture(1).open();
-        rig.appendAll(List.of("one", "two"));
-        rig.killProcess();
-        rig.open(new LogPosition(1, 100_000, 2), LogPosition.START); // as its snapshot says
-        rig.log().rotate(() -> {});
-        rig.appendAll(List.of("three"));
-        rig.killProcess();
-        rig.open();
-        assertThat(rig.recovery().damage()).noneMatch(damage -> damage.why().contains("shorter"));
+        LogFixture fixture = new LogFixture(1).open();
+        fixture.appendAll(List.of("one", "two"));
+        fixture.killProcess();
+        fixture.open(new LogPosition(1, 100_000, 2), LogPosition.START); // as its snapshot says
+        fixture.log().rotate(() -> {});
+        fixture.appendAll(List.of("three"));
+        fixture.killProcess();
+        fixture.open();
+        assertThat(fixture.recovery().damage()).noneMatch(damage -> damage.why().contains("shorter"));
     }
 }

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 class NoteBufferTest {
 
     private long nanos;
-    private final NoteBuffer notebook =
+    private final NoteBuffer buffer =
             new NoteBuffer(
                     new Clock() {
                         @Override
@@ -31,8 +31,8 @@ class NoteBufferTest {
                     7);
 
     private void note(Key key) {
-        if (notebook.isNoted(key)) {
-            notebook.add(new Note.Asked(notebook.newCall(), key, Note.Wish.READ, ""));
+        if (buffer.isNoted(key)) {
+            buffer.add(new Note.Asked(buffer.newCall(), key, Note.Wish.READ, ""));
         }
     }
 
@@ -43,23 +43,23 @@ class NoteBufferTest {
     @Test
     void theReaderGetsOnlyWhatItDoesNotKnow() {
         keys(5).forEach(this::note);
-        assertThat(notebook.page(7, 3).entries()).extracting("sequence").containsExactly(4L, 5L);
-        assertThat(notebook.page(6, 3).entries()).hasSize(5);
+        assertThat(buffer.page(7, 3).entries()).extracting("sequence").containsExactly(4L, 5L);
+        assertThat(buffer.page(6, 3).entries()).hasSize(5);
     }
 
     @Test
     void aBusyNodeNotesFewerKeysAndSaysSoAndLaterNotesAllAgain() {
         List<Key> keys = keys(20_000);
         keys.forEach(this::note);
-        long noted = keys.stream().filter(notebook::isNoted).count();
+        long noted = keys.stream().filter(buffer::isNoted).count();
         assertThat(noted).isBetween(10L, 500L);
-        assertThat(notebook.page(7, 0).entries().size()).isLessThan(NoteBuffer.MOST_NOTES);
+        assertThat(buffer.page(7, 0).entries().size()).isLessThan(NoteBuffer.MAX_NOTES);
         nanos = 1_100_000_000L;
-        notebook.relax();
+        buffer.relax();
         nanos = 2_200_000_000L;
-        notebook.relax();
-        assertThat(keys).allMatch(notebook::isNoted);
-        assertThat(notebook.page(7, 0).entries().getLast().note()).isEqualTo(new Note.Thinned(0));
+        buffer.relax();
+        assertThat(keys).allMatch(buffer::isNoted);
+        assertThat(buffer.page(7, 0).entries().getLast().note()).isEqualTo(new Note.Thinned(0));
     }
 
     @ParameterizedTest
@@ -69,16 +69,16 @@ class NoteBufferTest {
         for (Key key : keys) {
             nanos += 1_000_000_000L / notesASecond;
             note(key);
-            notebook.relax();
+            buffer.relax();
         }
         List<Integer> choices =
-                notebook.page(7, 0).entries().stream()
+                buffer.page(7, 0).entries().stream()
                         .map(NotePage.Entry::note)
                         .filter(Note.Thinned.class::isInstance)
                         .map(note -> ((Note.Thinned) note).zeroBits())
                         .toList();
         assertThat(choices).isSorted().doesNotHaveDuplicates();
-        assertThat(keys.stream().filter(notebook::isNoted).count() / 20)
+        assertThat(keys.stream().filter(buffer::isNoted).count() / 20)
                 .isBetween(NoteBuffer.SAMPLE / 4L, (long) NoteBuffer.SAMPLE);
     }
 
@@ -86,13 +86,13 @@ class NoteBufferTest {
     void aFewRequestsForOneKeyOfTheSampleDoNotKeepTheOtherKeysOut() {
         List<Key> keys = keys(20_000);
         keys.forEach(this::note);
-        Key sampled = keys.stream().filter(notebook::isNoted).findFirst().orElseThrow();
+        Key sampled = keys.stream().filter(buffer::isNoted).findFirst().orElseThrow();
         for (int i = 0; i < 50; i++) {
             nanos += 200_000_000L;
             note(sampled);
-            notebook.relax();
+            buffer.relax();
         }
-        assertThat(keys).allMatch(notebook::isNoted);
+        assertThat(keys).allMatch(buffer::isNoted);
     }
 
     @Test
@@ -100,8 +100,8 @@ class NoteBufferTest {
         for (int second = 1; second <= 30; second++) {
             keys(NoteBuffer.BUSY).forEach(this::note);
             nanos += 1_100_000_000L;
-            notebook.relax();
+            buffer.relax();
         }
-        assertThat(notebook.page(7, 0).entries()).hasSize(NoteBuffer.MOST_NOTES);
+        assertThat(buffer.page(7, 0).entries()).hasSize(NoteBuffer.MAX_NOTES);
     }
 }

@@ -70,7 +70,7 @@ class NoteArchiveTest {
             entries.add(new Entry(i, i, new Note.Holds(key, null, List.of())));
         }
         assertThat(NoteArchive.trimmed(entries, 10_000))
-                .hasSize(1 + NoteArchive.MOST_OLD_COPIES)
+                .hasSize(1 + NoteArchive.MAX_OLD_COPIES)
                 .startsWith(entries.getFirst())
                 .endsWith(entries.getLast());
     }
