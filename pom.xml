@@ -219,8 +219,13 @@
                             <release>17</release>
                             <compilerArgs combine.self="override"/>
                             <annotationProcessorPaths combine.self="override"/>
+                            <compileSourceRoots>
+                                <root>src/main/java</root>
+                                <root>src/compat/java</root>
+                            </compileSourceRoots>
                             <includes>
                                 <include>dev/minidynamo/cli/launch/Launcher.java</include>
+                                <include>dev/minidynamo/start/*.java</include>
                             </includes>
                         </configuration>
                     </execution>

@@ -1,11 +1,11 @@
-import dev.minidynamo.teaching.web.lessons.LessonsController;
-import dev.minidynamo.teaching.recording.Recording;
-import dev.minidynamo.teaching.lessons.Lesson;
-import dev.minidynamo.teaching.lessons.LessonCatalog;
+import dev.minidynamo.teaching.RecordingFactory;
 import dev.minidynamo.teaching.exercises.Puzzle;
 import dev.minidynamo.teaching.exercises.PuzzleCatalog;
 import dev.minidynamo.teaching.exercises.RuleExercise;
-import dev.minidynamo.teaching.RecordingFactory;
+import dev.minidynamo.teaching.lessons.Lesson;
+import dev.minidynamo.teaching.lessons.LessonCatalog;
+import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.web.lessons.LessonsController;
 
 import org.thymeleaf.context.Context;
 import org.thymeleaf.spring6.SpringTemplateEngine;
@@ -40,7 +40,8 @@ void main(String[] arguments) throws IOException {
     Files.writeString(folder.resolve("index.html"), engine.process("simulate", page));
 
     Path recordings = Files.createDirectories(folder.resolve("recordings"));
-    for (Lesson lesson : Stream.concat(LessonCatalog.ALL.stream(), Stream.of(LessonCatalog.OWN)).toList()) {
+    for (Lesson lesson :
+            Stream.concat(LessonCatalog.ALL.stream(), Stream.of(LessonCatalog.OWN)).toList()) {
         write("lesson", lesson.name(), recordings);
     }
     for (Puzzle puzzle : PuzzleCatalog.ALL) {

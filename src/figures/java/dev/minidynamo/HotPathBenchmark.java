@@ -1,14 +1,14 @@
 package dev.minidynamo;
 
 import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.ring.PreferenceList;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.BatchCodec;
 import dev.minidynamo.store.protocol.MalformedMessageException;
 import dev.minidynamo.store.protocol.RequestBatch;
+import dev.minidynamo.store.ring.PreferenceList;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.version.CellMerge;
 
 import org.openjdk.jmh.annotations.Benchmark;

@@ -1,11 +1,11 @@
 package dev.minidynamo;
 
+import dev.minidynamo.cli.launch.MainCommand;
+import dev.minidynamo.cli.launch.NodeApplication;
 import dev.minidynamo.server.gate.PageServerConfiguration;
 
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Import;
-import dev.minidynamo.cli.launch.MainCommand;
-import dev.minidynamo.cli.launch.NodeApplication;
 
 /**
  * The main class of Mini Dynamo, and the Spring application of the dashboard.
@@ -14,7 +14,9 @@ import dev.minidynamo.cli.launch.NodeApplication;
  * process of its own. With {@code --id=n1}, it starts one node instead: a {@link NodeApplication}.
  * {@link MainCommand} lists the commands, such as {@code get}; most of them start no server.
  */
-@SpringBootApplication(scanBasePackages = "dev.minidynamo.dashboard", proxyBeanMethods = false)
+@SpringBootApplication(
+        scanBasePackages = {"dev.minidynamo.dashboard", "dev.minidynamo.teaching.web"},
+        proxyBeanMethods = false)
 @Import(PageServerConfiguration.class)
 public class MiniDynamoApplication {
 

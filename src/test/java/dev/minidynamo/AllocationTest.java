@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.management.ThreadMXBean;
 
 import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.BatchCodec;
 import dev.minidynamo.store.protocol.MalformedMessageException;
 import dev.minidynamo.store.protocol.RequestBatch;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.version.CellMerge;
 
 import org.junit.jupiter.api.Test;

@@ -13,8 +13,8 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 
-import dev.minidynamo.store.model.Bytes;
 import dev.minidynamo.cli.launch.Launcher;
+import dev.minidynamo.store.model.Bytes;
 
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeAll;
@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -74,7 +75,11 @@ class ArchitectureTest {
     @BeforeAll
     static void readTheProduct() {
         URL classes = Launcher.class.getProtectionDomain().getCodeSource().getLocation();
-        product = new ClassFileImporter().importUrl(classes);
+        // The package "start" is in src/compat.
+        product =
+                new ClassFileImporter()
+                        .withImportOption(file -> !file.contains("/minidynamo/start/"))
+                        .importUrl(classes);
     }
 
     static List<String> layers() {
@@ -83,30 +88,52 @@ class ArchitectureTest {
 
     @ParameterizedTest
     @MethodSource("layers")
-    void aPackageUsesOnlyThoseBelowIt(String layer) {
+    void aPackageUsesOnlyThoseBeforeIt(String layer) {
         check(
                 noClasses()
                         .that()
                         .resideInAnyPackage(PackageRules.packages(List.of(layer)))
                         .should()
                         .dependOnClassesThat()
-                        .resideInAnyPackage(PackageRules.packages(PackageRules.above(layer)))
+                        .resideInAnyPackage(PackageRules.packages(PackageRules.after(layer)))
                         .allowEmptyShould(true));
     }
 
     @Test
-    void everyClassLivesInAKnownPackage() {
-        check(classes().should().resideInAnyPackage(PackageRules.packages(PackageRules.LAYERS)));
+    void onlyTheMainClassIsOutsideTheSixPackages() {
+        check(
+                classes()
+                        .that()
+                        .doNotBelongToAnyOf(MiniDynamoApplication.class)
+                        .and()
+                        .doNotHaveSimpleName("package-info")
+                        .should()
+                        .resideInAnyPackage(PackageRules.packages(PackageRules.LAYERS)));
+        check(
+                noClasses()
+                        .that()
+                        .doNotBelongToAnyOf(MiniDynamoApplication.class)
+                        .should()
+                        .dependOnClassesThat()
+                        .belongToAnyOf(MiniDynamoApplication.class));
     }
 
-    @ParameterizedTest
-    @MethodSource("layers")
-    void thePartsOfAPackageFormNoCycle(String layer) {
-        check(
-                slices().matching(PackageRules.BASE + "." + layer + ".(*)..")
-                        .should()
-                        .beFreeOfCycles()
-                        .allowEmptyShould(true));
+    @Test
+    void noPackagesFormACycle() {
+        check(slices().matching(PackageRules.BASE + ".(**)").should().beFreeOfCycles());
+    }
+
+    @Test
+    void noTwoFilesHaveTheSameName() throws IOException {
+        List<String> names = new ArrayList<>();
+        for (String part : List.of("main", "test", "figures")) {
+            try (var files = Files.walk(Path.of("src", part, "java"))) {
+                files.filter(Files::isRegularFile)
+                        .forEach(file -> names.add(file.getFileName().toString()));
+            }
+        }
+        names.removeIf("package-info.java"::equals);
+        assertThat(names).doesNotHaveDuplicates();
     }
 
     @Test
@@ -131,7 +158,7 @@ class ArchitectureTest {
         check(
                 noClasses()
                         .that()
-                        .resideOutsideOfPackages(PackageRules.packages(PackageRules.WITH_SPRING))
+                        .resideOutsideOfPackages(PackageRules.WITH_SPRING)
                         .should()
                         .dependOnClassesThat()
                         .resideInAPackage("org.springframework.."));
@@ -142,14 +169,14 @@ class ArchitectureTest {
         check(
                 noClasses()
                         .that()
-                        .resideInAnyPackage(PackageRules.packages(PackageRules.CORE))
+                        .resideInAnyPackage(PackageRules.CORE)
                         .should()
                         .accessTargetWhere(
                                 describe("belongs to a port", ArchitectureTest::isForbiddenCall)));
         check(
                 noClasses()
                         .that()
-                        .resideInAnyPackage(PackageRules.packages(PackageRules.CORE))
+                        .resideInAnyPackage(PackageRules.CORE)
                         .should()
                         .dependOnClassesThat(
                                 describe("belong to a port", ArchitectureTest::isForbiddenType)));
@@ -161,7 +188,7 @@ class ArchitectureTest {
         check(
                 noClasses()
                         .that()
-                        .resideInAnyPackage(PackageRules.packages(PackageRules.IN_BROWSERS))
+                        .resideInAnyPackage(PackageRules.IN_BROWSERS)
                         .and()
                         .doNotBelongToAnyOf(Bytes.class)
                         .should()
@@ -170,7 +197,7 @@ class ArchitectureTest {
         check(
                 noClasses()
                         .that()
-                        .resideInAnyPackage(PackageRules.packages(PackageRules.IN_BROWSERS))
+                        .resideInAnyPackage(PackageRules.IN_BROWSERS)
                         .should()
                         .accessTargetWhere(
                                 describe("formats text", access -> matches(FORMATTER, access))));

@@ -1,7 +1,7 @@
 package dev.minidynamo.browser;
 
-import dev.minidynamo.teaching.StaleReadOdds;
 import dev.minidynamo.teaching.RecordingFactory;
+import dev.minidynamo.teaching.StaleReadOdds;
 import dev.minidynamo.teaching.exercises.VisitorRule;
 
 import org.teavm.jso.JSExport;

@@ -91,7 +91,8 @@ class FailureIT {
         }
     }
 
-    private static void start(MeasurementRounds rounds, LoadPlan load, RealCluster cluster, String name) {
+    private static void start(
+            MeasurementRounds rounds, LoadPlan load, RealCluster cluster, String name) {
         CompletableFuture<Void> returning = CompletableFuture.runAsync(() -> cluster.restart("n2"));
         rounds.measure(name, load);
         returning.join();
@@ -104,7 +105,8 @@ class FailureIT {
         }
     }
 
-    private static void outage(MeasurementRounds rounds, LoadPlan load, String name, Runnable fault) {
+    private static void outage(
+            MeasurementRounds rounds, LoadPlan load, String name, Runnable fault) {
         rounds.measure("healthy", load);
         fault.run();
         rounds.measure(name + ", first 3 s", load.seconds(0, DETECTION_SECONDS));

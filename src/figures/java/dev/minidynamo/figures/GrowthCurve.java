@@ -26,7 +26,8 @@ final class GrowthCurve {
     private static final Color WRITES = new Color(0xB4, 0x53, 0x09);
     private static final Color READS = new Color(0x1D, 0x4E, 0xD8);
 
-    private record Point(double x, LoadPlan.Measured writes, LoadPlan.Measured reads, long mebibytes) {}
+    private record Point(
+            double x, LoadPlan.Measured writes, LoadPlan.Measured reads, long mebibytes) {}
 
     private final String name;
     private final String axis;

@@ -1,8 +1,8 @@
 package dev.minidynamo.figures;
 
 import dev.minidynamo.cli.bench.Workload;
-import dev.minidynamo.system.support.RealCluster;
 import dev.minidynamo.store.storage.StoreFiller;
+import dev.minidynamo.system.support.RealCluster;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -2,12 +2,12 @@ package dev.minidynamo.figures;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.system.chaos.ChaosClient;
-import dev.minidynamo.system.chaos.ChaosHistory;
 import dev.minidynamo.cli.bench.BenchResult;
 import dev.minidynamo.cli.bench.Workload;
-import dev.minidynamo.system.support.RealCluster;
 import dev.minidynamo.store.storage.StoreFiller;
+import dev.minidynamo.system.chaos.ChaosClient;
+import dev.minidynamo.system.chaos.ChaosHistory;
+import dev.minidynamo.system.support.RealCluster;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

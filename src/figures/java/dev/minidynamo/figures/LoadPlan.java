@@ -83,7 +83,8 @@ record LoadPlan(
     }
 
     LoadPlan valueBytes(int bytes) {
-        return new LoadPlan(nodes, workload, keys, bytes, connections, warmUpSeconds, seconds, rate);
+        return new LoadPlan(
+                nodes, workload, keys, bytes, connections, warmUpSeconds, seconds, rate);
     }
 
     LoadPlan connections(int count) {

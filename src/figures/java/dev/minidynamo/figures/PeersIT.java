@@ -57,8 +57,10 @@ class PeersIT {
         private static String medians(List<Speed> runs) {
             return "%,.0f | %.1f ms"
                     .formatted(
-                            ComparisonRatios.median(runs.stream().mapToDouble(Speed::perSecond).toArray()),
-                            ComparisonRatios.median(runs.stream().mapToDouble(Speed::p99Millis).toArray()));
+                            ComparisonRatios.median(
+                                    runs.stream().mapToDouble(Speed::perSecond).toArray()),
+                            ComparisonRatios.median(
+                                    runs.stream().mapToDouble(Speed::p99Millis).toArray()));
         }
     }
 

@@ -1,8 +1,8 @@
 package dev.minidynamo.figures;
 
 import dev.minidynamo.cli.bench.Workload;
-import dev.minidynamo.system.support.RealCluster;
 import dev.minidynamo.store.storage.StoreFiller;
+import dev.minidynamo.system.support.RealCluster;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,7 +50,10 @@ class RepairIT {
         idle(IDLE_SECONDS);
         double bytes = cluster.metric(BYTES) - before;
         double cores =
-                LoadPlan.cpu(cluster).minus(cpu).toNanos() / 1e9 / IDLE_SECONDS / cluster.ids().size();
+                LoadPlan.cpu(cluster).minus(cpu).toNanos()
+                        / 1e9
+                        / IDLE_SECONDS
+                        / cluster.ids().size();
         report(
                 "idle, %s, %,d keys: %.0f bytes a second between two nodes, %.3f core a node,"
                         + " %d MiB resident",

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
 
-import dev.minidynamo.store.coordinator.CoordinatorStatus;
 import dev.minidynamo.store.NodeEvent;
+import dev.minidynamo.store.coordinator.CoordinatorStatus;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.storage.StoreStatus;
 import dev.minidynamo.store.storage.wal.LogStatus;

@@ -2,10 +2,10 @@ package dev.minidynamo.client;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ring.Ring;
 
 import org.jspecify.annotations.Nullable;
 

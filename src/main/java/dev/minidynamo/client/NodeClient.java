@@ -36,7 +36,8 @@ public final class NodeClient {
     private final @Nullable String secret;
     private final @Nullable String apiToken;
 
-    public NodeClient(@Nullable String secret, @Nullable String apiToken, @Nullable SSLContext tls) {
+    public NodeClient(
+            @Nullable String secret, @Nullable String apiToken, @Nullable SSLContext tls) {
         this(secret, apiToken, tls, CONNECT);
     }
 

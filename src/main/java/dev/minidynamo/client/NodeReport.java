@@ -1,12 +1,12 @@
 package dev.minidynamo.client;
 
-import dev.minidynamo.store.antientropy.AntiEntropyStatus;
-import dev.minidynamo.store.coordinator.CoordinatorStatus;
-import dev.minidynamo.store.hints.HintStatus;
-import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
-import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
 import dev.minidynamo.store.NodeEvent;
 import dev.minidynamo.store.NodeStatus.ClockStatus;
+import dev.minidynamo.store.antientropy.AntiEntropyStatus;
+import dev.minidynamo.store.coordinator.CoordinatorStatus;
+import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
+import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
+import dev.minidynamo.store.hints.HintStatus;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.storage.StoreStatus;
 

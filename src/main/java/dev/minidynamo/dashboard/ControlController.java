@@ -1,9 +1,12 @@
 package dev.minidynamo.dashboard;
 
-import dev.minidynamo.dashboard.scenario.ScenarioService;
+import dev.minidynamo.dashboard.console.ConsoleService;
+import dev.minidynamo.dashboard.control.ControlService;
+import dev.minidynamo.dashboard.live.TrafficGenerator;
 import dev.minidynamo.dashboard.process.ControlException;
 import dev.minidynamo.dashboard.process.LinkFaultRequest;
 import dev.minidynamo.dashboard.process.NodeControl;
+import dev.minidynamo.dashboard.scenario.ScenarioService;
 
 import jakarta.servlet.http.HttpServletRequest;
 
@@ -35,9 +38,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
-import dev.minidynamo.dashboard.console.ConsoleService;
-import dev.minidynamo.dashboard.control.ControlService;
-import dev.minidynamo.dashboard.live.TrafficGenerator;
 
 /**
  * Controls nodes, links and scenarios. Answers HTML forms with a redirect to the page, and other
@@ -152,7 +152,9 @@ record ControlController(
         return done(stored + " of 100 sample keys were stored.");
     }
 
-    /** Starts the load that {@link TrafficGenerator} describes, or stops it with {@code on=false}. */
+    /**
+     * Starts the load that {@link TrafficGenerator} describes, or stops it with {@code on=false}.
+     */
     @PostMapping("/traffic")
     Object switchTraffic() throws IOException {
         String on = fields().getOrDefault("on", "true");

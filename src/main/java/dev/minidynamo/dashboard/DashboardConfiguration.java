@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard;
 
-import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.store.model.ClusterConfig;
 
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.CacheControl;

@@ -9,12 +9,14 @@ import static org.springframework.web.bind.annotation.RequestMethod.POST;
 import static org.springframework.web.bind.annotation.RequestMethod.PUT;
 
 import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.process.ControlAccessFilter;
 import dev.minidynamo.server.http.KnownHosts;
 import dev.minidynamo.server.http.MemoryBudget;
 import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.server.kv.RawKey;
 import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.dashboard.process.ControlAccessFilter;
+import dev.minidynamo.server.kv.RawKey;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -36,8 +38,6 @@ import java.util.Locale;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import dev.minidynamo.dashboard.cluster.ClusterPoller;
-import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 
 /**
  * Passes requests for {@code /kv} on to a node that is up. The node checks their token, origin and

@@ -1,9 +1,22 @@
 package dev.minidynamo.dashboard;
 
 import dev.minidynamo.client.HintPage;
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.cluster.EventTimeline;
+import dev.minidynamo.dashboard.console.ConsoleForm;
+import dev.minidynamo.dashboard.console.ConsoleResult;
+import dev.minidynamo.dashboard.console.ConsoleService;
+import dev.minidynamo.dashboard.console.KeyText;
+import dev.minidynamo.dashboard.control.ControlService;
+import dev.minidynamo.dashboard.live.EventStreamHub;
+import dev.minidynamo.dashboard.live.LiveTable;
+import dev.minidynamo.dashboard.live.RingPicture;
+import dev.minidynamo.dashboard.live.ValueLabel;
+import dev.minidynamo.dashboard.process.ControlException;
 import dev.minidynamo.dashboard.scenario.ScenarioService;
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.dashboard.process.ControlException;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
@@ -21,19 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
-import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.ClusterPoller;
-import dev.minidynamo.dashboard.cluster.EventTimeline;
-import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.console.ConsoleService;
-import dev.minidynamo.dashboard.console.ConsoleForm;
-import dev.minidynamo.dashboard.console.ConsoleResult;
-import dev.minidynamo.dashboard.console.KeyText;
-import dev.minidynamo.dashboard.control.ControlService;
-import dev.minidynamo.dashboard.live.EventStreamHub;
-import dev.minidynamo.dashboard.live.LiveTable;
-import dev.minidynamo.dashboard.live.RingPicture;
-import dev.minidynamo.dashboard.live.ValueLabel;
 
 /**
  * Serves the page of the dashboard. Scripts request only the parts of the page that have changed.

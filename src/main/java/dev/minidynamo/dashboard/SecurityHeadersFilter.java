@@ -21,8 +21,8 @@ import java.util.Set;
  * Sets the security headers: browsers load nothing from other hosts and run only the dashboard's
  * own scripts. Also refuses every change if the dashboard is read-only.
  *
- * <p>The referrer policy must allow forms to send their {@code Origin}, which {@code ControlAccessFilter}
- * checks.
+ * <p>The referrer policy must allow forms to send their {@code Origin}, which {@code
+ * ControlAccessFilter} checks.
  */
 @Component
 @Order(0) // runs before ControlAccessFilter, whose refusals need the headers too

@@ -3,13 +3,15 @@ package dev.minidynamo.server;
 import com.fasterxml.jackson.annotation.JsonInclude;
 
 import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.AsyncResponseHandler;
+import dev.minidynamo.server.http.EventLoopCaller;
+import dev.minidynamo.server.http.NodeContext;
+import dev.minidynamo.server.kv.KeyArgumentResolver;
+import dev.minidynamo.server.kv.KeyFirstMapping;
 import dev.minidynamo.store.antientropy.AntiEntropyStatus;
 import dev.minidynamo.store.coordinator.CoordinatorStatus;
 import dev.minidynamo.store.ports.Scheduler;
-import dev.minidynamo.server.http.AsyncResponseHandler;
-import dev.minidynamo.server.http.ApiOptions;
-import dev.minidynamo.server.kv.KeyArgumentResolver;
-import dev.minidynamo.server.http.NodeContext;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.web.servlet.ServletRegistrationBean;
@@ -34,8 +36,6 @@ import tools.jackson.databind.json.JsonMapper;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import dev.minidynamo.server.http.EventLoopCaller;
-import dev.minidynamo.server.kv.KeyFirstMapping;
 
 /**
  * Configures Spring MVC for the controllers of a node, and applies each {@link WebMvcConfigurer}.

@@ -1,11 +1,11 @@
 package dev.minidynamo.server;
 
+import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.ports.Scheduler;
-import dev.minidynamo.server.config.CommandException;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,12 +1,12 @@
 package dev.minidynamo.server;
 
+import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.EventLoopCaller;
+import dev.minidynamo.server.replication.HttpTransport;
+import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeEventLog;
 import dev.minidynamo.store.protocol.LinkFaults;
-import dev.minidynamo.server.runtime.EventLoop;
-import dev.minidynamo.server.replication.HttpTransport;
-import dev.minidynamo.server.http.EventLoopCaller;
-import dev.minidynamo.server.http.ApiOptions;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

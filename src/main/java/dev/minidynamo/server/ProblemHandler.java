@@ -60,16 +60,20 @@ record ProblemHandler(Class<? extends Exception> kind) implements HandlerExcepti
         return switch (exception) {
             case ProblemException problem -> problem;
             case HttpMessageNotReadableException _ ->
-                    ProblemException.badRequest("the body is not a JSON object with the expected fields");
+                    ProblemException.badRequest(
+                            "the body is not a JSON object with the expected fields");
             case MethodArgumentTypeMismatchException wrong ->
                     ProblemException.badRequest(
                             "%s is \"%s\", which is not valid"
                                     .formatted(
                                             wrong.getName(),
-                                            ProblemException.excerpt(String.valueOf(wrong.getValue()))));
+                                            ProblemException.excerpt(
+                                                    String.valueOf(wrong.getValue()))));
             case ErrorResponse spring -> ofSpring(spring);
             default ->
-                    BadFormFilter.isBadForm(exception) ? ProblemException.badForm() : unexpected(exception);
+                    BadFormFilter.isBadForm(exception)
+                            ? ProblemException.badForm()
+                            : unexpected(exception);
         };
     }
 
@@ -78,7 +82,8 @@ record ProblemHandler(Class<? extends Exception> kind) implements HandlerExcepti
         ProblemException problem =
                 new ProblemException(
                         error.getStatusCode().value(),
-                        ProblemException.excerpt(detail == null ? error.getBody().getTitle() : detail));
+                        ProblemException.excerpt(
+                                detail == null ? error.getBody().getTitle() : detail));
         error.getHeaders().forEach((name, all) -> problem.header(name, String.join(", ", all)));
         return problem;
     }

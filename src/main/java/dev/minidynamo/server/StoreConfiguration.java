@@ -1,9 +1,9 @@
 package dev.minidynamo.server;
 
+import dev.minidynamo.store.Node;
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.hints.HintManager;
-import dev.minidynamo.store.Node;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.WalStore;
 
@@ -18,8 +18,8 @@ import org.springframework.context.annotation.Configuration;
  *   <li>{@code KeyController} receives the request, and {@code KeyService} calls the {@link
  *       QuorumCoordinator}.
  *   <li>The {@link Ring} says which nodes store the key, for example n2, n3 and n1.
- *   <li>The coordinator sends the value to these nodes. On each of them, {@code ReplicationController}
- *       receives it, and the {@link WalStore} writes it to the log on disk.
+ *   <li>The coordinator sends the value to these nodes. On each of them, {@code
+ *       ReplicationController} receives it, and the {@link WalStore} writes it to the log on disk.
  *   <li>If n3 does not answer, another node stores the value too. Its {@link HintManager} delivers
  *       it to n3 later.
  *   <li>When W nodes have stored the value, the client gets its answer.

@@ -1,13 +1,16 @@
 package dev.minidynamo.server;
 
-import dev.minidynamo.store.ports.Clock;
-import dev.minidynamo.store.ports.Scheduler;
-import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.server.gate.NodeGate;
 import dev.minidynamo.server.http.ApiOptions;
-import dev.minidynamo.server.kv.KeyService;
+import dev.minidynamo.server.http.ConnectionLimiter;
+import dev.minidynamo.server.http.LoopConnector;
 import dev.minidynamo.server.http.NodeContext;
 import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.server.http.ShutdownDrain;
+import dev.minidynamo.server.kv.KeyService;
+import dev.minidynamo.server.runtime.EventLoop;
+import dev.minidynamo.store.ports.Clock;
+import dev.minidynamo.store.ports.Scheduler;
 
 import org.eclipse.jetty.ee11.webapp.AbstractConfiguration;
 import org.eclipse.jetty.ee11.webapp.WebAppContext;
@@ -32,9 +35,6 @@ import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
-import dev.minidynamo.server.http.ConnectionLimiter;
-import dev.minidynamo.server.http.ShutdownDrain;
-import dev.minidynamo.server.http.LoopConnector;
 
 /** Configures the web server of a node, Jetty, to run on the node's event loop. */
 @Configuration(proxyBeanMethods = false)

@@ -1,29 +1,29 @@
 package dev.minidynamo.store;
 
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
-import dev.minidynamo.store.tombstones.TombstoneReaper;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
-import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.heartbeat.FailureDetector;
-import dev.minidynamo.store.replica.LargeReadLimit;
-import dev.minidynamo.store.replica.ReadEligibility;
-import dev.minidynamo.store.replica.Replica;
-import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.hints.HintManager;
+import dev.minidynamo.store.membership.RingGossip;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.protocol.BatchHeader;
+import dev.minidynamo.store.protocol.BatchHeaderSource;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.RequestHandler;
-import dev.minidynamo.store.protocol.BatchHeaderSource;
-import dev.minidynamo.store.version.HybridLogicalClock;
+import dev.minidynamo.store.replica.LargeReadLimit;
+import dev.minidynamo.store.replica.ReadEligibility;
+import dev.minidynamo.store.replica.Replica;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.tombstones.TombstoneReaper;
+import dev.minidynamo.store.version.HybridLogicalClock;
 
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import dev.minidynamo.store.membership.RingGossip;
 
 /**
  * A node with all its parts. It starts and stops them, and passes the requests of the peers to

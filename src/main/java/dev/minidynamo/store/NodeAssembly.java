@@ -1,28 +1,28 @@
 package dev.minidynamo.store;
 
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
-import dev.minidynamo.store.merkle.RepairContext;
-import dev.minidynamo.store.tombstones.TombstoneReaper;
 import dev.minidynamo.store.coordinator.CoordinatorPorts;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
-import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.heartbeat.FailureDetector;
-import dev.minidynamo.store.replica.LargeReadLimit;
-import dev.minidynamo.store.replica.ReadEligibility;
-import dev.minidynamo.store.replica.Replica;
-import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.hints.HintManager;
+import dev.minidynamo.store.membership.RingGossip;
+import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.protocol.RequestHandler;
+import dev.minidynamo.store.replica.LargeReadLimit;
+import dev.minidynamo.store.replica.ReadEligibility;
+import dev.minidynamo.store.replica.Replica;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.tombstones.TombstoneReaper;
 import dev.minidynamo.store.version.HybridLogicalClock;
 import dev.minidynamo.store.version.VersionSource;
-import dev.minidynamo.store.storage.WalStore;
 
 import java.io.IOException;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import dev.minidynamo.store.membership.RingGossip;
 
 /**
  * Builds a node from its parts, in the same way in production and in the simulator.
@@ -121,7 +121,8 @@ public class NodeAssembly {
                         versionSource,
                         ports.random());
         QuorumCoordinator real =
-                new QuorumCoordinator(own.self(), own.ring(), coordinatorPorts, options.coordinator());
+                new QuorumCoordinator(
+                        own.self(), own.ring(), coordinatorPorts, options.coordinator());
         return coordinator(real, coordinatorPorts);
     }
 

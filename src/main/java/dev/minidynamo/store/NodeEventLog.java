@@ -1,8 +1,8 @@
 package dev.minidynamo.store;
 
+import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.hints.HintStatus;
-import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.NodePorts;

@@ -1,7 +1,7 @@
 package dev.minidynamo.store;
 
 import dev.minidynamo.store.heartbeat.FailureDetector;
-import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.membership.RingGossip;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.NodePorts;
@@ -11,10 +11,10 @@ import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.protocol.Transport;
+import dev.minidynamo.store.ring.Ring;
 
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import dev.minidynamo.store.membership.RingGossip;
 
 /**
  * The transport for all parts of a node. Requests to this node itself go to its handler, on the

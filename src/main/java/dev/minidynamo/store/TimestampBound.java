@@ -1,7 +1,7 @@
 package dev.minidynamo.store;
 
-import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.Scheduler;

@@ -1,11 +1,21 @@
 package dev.minidynamo.teaching;
 
+import dev.minidynamo.teaching.exercises.Puzzle;
+import dev.minidynamo.teaching.exercises.PuzzleCatalog;
+import dev.minidynamo.teaching.exercises.RuleExercise;
+import dev.minidynamo.teaching.lessons.Intervention;
+import dev.minidynamo.teaching.lessons.Lesson;
+import dev.minidynamo.teaching.lessons.LessonCatalog;
+import dev.minidynamo.teaching.lessons.LessonScript;
+import dev.minidynamo.teaching.lessons.LessonSetup;
+import dev.minidynamo.teaching.lessons.PlanRecorder;
+import dev.minidynamo.teaching.lessons.RunOverrides;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.simulator.FaultGroup;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.Feature;
-import dev.minidynamo.teaching.simulator.SimulationPlan;
 import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
 import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
 
 import java.util.EnumSet;
@@ -16,16 +26,6 @@ import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import dev.minidynamo.teaching.exercises.Puzzle;
-import dev.minidynamo.teaching.exercises.PuzzleCatalog;
-import dev.minidynamo.teaching.exercises.RuleExercise;
-import dev.minidynamo.teaching.lessons.Intervention;
-import dev.minidynamo.teaching.lessons.RunOverrides;
-import dev.minidynamo.teaching.lessons.Lesson;
-import dev.minidynamo.teaching.lessons.LessonCatalog;
-import dev.minidynamo.teaching.lessons.PlanRecorder;
-import dev.minidynamo.teaching.lessons.LessonSetup;
-import dev.minidynamo.teaching.lessons.LessonScript;
 
 /**
  * Creates recordings of simulated runs. The same parameters give the same recording on every
@@ -48,8 +48,8 @@ public final class RecordingFactory {
      *   <li>{@code rule=winner&run=3}: a run that tests a {@link RuleExercise}
      * </ul>
      *
-     * <p>In addition, {@code do=44ms:kill:n3} adds {@link Intervention}s, and {@code without} disables
-     * {@link Feature}s, except in puzzles.
+     * <p>In addition, {@code do=44ms:kill:n3} adds {@link Intervention}s, and {@code without}
+     * disables {@link Feature}s, except in puzzles.
      *
      * @param query the values of each parameter; unknown parameters are ignored
      * @throws NoSuchElementException if there is no such lesson, puzzle or rule
@@ -57,7 +57,8 @@ public final class RecordingFactory {
      */
     public static Recording recording(Map<String, List<String>> query) {
         List<Intervention> interventions = Intervention.all(query.getOrDefault("do", List.of()));
-        RunOverrides change = new RunOverrides(interventions, some("without", query, Feature.values()));
+        RunOverrides change =
+                new RunOverrides(interventions, some("without", query, Feature.values()));
         List<String> seeds = query.getOrDefault("seed", List.of());
         if (!seeds.isEmpty()) {
             Set<FaultKind> faults = kinds(some("faults", query, FaultGroup.values()));

@@ -1,22 +1,24 @@
 package dev.minidynamo.teaching;
 
-import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
-import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.teaching.simulator.NodeFactory;
-import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.store.storage.IndexEntry;
+import dev.minidynamo.teaching.lessons.LessonScript;
+import dev.minidynamo.teaching.lessons.LessonSetup;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNetwork;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimRandom;
-import dev.minidynamo.store.storage.IndexEntry;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +27,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import dev.minidynamo.teaching.lessons.LessonSetup;
-import dev.minidynamo.teaching.lessons.LessonScript;
 
 /**
  * The number of stale reads, by the time between a write and the read. They are counted in a
@@ -88,7 +88,9 @@ public record StaleReadOdds(List<Moment> moments) {
         private @Nullable ReadOutcome read;
 
         Pair(ClusterSpec spec, int seed) {
-            cluster = new SimCluster(new SimulationPlan(seed, spec, List.of()), NodeFactory.PRODUCTION);
+            cluster =
+                    new SimCluster(
+                            new SimulationPlan(seed, spec, List.of()), NodeFactory.PRODUCTION);
             random = new SimRandom(seed);
             cluster.nodes.forEach(SimNode::boot);
             cluster.loop.runFor(WARM_UP_MILLIS);

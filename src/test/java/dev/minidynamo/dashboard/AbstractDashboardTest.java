@@ -4,10 +4,11 @@ import static org.awaitility.Awaitility.await;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.store.model.ClusterConfig;
-import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.process.ControlAccessFilter;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -23,9 +24,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import dev.minidynamo.dashboard.cluster.ClusterPoller;
 
-/** Tests of the dashboard over HTTP, with fallbacks for the nodes. */
+/** Tests of the dashboard over HTTP, with stubs for the nodes. */
 @SpringBootTest(
         classes = AbstractDashboardTest.Beans.class,
         properties = "dynamo.published=n1=localhost:9001,n3=localhost:9003")
@@ -34,7 +34,7 @@ abstract class AbstractDashboardTest {
 
     /** Three nodes that belong to nobody. */
     @EnableAutoConfiguration
-    @ComponentScan("dev.minidynamo.dashboard")
+    @ComponentScan({"dev.minidynamo.dashboard", "dev.minidynamo.teaching.web"})
     static class Beans {
 
         @Bean(destroyMethod = "close")
@@ -64,7 +64,8 @@ abstract class AbstractDashboardTest {
 
         @Bean
         ControlAccessFilter guard() {
-            return new ControlAccessFilter(ControlAccessFilter.Guarded.OPEN_DASHBOARD, List.of(), Set.of());
+            return new ControlAccessFilter(
+                    ControlAccessFilter.Guarded.OPEN_DASHBOARD, List.of(), Set.of());
         }
     }
 

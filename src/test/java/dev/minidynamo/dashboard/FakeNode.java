@@ -3,6 +3,7 @@ package dev.minidynamo.dashboard;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
+import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 import dev.minidynamo.store.ring.Ring;
 
 import tools.jackson.databind.json.JsonMapper;
@@ -21,9 +22,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
-import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 
-/** A fallback for a node that answers what the dashboard asks, without being a store. */
+/** A stub of a node that answers what the dashboard asks, without being a store. */
 public final class FakeNode implements AutoCloseable {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();

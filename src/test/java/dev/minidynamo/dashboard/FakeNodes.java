@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Three fallbacks for nodes, on free ports. */
+/** Three stubs of nodes, on free ports. */
 public final class FakeNodes implements AutoCloseable {
 
     private final List<FakeNode> nodes = new ArrayList<>();

@@ -17,9 +17,11 @@ import com.github.tomakehurst.wiremock.http.Fault;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.server.http.RawRequest;
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.process.ControlAccessFilter;
 import dev.minidynamo.dashboard.process.ControlAccessFilter.Guarded;
+import dev.minidynamo.server.http.RawRequest;
 
 import jakarta.servlet.ServletOutputStream;
 
@@ -37,8 +39,6 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
-import dev.minidynamo.dashboard.cluster.ClusterPoller;
-import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 
 /** What real nodes cannot be made to do on demand. {@code KeyProxyIT} has the rest. */
 class KeyProxyControllerTest {

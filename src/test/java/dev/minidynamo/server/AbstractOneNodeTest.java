@@ -2,12 +2,13 @@ package dev.minidynamo.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.server.http.RawHttp;
+
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import dev.minidynamo.server.http.RawHttp;
 
 /** Tests of one node that is asked over raw sockets. */
 public abstract class AbstractOneNodeTest {

@@ -1,32 +1,38 @@
 package dev.minidynamo.server;
 
+import dev.minidynamo.server.admin.HealthController;
+import dev.minidynamo.server.admin.LegacyReplicaController;
+import dev.minidynamo.server.admin.LinkFaultController;
+import dev.minidynamo.server.admin.OpenApiController;
+import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.NodeContext;
+import dev.minidynamo.server.http.ShutdownDrain;
+import dev.minidynamo.server.kv.KeyController;
+import dev.minidynamo.server.kv.KeyService;
+import dev.minidynamo.server.replication.HttpTransport;
+import dev.minidynamo.server.replication.ReplicationController;
+import dev.minidynamo.server.runtime.EventLoop;
+import dev.minidynamo.server.runtime.SystemClock;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.coordinator.CoordinatorPorts;
-import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.heartbeat.FailureDetector;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.protocol.BatchAdmission;
 import dev.minidynamo.store.protocol.BatchHeader;
+import dev.minidynamo.store.protocol.BatchHeaderSource;
 import dev.minidynamo.store.protocol.DataWatermark;
 import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.protocol.Transport;
-import dev.minidynamo.store.protocol.BatchHeaderSource;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.version.ExactVersionSource;
 import dev.minidynamo.store.version.HybridLogicalClock;
-import dev.minidynamo.server.runtime.EventLoop;
-import dev.minidynamo.server.replication.HttpTransport;
-import dev.minidynamo.server.runtime.SystemClock;
-import dev.minidynamo.server.http.ApiOptions;
-import dev.minidynamo.server.kv.KeyController;
-import dev.minidynamo.server.kv.KeyService;
-import dev.minidynamo.server.http.NodeContext;
 
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -45,12 +51,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import dev.minidynamo.server.admin.HealthController;
-import dev.minidynamo.server.admin.LinkFaultController;
-import dev.minidynamo.server.admin.OpenApiController;
-import dev.minidynamo.server.admin.LegacyReplicaController;
-import dev.minidynamo.server.http.ShutdownDrain;
-import dev.minidynamo.server.replication.ReplicationController;
 
 /** A node with a real web server, loop, transport and coordinator, and a replica in memory. */
 public final class TestNode implements AutoCloseable {
@@ -207,7 +207,11 @@ public final class TestNode implements AutoCloseable {
             @Override
             public BatchHeader header() {
                 return new BatchHeader(
-                        self, ring.fingerprint(), hlc.last(), clock.wallMillis(), DataWatermark.NONE);
+                        self,
+                        ring.fingerprint(),
+                        hlc.last(),
+                        clock.wallMillis(),
+                        DataWatermark.NONE);
             }
 
             @Override

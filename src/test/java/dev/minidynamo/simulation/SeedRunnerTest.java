@@ -2,9 +2,13 @@ package dev.minidynamo.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.simulation.invariants.InvariantViolation;
+import dev.minidynamo.simulation.mutants.MutantCatalog;
+import dev.minidynamo.simulation.support.PlanShrinker;
+import dev.minidynamo.simulation.support.SeedRunner;
+import dev.minidynamo.simulation.support.Simulation;
 import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
-import dev.minidynamo.simulation.mutants.MutantCatalog;
 import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
 
 import org.junit.jupiter.api.Tag;
@@ -16,10 +20,6 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
-import dev.minidynamo.simulation.invariants.InvariantViolation;
-import dev.minidynamo.simulation.support.SeedRunner;
-import dev.minidynamo.simulation.support.PlanShrinker;
-import dev.minidynamo.simulation.support.Simulation;
 
 /** What a failure tells: shown with planted bugs, since the product has none to show it with. */
 @Execution(ExecutionMode.CONCURRENT)

@@ -2,12 +2,13 @@ package dev.minidynamo.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.teaching.simulator.NodeFactory;
+import dev.minidynamo.simulation.mutants.SiblingMutants;
+import dev.minidynamo.simulation.support.SiblingSimulation;
 import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.PlanStep;
-import dev.minidynamo.simulation.mutants.SiblingMutants;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
 import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
 
 import org.junit.jupiter.api.DisplayName;
@@ -25,11 +26,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
-import dev.minidynamo.simulation.support.SiblingSimulation;
 
 /** Siblings under random faults. */
-@Execution(ExecutionMode.CONCURRENT) public
-class SiblingSimulationTest {
+@Execution(ExecutionMode.CONCURRENT)
+public class SiblingSimulationTest {
 
     private static final long SEEDS =
             Long.getLong("dynamo.siblings.seeds", Long.getLong("thorough.siblings.seeds", 30));
@@ -74,7 +74,9 @@ class SiblingSimulationTest {
         for (int i = 0; i < 300; i++) {
             int id = 300_000 + 3 * i; // SiblingHistoryChecker writes these without a read
             long at = 300 + 10L * i;
-            steps.add(new PlanStep.Request(at, id, PlanStep.Verb.PUT, i % nodes, 0, false, 0, 12, 0, 0));
+            steps.add(
+                    new PlanStep.Request(
+                            at, id, PlanStep.Verb.PUT, i % nodes, 0, false, 0, 12, 0, 0));
         }
         return new SimulationPlan(scenario.seed(), scenario.shape(), steps);
     }
@@ -86,8 +88,8 @@ class SiblingSimulationTest {
         AtomicInteger siblings = new AtomicInteger();
         LongStream.range(FIRST, FIRST + SEEDS)
                 .parallel()
-                .mapToObj(
-                        seed -> SiblingSimulation.run(scenario(seed), NodeFactory.PRODUCTION, false))
+                .mapToObj(seed ->
+                        SiblingSimulation.run(scenario(seed), NodeFactory.PRODUCTION, false))
                 .forEach(verdict -> {
                     siblings.addAndGet(verdict.siblings());
                     if (verdict.violation() != null) {

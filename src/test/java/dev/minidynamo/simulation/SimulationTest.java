@@ -2,10 +2,12 @@ package dev.minidynamo.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.teaching.simulator.NodeFactory;
+import dev.minidynamo.simulation.support.SeedRunner;
+import dev.minidynamo.simulation.support.Simulation;
 import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.PlanQueries;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
 import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
 
 import org.junit.jupiter.api.DisplayName;
@@ -24,8 +26,6 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.LongStream;
-import dev.minidynamo.simulation.support.SeedRunner;
-import dev.minidynamo.simulation.support.Simulation;
 
 /**
  * Whole clusters in virtual time, under every fault of the menu, against the promises.

@@ -2,9 +2,12 @@ package dev.minidynamo.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.simulation.invariants.InvariantViolation;
+import dev.minidynamo.simulation.mutants.SiblingMutants;
+import dev.minidynamo.simulation.support.SiblingSimulation;
+import dev.minidynamo.simulation.support.Simulation;
 import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
-import dev.minidynamo.simulation.mutants.SiblingMutants;
 import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.TightPlanGenerator;
 
@@ -20,13 +23,10 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import dev.minidynamo.simulation.invariants.InvariantViolation;
-import dev.minidynamo.simulation.support.SiblingSimulation;
-import dev.minidynamo.simulation.support.Simulation;
 
 /**
- * Runs the {@link TightPlanGenerator}, each with ordinary keys and with keys that keep siblings. {@code
- * -Ddynamo.tight.seeds=N} runs N seeds.
+ * Runs the {@link TightPlanGenerator}, each with ordinary keys and with keys that keep siblings.
+ * {@code -Ddynamo.tight.seeds=N} runs N seeds.
  */
 @DisplayName("Copying takes long, and carts reach their limits")
 @Execution(ExecutionMode.CONCURRENT)
@@ -95,7 +95,8 @@ class TightSimulationTest {
     }
 
     private static InvariantViolation firstViolation(
-            SiblingMutants.Mutant mutant, BiFunction<SimulationPlan, NodeFactory, InvariantViolation> run) {
+            SiblingMutants.Mutant mutant,
+            BiFunction<SimulationPlan, NodeFactory, InvariantViolation> run) {
         for (SimulationPlan scenario : scenarios(0, MAX_SEEDS_TO_CATCH).toList()) {
             InvariantViolation found = run.apply(scenario, mutant.blueprint());
             if (found != null) {

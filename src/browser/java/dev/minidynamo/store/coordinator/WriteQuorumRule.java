@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Counts the copies of a write, like the class {@code WriteQuorumRule} in {@code src/main}. This version is
- * for browsers, where visitors of the lessons can replace the rule with their own. The visitor's
- * rule counts only copies that are stored. The store's own rule always counts the copies that are
- * still possible.
+ * Counts the copies of a write, like the class {@code WriteQuorumRule} in {@code src/main}. This
+ * version is for browsers, where visitors of the lessons can replace the rule with their own. The
+ * visitor's rule counts only copies that are stored. The store's own rule always counts the copies
+ * that are still possible.
  */
 final class WriteQuorumRule {
 

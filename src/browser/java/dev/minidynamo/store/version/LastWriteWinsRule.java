@@ -9,8 +9,8 @@ import dev.minidynamo.teaching.exercises.VisitorRule;
 import java.util.Comparator;
 
 /**
- * Decides which of two cells is kept, like the class {@code LastWriteWinsRule} in {@code src/main}. This
- * version is for browsers, where visitors of the lessons can replace the rule with their own.
+ * Decides which of two cells is kept, like the class {@code LastWriteWinsRule} in {@code src/main}.
+ * This version is for browsers, where visitors of the lessons can replace the rule with their own.
  */
 public final class LastWriteWinsRule {
 

@@ -4,6 +4,7 @@ import dev.minidynamo.browser.RecordJsonWriter;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
+import dev.minidynamo.teaching.lessons.Intervention;
 import dev.minidynamo.teaching.recording.VersionTable;
 import dev.minidynamo.teaching.simulator.SimClock;
 
@@ -11,7 +12,6 @@ import org.teavm.jso.JSFunctor;
 import org.teavm.jso.JSObject;
 
 import java.util.List;
-import dev.minidynamo.teaching.lessons.Intervention;
 
 /**
  * The rule of the store that a visitor of the lessons has replaced with a JavaScript function, if
@@ -54,8 +54,8 @@ public final class VisitorRule {
     private VisitorRule() {}
 
     /**
-     * Replaces the rule with this {@link RuleExercise#address} until the next call. If the address is
-     * empty, all rules are the store's own.
+     * Replaces the rule with this {@link RuleExercise#address} until the next call. If the address
+     * is empty, all rules are the store's own.
      */
     public static void follow(String address, Function rule) {
         replaced = address;

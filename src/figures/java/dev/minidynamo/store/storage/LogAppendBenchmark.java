@@ -82,6 +82,7 @@ public class LogAppendBenchmark {
     @OperationsPerInvocation(WRITES)
     public long append() {
         timestamp += WRITES;
-        return fixture.write(WRITES, waiting, number -> RealStoreFixture.cell(number, timestamp + number));
+        return fixture.write(
+                WRITES, waiting, number -> RealStoreFixture.cell(number, timestamp + number));
     }
 }

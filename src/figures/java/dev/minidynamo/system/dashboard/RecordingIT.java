@@ -8,6 +8,9 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 
+import dev.minidynamo.system.support.Chromium;
+import dev.minidynamo.system.support.RealCluster;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,8 +21,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import dev.minidynamo.system.support.Chromium;
-import dev.minidynamo.system.support.RealCluster;
 
 /**
  * Records the moving picture of the README from a real cluster: a node is killed, the others keep

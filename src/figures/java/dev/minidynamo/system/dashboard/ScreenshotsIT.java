@@ -9,6 +9,9 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.ScreenshotAnimations;
 
+import dev.minidynamo.system.support.Chromium;
+import dev.minidynamo.system.support.RealCluster;
+
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -18,8 +21,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import dev.minidynamo.system.support.Chromium;
-import dev.minidynamo.system.support.RealCluster;
 
 /**
  * Takes the pictures of the documentation, of a real cluster: {@code ./mvnw -Pfigures verify

@@ -120,7 +120,8 @@ final class AddNodeCommand extends RingCommand {
     private FailoverClient.ServerResponse add(FailoverClient client, String name, String at) {
         Map<String, String> node = Map.of("id", name, "addr", at, "zone", zone);
         NodeClient.Body body =
-                new NodeClient.Body("application/json", JsonMapper.shared().writeValueAsBytes(node));
+                new NodeClient.Body(
+                        "application/json", JsonMapper.shared().writeValueAsBytes(node));
         String path = RING + "/nodes" + (dryRun ? "?dry-run=true" : "");
         return client.send(new FailoverClient.Call("POST", path, body, null));
     }
@@ -132,7 +133,8 @@ final class AddNodeCommand extends RingCommand {
         }
         try {
             String url = FailoverClient.beside(client.urls().getFirst(), at);
-            FailoverClient.ServerResponse answer = client.sendTo(url, FailoverClient.Call.of("GET", "/debug/ring"));
+            FailoverClient.ServerResponse answer =
+                    client.sendTo(url, FailoverClient.Call.of("GET", "/debug/ring"));
             RingReport ring = answer.ok() ? answer.as(RingReport.class) : null;
             if (ring != null && ring.self() != null) {
                 return ring.self().value();

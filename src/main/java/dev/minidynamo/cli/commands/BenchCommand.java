@@ -2,8 +2,8 @@ package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.cli.bench.BenchOptions;
 import dev.minidynamo.cli.bench.BenchResult;
-import dev.minidynamo.cli.bench.LoadRun;
 import dev.minidynamo.cli.bench.ComparisonRatios;
+import dev.minidynamo.cli.bench.LoadRun;
 import dev.minidynamo.server.config.CommandException;
 
 import picocli.CommandLine.Command;
@@ -114,13 +114,15 @@ public final class BenchCommand extends ClientCommand {
 
     private int remove(FailoverClient nodes) throws InterruptedException {
         ProgressLine progress = ProgressLine.onTerminal();
-        try (OrderedExecutor<FailoverClient.ServerResponse> deletes = new OrderedExecutor<>(done -> progress.keys(++removed))) {
+        try (OrderedExecutor<FailoverClient.ServerResponse> deletes =
+                new OrderedExecutor<>(done -> progress.keys(++removed))) {
             KeyLister.forEach(
                     nodes,
                     LoadRun.KEYS,
                     key -> {
                         if (LoadRun.KEY.matcher(key).matches()) {
-                            FailoverClient.Call delete = FailoverClient.Call.of("DELETE", FailoverClient.KEYS + key);
+                            FailoverClient.Call delete =
+                                    FailoverClient.Call.of("DELETE", FailoverClient.KEYS + key);
                             deletes.begin(key, () -> nodes.sendPatiently(delete));
                         }
                     });

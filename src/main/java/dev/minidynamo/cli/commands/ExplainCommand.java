@@ -19,7 +19,8 @@ public final class ExplainCommand extends KeyCommand {
 
     @Override
     int run() {
-        FailoverClient.ServerResponse answer = send(FailoverClient.Call.of("GET", path("&explain=true")));
+        FailoverClient.ServerResponse answer =
+                send(FailoverClient.Call.of("GET", path("&explain=true")));
         JsonNode response = answer.json();
         if (!response.has("replicas")) {
             return refused(answer);

@@ -61,8 +61,10 @@ public final class ExportCommand implements Callable<Integer> {
     }
 
     /** Reads a key; returns null if it no longer exists. */
-    private static @Nullable ExportRecord read(FailoverClient nodes, String key) throws InterruptedException {
-        FailoverClient.ServerResponse answer = nodes.sendPatiently(FailoverClient.Call.of("GET", FailoverClient.KEYS + key));
+    private static @Nullable ExportRecord read(FailoverClient nodes, String key)
+            throws InterruptedException {
+        FailoverClient.ServerResponse answer =
+                nodes.sendPatiently(FailoverClient.Call.of("GET", FailoverClient.KEYS + key));
         return answer.status() == FailoverClient.NOT_FOUND ? null : ExportRecord.of(key, answer);
     }
 

@@ -22,8 +22,8 @@ import java.util.Map;
 import java.util.zip.GZIPInputStream;
 
 /**
- * Reads the {@link ExportRecord}s of a file. Also accepts formats into which other programs convert an
- * export: UTF-16 (PowerShell), gzip, a JSON array, and objects that span several lines.
+ * Reads the {@link ExportRecord}s of a file. Also accepts formats into which other programs convert
+ * an export: UTF-16 (PowerShell), gzip, a JSON array, and objects that span several lines.
  */
 final class ExportReader {
 

@@ -68,7 +68,8 @@ record ExportRecord(
         String key = SiblingValue.text(bytes.getBytes(StandardCharsets.ISO_8859_1));
         String otherwise = key == null ? keyEncoded : null;
         if (answer.status() == FailoverClient.SEVERAL) {
-            ExportRecord several = JsonMapper.shared().readValue(answer.bytes(), ExportRecord.class);
+            ExportRecord several =
+                    JsonMapper.shared().readValue(answer.bytes(), ExportRecord.class);
             return new ExportRecord(key, otherwise, null, null, null, null, several.values);
         }
         String value = SiblingValue.text(answer.bytes());
@@ -119,7 +120,8 @@ record ExportRecord(
 
     private FailoverClient.@Nullable Call put(String path, long nowMillis) {
         if ((value == null) == (valueBase64 == null)) {
-            throw new CommandException("a line needs a \"value\", a \"valueBase64\" or \"values\".");
+            throw new CommandException(
+                    "a line needs a \"value\", a \"valueBase64\" or \"values\".");
         }
         byte[] bytes = value == null ? valueBase64 : whole(value).getBytes(StandardCharsets.UTF_8);
         if (expiresAtMillis == null) {

@@ -1,8 +1,8 @@
 package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.server.config.DurationParser;
 import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.server.config.DurationParser;
 
 import org.jspecify.annotations.Nullable;
 

@@ -28,7 +28,8 @@ public final class GetCommand extends KeyCommand {
 
     @Override
     int run() throws IOException {
-        FailoverClient.ServerResponse answer = send(FailoverClient.Call.of("GET", path(parameter("r", r))));
+        FailoverClient.ServerResponse answer =
+                send(FailoverClient.Call.of("GET", path(parameter("r", r))));
         if (answer.status() == FailoverClient.NOT_FOUND) {
             json(Map.of("found", false));
             if (!json) {

@@ -65,7 +65,8 @@ public final class ImportCommand extends ClientCommand {
             store(new ExportReader(in), writes);
         } catch (IOException e) {
             String what = file.equals("-") ? "the standard input" : file;
-            throw new CommandException(what + " cannot be read: " + CommandException.cause(e) + ".");
+            throw new CommandException(
+                    what + " cannot be read: " + CommandException.cause(e) + ".");
         }
         progress.clear();
         long stored = number(Outcome.STORED);
@@ -134,7 +135,8 @@ public final class ImportCommand extends ClientCommand {
                 why.exitStatus(), "stopped at line " + line + ": " + why.sentence());
     }
 
-    private Outcome store(FailoverClient nodes, int number, ExportRecord line) throws InterruptedException {
+    private Outcome store(FailoverClient nodes, int number, ExportRecord line)
+            throws InterruptedException {
         try {
             return store(nodes, line);
         } catch (CommandException refused) {

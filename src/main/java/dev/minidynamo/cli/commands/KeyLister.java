@@ -17,7 +17,8 @@ final class KeyLister {
     }
 
     /** Passes each key that begins with {@code prefix} to {@code consumer}, in key order. */
-    static void forEach(FailoverClient nodes, String prefix, KeyConsumer consumer) throws InterruptedException {
+    static void forEach(FailoverClient nodes, String prefix, KeyConsumer consumer)
+            throws InterruptedException {
         String cursor = "";
         while (cursor != null) {
             KeyPage page = page(nodes, PAGE + KeyText.encode(prefix) + "&cursor=" + cursor);
@@ -29,7 +30,8 @@ final class KeyLister {
     }
 
     private static KeyPage page(FailoverClient nodes, String path) throws InterruptedException {
-        FailoverClient.ServerResponse answer = nodes.sendPatiently(FailoverClient.Call.of("GET", path));
+        FailoverClient.ServerResponse answer =
+                nodes.sendPatiently(FailoverClient.Call.of("GET", path));
         KeyPage page = answer.as(KeyPage.class);
         if (page == null || page.keys() == null) {
             throw new CommandException(

@@ -72,7 +72,9 @@ public final class PutCommand extends KeyCommand {
             throw refused("cannot be read: " + e.getMessage());
         }
         throw refused(
-                "is longer than " + MAX_VALUE_BYTES + " bytes, the greatest size that a node accepts");
+                "is longer than "
+                        + MAX_VALUE_BYTES
+                        + " bytes, the greatest size that a node accepts");
     }
 
     private static CommandException refused(String why) {

@@ -58,7 +58,8 @@ final class RemoveNodeCommand extends RingCommand {
         return status;
     }
 
-    private FailoverClient.ServerResponse remove(FailoverClient client, List<String> members, String more) {
+    private FailoverClient.ServerResponse remove(
+            FailoverClient client, List<String> members, String more) {
         String names = members.stream().map(KeyText::encode).collect(Collectors.joining(","));
         String path = RING + "/nodes/" + names + "?dead=" + dead + more;
         return client.send(FailoverClient.Call.of("DELETE", path));
@@ -72,7 +73,8 @@ final class RemoveNodeCommand extends RingCommand {
         }
         // The client may know only the address of the leaving node, which ends soon. So it also
         // gets the addresses of the other members.
-        before.forEach(node -> client.askToo(FailoverClient.beside(client.urls().getFirst(), node.addr())));
+        before.forEach(node ->
+                client.askToo(FailoverClient.beside(client.urls().getFirst(), node.addr())));
         line(
                 dead
                         ? names()

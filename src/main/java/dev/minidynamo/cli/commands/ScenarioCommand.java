@@ -52,7 +52,8 @@ public final class ScenarioCommand extends ClientCommand {
 
     @Override
     int run() throws InterruptedException {
-        FailoverClient client = new FailoverClient(List.of(url), ClientOptions.TIMEOUT, secret.token());
+        FailoverClient client =
+                new FailoverClient(List.of(url), ClientOptions.TIMEOUT, secret.token());
         String path = "/control/scenarios/" + KeyText.encode(name);
         FailoverClient.ServerResponse started = client.send(FailoverClient.Call.of("POST", path));
         if (!started.ok()) {

@@ -40,8 +40,8 @@ public final class StatusCommand extends RingCommand {
             }
         }
         List<Map<String, @Nullable Object>> rows = new ArrayList<>();
-        nodes.forEach(
-                (url, id) -> rows.add(row(id, url, state(http, id, url, reports), reports.get(url))));
+        nodes.forEach((url, id) ->
+                rows.add(row(id, url, state(http, id, url, reports), reports.get(url))));
         json(Map.of("nodes", rows));
         table(rows);
         if (refused) {
@@ -52,7 +52,8 @@ public final class StatusCommand extends RingCommand {
         if (rows.stream().allMatch(row -> NO_ANSWER.equals(row.get("state")))) {
             return UNREACHABLE;
         }
-        boolean well = rows.stream().allMatch(row -> NodeCondition.UP.word().equals(row.get("state")));
+        boolean well =
+                rows.stream().allMatch(row -> NodeCondition.UP.word().equals(row.get("state")));
         return well && !refused ? OK : FAILED;
     }
 
@@ -93,7 +94,8 @@ public final class StatusCommand extends RingCommand {
      * Returns the state of a node, as the dashboard shows it. If {@code reports} has no report from
      * the node, returns only whether the node answers.
      */
-    private String state(FailoverClient http, String id, String url, Map<String, NodeReport> reports) {
+    private String state(
+            FailoverClient http, String id, String url, Map<String, NodeReport> reports) {
         NodeReport own = reports.get(url);
         if (own != null) {
             Map<String, NodeReport> others = new LinkedHashMap<>(reports);
@@ -112,9 +114,11 @@ public final class StatusCommand extends RingCommand {
         return report == null || report.peers() == null ? null : report;
     }
 
-    private FailoverClient.@Nullable ServerResponse answer(FailoverClient http, String url, String path) {
+    private FailoverClient.@Nullable ServerResponse answer(
+            FailoverClient http, String url, String path) {
         try {
-            FailoverClient.ServerResponse answer = http.sendTo(url, FailoverClient.Call.of("GET", path));
+            FailoverClient.ServerResponse answer =
+                    http.sendTo(url, FailoverClient.Call.of("GET", path));
             refused |= answer.status() == UNAUTHORIZED;
             return answer;
         } catch (IOException e) {

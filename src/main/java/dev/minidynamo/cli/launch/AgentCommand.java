@@ -1,15 +1,14 @@
 package dev.minidynamo.cli.launch;
 
-import dev.minidynamo.store.model.ClusterConfig;
-import dev.minidynamo.server.gate.PageServerConfiguration;
-
 import dev.minidynamo.dashboard.process.ControlAccessFilter;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.CommandLineFlags;
 import dev.minidynamo.server.config.HostPort;
 import dev.minidynamo.server.config.Settings;
-import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.TlsSettings;
+import dev.minidynamo.server.gate.PageServerConfiguration;
+import dev.minidynamo.store.model.ClusterConfig;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.jetty.servlet.JettyServletWebServerFactory;
@@ -57,9 +56,11 @@ final class AgentCommand extends ServerCommand {
                 .awaitUp();
     }
 
-    private static void prepare(CommandLineFlags flags, Settings settings, GenericApplicationContext context) {
+    private static void prepare(
+            CommandLineFlags flags, Settings settings, GenericApplicationContext context) {
         TlsSettings tls = TlsSettings.read(settings, context);
-        NodePlacement place = NodePlacement.of("node", settings.node(), settings, tls, context.getEnvironment());
+        NodePlacement place =
+                NodePlacement.of("node", settings.node(), settings, tls, context.getEnvironment());
         ClusterConfig.Member node = place.self();
         boolean joins = !settings.seeds().isEmpty();
         if (node.agent() == null) {
@@ -87,6 +88,8 @@ final class AgentCommand extends ServerCommand {
         hosts.add(listen.host());
         context.registerBean(
                 ControlAccessFilter.class,
-                () -> new ControlAccessFilter(ControlAccessFilter.Guarded.AGENT, settings.secrets(), hosts));
+                () ->
+                        new ControlAccessFilter(
+                                ControlAccessFilter.Guarded.AGENT, settings.secrets(), hosts));
     }
 }

@@ -1,5 +1,9 @@
 package dev.minidynamo.cli.launch;
 
+import dev.minidynamo.dashboard.process.ControlException;
+import dev.minidynamo.dashboard.process.NodeControl;
+import dev.minidynamo.dashboard.process.NodeProcessView;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.store.model.NodeId;
 
 import org.springframework.http.ProblemDetail;
@@ -11,10 +15,6 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 import java.util.NoSuchElementException;
-import dev.minidynamo.dashboard.process.ControlException;
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
-import dev.minidynamo.dashboard.process.NodeControl;
-import dev.minidynamo.dashboard.process.NodeProcessView;
 
 /** Lets a dashboard on another machine control an agent's node over HTTP. */
 @RestController

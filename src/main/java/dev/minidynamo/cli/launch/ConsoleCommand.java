@@ -1,15 +1,15 @@
 package dev.minidynamo.cli.launch;
 
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.dashboard.process.ControlAccessFilter;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
-import dev.minidynamo.server.config.DefaultCluster;
 import dev.minidynamo.server.config.CommandLineFlags;
+import dev.minidynamo.server.config.DefaultCluster;
 import dev.minidynamo.server.config.HostPort;
 import dev.minidynamo.server.config.NodesFile;
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.server.config.TlsSettings;
+import dev.minidynamo.store.model.ClusterConfig;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
@@ -87,7 +87,8 @@ final class ConsoleCommand extends ServerCommand {
         Set<String> hosts = settings.hostNames();
         hosts.addAll(names);
         context.registerBean(
-                ControlAccessFilter.class, () -> new ControlAccessFilter(guarded, settings.secrets(), hosts));
+                ControlAccessFilter.class,
+                () -> new ControlAccessFilter(guarded, settings.secrets(), hosts));
         return tls;
     }
 

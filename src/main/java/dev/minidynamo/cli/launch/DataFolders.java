@@ -1,13 +1,13 @@
 package dev.minidynamo.cli.launch;
 
+import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.server.config.HostPort;
+import dev.minidynamo.server.runtime.DataDirectoryInUseException;
+import dev.minidynamo.server.runtime.FileDisk;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.server.runtime.DataDirectoryInUseException;
-import dev.minidynamo.server.runtime.FileDisk;
-import dev.minidynamo.server.config.HostPort;
-import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.store.storage.RingFile;
 
 import org.jspecify.annotations.Nullable;

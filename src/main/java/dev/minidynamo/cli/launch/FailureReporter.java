@@ -1,7 +1,7 @@
 package dev.minidynamo.cli.launch;
 
-import dev.minidynamo.server.config.SpellingSuggester;
 import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.server.config.SpellingSuggester;
 import dev.minidynamo.store.storage.ForeignDirectoryException;
 
 import org.jspecify.annotations.Nullable;

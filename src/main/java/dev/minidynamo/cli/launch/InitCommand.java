@@ -1,8 +1,8 @@
 package dev.minidynamo.cli.launch;
 
+import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.DefaultCluster;
 import dev.minidynamo.server.config.NodesFile;
-import dev.minidynamo.server.config.CommandException;
 
 import org.jspecify.annotations.Nullable;
 

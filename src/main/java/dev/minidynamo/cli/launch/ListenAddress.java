@@ -1,10 +1,10 @@
 package dev.minidynamo.cli.launch;
 
-import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.HostPort;
 import dev.minidynamo.server.config.Settings;
-import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.TlsSettings;
+import dev.minidynamo.store.model.ClusterConfig;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType;

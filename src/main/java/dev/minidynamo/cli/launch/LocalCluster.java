@@ -1,18 +1,18 @@
 package dev.minidynamo.cli.launch;
 
+import dev.minidynamo.dashboard.process.ControlException;
+import dev.minidynamo.dashboard.process.LaunchPlan;
+import dev.minidynamo.dashboard.process.NodePlanner;
+import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.server.config.CommandLineFlags;
+import dev.minidynamo.server.config.DefaultCluster;
+import dev.minidynamo.server.config.HostPort;
+import dev.minidynamo.server.config.NodesFile;
+import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.dashboard.process.ControlException;
-import dev.minidynamo.dashboard.process.LaunchPlan;
-import dev.minidynamo.dashboard.process.NodePlanner;
-import dev.minidynamo.server.config.DefaultCluster;
-import dev.minidynamo.server.config.CommandLineFlags;
-import dev.minidynamo.server.config.HostPort;
-import dev.minidynamo.server.config.NodesFile;
-import dev.minidynamo.server.config.Settings;
-import dev.minidynamo.server.config.CommandException;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
@@ -51,7 +51,8 @@ final class LocalCluster implements NodePlanner {
         announce(nodes, context);
     }
 
-    private static void prepare(CommandLineFlags flags, Settings settings, GenericApplicationContext context) {
+    private static void prepare(
+            CommandLineFlags flags, Settings settings, GenericApplicationContext context) {
         if (!settings.join().isBlank()) {
             throw new CommandException(
                     "--join is for a single node; also give its name, such as --id=n4.");
@@ -131,7 +132,8 @@ final class LocalCluster implements NodePlanner {
         }
         int nodes = last.config().nodes().size();
         Integer requestedSize = settings.clusterSize();
-        if (requestedSize != null && (last.ofFiles() ? requestedSize < nodes : requestedSize != nodes)) {
+        if (requestedSize != null
+                && (last.ofFiles() ? requestedSize < nodes : requestedSize != nodes)) {
             throw new CommandException(
                     "the cluster in %s has %d nodes; start it without --nodes, then add or remove nodes on the dashboard, or create a new cluster with --data-dir."
                             .formatted(folders(settings).root().toAbsolutePath(), nodes));

@@ -11,10 +11,10 @@ import dev.minidynamo.cli.commands.PutCommand;
 import dev.minidynamo.cli.commands.ScenarioCommand;
 import dev.minidynamo.cli.commands.StatusCommand;
 import dev.minidynamo.dashboard.process.TerminalOutput;
+import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.server.config.CommandLineFlags;
 import dev.minidynamo.server.config.DurationParser;
 import dev.minidynamo.server.config.FlagDefinitions;
-import dev.minidynamo.server.config.CommandLineFlags;
-import dev.minidynamo.server.config.CommandException;
 
 import picocli.AutoComplete;
 import picocli.CommandLine;
@@ -69,8 +69,8 @@ import java.util.stream.Stream;
             SimulateCommand.class,
             BenchCommand.class,
             AutoComplete.GenerateCompletion.class
-        }) public
-final class MainCommand extends ServerCommand {
+        })
+public final class MainCommand extends ServerCommand {
 
     /** The arguments that start a node or the lessons alone. */
     private static final Pattern COMPUTES_MUCH =
@@ -108,7 +108,8 @@ final class MainCommand extends ServerCommand {
             }
         }
         try {
-            return commandLine(dashboard).execute(CommandLineFlags.normalise(ArgumentDecoder.typed(args)));
+            return commandLine(dashboard)
+                    .execute(CommandLineFlags.normalise(ArgumentDecoder.typed(args)));
         } catch (CommandException e) {
             return FailureReporter.tell(e, ArgumentDecoder.writer(System.err));
         }

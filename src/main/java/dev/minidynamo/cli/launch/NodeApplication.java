@@ -1,21 +1,21 @@
 package dev.minidynamo.cli.launch;
 
-import dev.minidynamo.store.Node;
-import dev.minidynamo.store.model.ClusterConfig;
-import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.server.runtime.DataDirectoryInUseException;
-import dev.minidynamo.server.runtime.EventLoop;
-import dev.minidynamo.server.runtime.FileDisk;
 import dev.minidynamo.server.JoinTask;
 import dev.minidynamo.server.NodeAssemblyFactory;
 import dev.minidynamo.server.NodeConfiguration;
-import dev.minidynamo.teaching.node.NodeNotes;
-import dev.minidynamo.teaching.node.NotesController;
+import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.CommandLineFlags;
 import dev.minidynamo.server.config.HostPort;
 import dev.minidynamo.server.config.Settings;
-import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.TlsSettings;
+import dev.minidynamo.server.runtime.DataDirectoryInUseException;
+import dev.minidynamo.server.runtime.EventLoop;
+import dev.minidynamo.server.runtime.FileDisk;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.teaching.node.NodeNotes;
+import dev.minidynamo.teaching.node.NotesController;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,7 +44,7 @@ import java.util.List;
 /**
  * Runs one node in this process.
  *
- * <p>This Spring application finds its beans in the package {@code node}. These import only the
+ * <p>This Spring application finds its beans in the package {@code server}. These import only the
  * autoconfigurations that a node needs, which makes it start faster.
  */
 @Configuration(proxyBeanMethods = false)

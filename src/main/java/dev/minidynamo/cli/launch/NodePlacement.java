@@ -2,16 +2,16 @@ package dev.minidynamo.cli.launch;
 
 import dev.minidynamo.client.MembersReport;
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.store.model.ClusterConfig;
-import dev.minidynamo.store.model.ClusterConfig.Member;
-import dev.minidynamo.store.model.Membership;
-import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.DefaultCluster;
 import dev.minidynamo.server.config.HostPort;
 import dev.minidynamo.server.config.NodesFile;
 import dev.minidynamo.server.config.Settings;
-import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.TlsSettings;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.ClusterConfig.Member;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -43,7 +43,11 @@ record NodePlacement(ClusterConfig cluster, Member self, boolean joins) {
      * error messages.
      */
     static NodePlacement of(
-            String flag, String name, Settings settings, TlsSettings tls, ConfigurableEnvironment files) {
+            String flag,
+            String name,
+            Settings settings,
+            TlsSettings tls,
+            ConfigurableEnvironment files) {
         if (!settings.seeds().isEmpty()) {
             return joining(id(name), settings, tls, files);
         }
@@ -102,7 +106,8 @@ record NodePlacement(ClusterConfig cluster, Member self, boolean joins) {
             if (file == null) {
                 throw nobody;
             }
-            return new NodePlacement(file, file.member(id), false); // the first node of a new cluster
+            return new NodePlacement(
+                    file, file.member(id), false); // the first node of a new cluster
         }
         ClusterConfig cluster = found.config();
         Member self = self(id, cluster, settings, files);
@@ -121,7 +126,8 @@ record NodePlacement(ClusterConfig cluster, Member self, boolean joins) {
      * Returns the ring that the node saved, with the current addresses and quorums from the first
      * member that answers. If no member of this cluster answers, returns the saved ring unchanged.
      */
-    private static ClusterConfig asMembersSay(ClusterConfig known, Settings settings, TlsSettings tls) {
+    private static ClusterConfig asMembersSay(
+            ClusterConfig known, Settings settings, TlsSettings tls) {
         try {
             ClusterConfig now = ask(settings.seeds(), tls.http(settings), SHORT_TIMEOUT).config();
             return now.cluster().equals(known.cluster())
@@ -178,7 +184,9 @@ record NodePlacement(ClusterConfig cluster, Member self, boolean joins) {
      * not set it.
      */
     static @Nullable HostPort reachedAt(Settings settings, ConfigurableEnvironment environment) {
-        return settings.addr() == null ? ListenAddress.given(settings, environment) : settings.addr();
+        return settings.addr() == null
+                ? ListenAddress.given(settings, environment)
+                : settings.addr();
     }
 
     private static boolean isAt(Member member, @Nullable HostPort given) {

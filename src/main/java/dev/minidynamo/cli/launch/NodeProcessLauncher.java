@@ -1,18 +1,18 @@
 package dev.minidynamo.cli.launch;
 
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.store.model.ClusterConfig;
-import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.dashboard.process.AgentEvent;
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.dashboard.process.LaunchPlan;
 import dev.minidynamo.dashboard.process.NodePlanner;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.CommandLineFlags;
 import dev.minidynamo.server.config.HostPort;
 import dev.minidynamo.server.config.Settings;
-import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
 

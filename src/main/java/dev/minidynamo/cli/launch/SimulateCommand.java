@@ -1,8 +1,8 @@
 package dev.minidynamo.cli.launch;
 
 import dev.minidynamo.dashboard.SecurityHeadersFilter;
-import dev.minidynamo.server.gate.PageServerConfiguration;
 import dev.minidynamo.server.config.CommandLineFlags;
+import dev.minidynamo.server.gate.PageServerConfiguration;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ApplicationContext;
@@ -27,7 +27,7 @@ final class SimulateCommand extends ServerCommand {
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
-    @ComponentScan("dev.minidynamo.dashboard.simulate")
+    @ComponentScan("dev.minidynamo.teaching.web.lessons")
     @Import({SecurityHeadersFilter.class, PageServerConfiguration.class})
     static class Application implements WebMvcConfigurer {
 

@@ -105,7 +105,8 @@ record StartCache(Path jar) {
             command.add(NICE.toString());
         }
         command.add(NodeCommandLine.java());
-        command.addAll(NodeCommandLine.jvmFlags("256m", Runtime.getRuntime().availableProcessors()));
+        command.addAll(
+                NodeCommandLine.jvmFlags("256m", Runtime.getRuntime().availableProcessors()));
         command.addAll(FOR_ANY_PROCESSOR);
         command.add("-XX:AOTConfiguration=start.config");
         command.addAll(options);

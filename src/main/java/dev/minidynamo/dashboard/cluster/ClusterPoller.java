@@ -3,18 +3,18 @@ package dev.minidynamo.dashboard.cluster;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.client.RingReport;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot.Link;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot.LastReport;
 import dev.minidynamo.dashboard.copies.ClusterCopies;
 import dev.minidynamo.dashboard.copies.CopyPoller;
+import dev.minidynamo.dashboard.process.NodeProcessView;
+import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
-import dev.minidynamo.dashboard.process.NodeProcessView;
-import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.store.ring.Ring;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -108,8 +108,8 @@ public final class ClusterPoller {
         copies.ask(node.id(), node.address(), TIMEOUT);
     }
 
-    @Scheduled(fixedDelay = 1000) public
-    synchronized void look() {
+    @Scheduled(fixedDelay = 1000)
+    public synchronized void look() {
         soon.set(false);
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             for (NodeProcessView node : supervisor.views()) {
@@ -228,7 +228,9 @@ public final class ClusterPoller {
         if (!peers.isEmpty() && peers.stream().allMatch(cut)) {
             return NodeCondition.CUT_OFF; // known before the other nodes suspect this node
         }
-        List<LastReport> others = peers.stream().map(this::told).filter(LastReport::answering).toList();
-        return NodeCondition.of(id, told(node).report(), others.stream().map(LastReport::report).toList());
+        List<LastReport> others =
+                peers.stream().map(this::told).filter(LastReport::answering).toList();
+        return NodeCondition.of(
+                id, told(node).report(), others.stream().map(LastReport::report).toList());
     }
 }

@@ -1,12 +1,12 @@
 package dev.minidynamo.dashboard.cluster;
 
 import dev.minidynamo.client.NodeReport;
-import dev.minidynamo.store.ring.PreferenceList;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.dashboard.copies.ClusterCopies;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ring.PreferenceList;
+import dev.minidynamo.store.ring.Ring;
 
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -1,8 +1,8 @@
 package dev.minidynamo.dashboard.cluster;
 
-import dev.minidynamo.store.NodeEvent;
 import dev.minidynamo.dashboard.process.AgentEvent;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.store.NodeEvent;
 
 import org.springframework.stereotype.Component;
 

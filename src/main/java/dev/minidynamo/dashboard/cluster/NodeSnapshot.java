@@ -5,7 +5,8 @@ import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 
 /** The state of one node at one moment, and the time since which it is in this condition. */
-public record NodeSnapshot(NodeProcessView view, NodeCondition condition, long sinceMillis, LastReport told) {
+public record NodeSnapshot(
+        NodeProcessView view, NodeCondition condition, long sinceMillis, LastReport told) {
 
     /**
      * The last report of a node, and whether it still answers. {@code atMillis} is the time of the

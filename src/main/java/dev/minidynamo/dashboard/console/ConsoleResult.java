@@ -3,6 +3,8 @@ package dev.minidynamo.dashboard.console;
 import dev.minidynamo.client.ExplainResponse;
 import dev.minidynamo.client.ExplainResponse.Replica;
 import dev.minidynamo.client.NodeClient.Response;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.store.model.ClusterConfig;
 
 import org.jspecify.annotations.Nullable;
@@ -15,8 +17,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.DisplayFormat;
 
 /**
  * The result of a request, as the page shows it.
@@ -103,14 +103,16 @@ public record ConsoleResult(
         return new ConsoleResult(false, false, sentence, null, null, Map.of(), curl, List.of());
     }
 
-    static ConsoleResult of(ConsoleForm form, Response answer, String curl, ClusterSnapshot cluster) {
+    static ConsoleResult of(
+            ConsoleForm form, Response answer, String curl, ClusterSnapshot cluster) {
         ExplainResponse response = answer.as(ExplainResponse.class);
         if (response == null) {
             return refused(answer.refusal(form.node()), curl);
         }
         List<String> hidden = cluster.hiddenFrom(form.node());
         boolean mayBeOld = mayBeOld(response, cluster.config(), hidden.size());
-        String headline = mayBeOld ? oldHeadline(response, form.node(), hidden) : headline(form, response);
+        String headline =
+                mayBeOld ? oldHeadline(response, form.node(), hidden) : headline(form, response);
         Map<String, List<Row>> rounds = new LinkedHashMap<>();
         for (ExplainResponse.Round round : response.rounds()) {
             rounds.put(
@@ -167,7 +169,9 @@ public record ConsoleResult(
     }
 
     private static long good(ExplainResponse response) {
-        return response.acknowledged() != null ? response.acknowledged() : answered(response).size();
+        return response.acknowledged() != null
+                ? response.acknowledged()
+                : answered(response).size();
     }
 
     /**
@@ -200,9 +204,12 @@ public record ConsoleResult(
     private static String headline(ConsoleForm form, ExplainResponse response) {
         String done = form.puts() ? "stored" : "deleted";
         String why = String.valueOf(response.why());
-        String acks = DisplayFormat.count(good(response), fallbacks(response).isEmpty() ? "replica" : "node");
+        String acks =
+                DisplayFormat.count(
+                        good(response), fallbacks(response).isEmpty() ? "replica" : "node");
         return switch (response.outcome()) {
-            case "written" -> "%s on %s (W=%d).".formatted(capital(done), acks, response.required());
+            case "written" ->
+                    "%s on %s (W=%d).".formatted(capital(done), acks, response.required());
             case "found" ->
                     response.siblings().size() > 1
                             ? response.siblings().size() + " concurrent values."
@@ -231,7 +238,8 @@ public record ConsoleResult(
         return Character.toUpperCase(word.charAt(0)) + word.substring(1);
     }
 
-    private static Row row(ConsoleForm form, ExplainResponse response, Replica replica, ClusterSnapshot cluster) {
+    private static Row row(
+            ConsoleForm form, ExplainResponse response, Replica replica, ClusterSnapshot cluster) {
         String answer = replica.answer();
         if (answer.equals("down") && cluster.runs(replica.node())) {
             String meaning = "from " + form.node() + ", so it was not asked";

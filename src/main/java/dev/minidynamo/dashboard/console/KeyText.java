@@ -35,8 +35,7 @@ public record KeyText(String text, String encoded) {
     }
 
     public static KeyText of(Key key) {
-        return new KeyText(
-                key.toString(), encode(new String(key.bytes(), ISO_8859_1), ISO_8859_1));
+        return new KeyText(key.toString(), encode(new String(key.bytes(), ISO_8859_1), ISO_8859_1));
     }
 
     /** Returns the key; throws {@link IllegalArgumentException} if it is too long or empty. */

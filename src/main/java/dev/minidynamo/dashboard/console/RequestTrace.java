@@ -1,13 +1,13 @@
 package dev.minidynamo.dashboard.console;
 
 import dev.minidynamo.client.KeyPlacement;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.console.ConsoleResult.Row;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import dev.minidynamo.dashboard.cluster.DisplayFormat;
 
 /**
  * The steps of a request in the order in which they happened. The page replays them on its picture
@@ -28,7 +28,8 @@ final class RequestTrace {
         this.coordinator = coordinator;
     }
 
-    static List<Step> of(ConsoleForm form, KeyPlacement place, Map<String, List<Row>> rounds, String last) {
+    static List<Step> of(
+            ConsoleForm form, KeyPlacement place, Map<String, List<Row>> rounds, String last) {
         String node = form.node();
         RequestTrace trace = new RequestTrace(node);
         String what = form.operation() + " " + form.key().text();

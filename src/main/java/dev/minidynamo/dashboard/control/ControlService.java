@@ -2,18 +2,24 @@ package dev.minidynamo.dashboard.control;
 
 import dev.minidynamo.client.JsonMapping;
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.client.NodeClient.Response;
 import dev.minidynamo.client.NodeClient.Body;
+import dev.minidynamo.client.NodeClient.Response;
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot.Link;
-import dev.minidynamo.store.model.ClusterConfig;
-import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.cluster.EventTimeline;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.process.ControlException;
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.dashboard.process.LinkFaultRequest;
 import dev.minidynamo.dashboard.process.NodeControl;
 import dev.minidynamo.dashboard.process.NodeControl.Action;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
@@ -30,12 +36,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.ClusterPoller;
-import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.cluster.EventTimeline;
-import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.live.EventStreamHub;
 
 /** Carries out actions on nodes, ring and links, and shows their effects on every open page. */
 @Service
@@ -56,7 +56,11 @@ public final class ControlService {
     private final AtomicBoolean healing = new AtomicBoolean();
 
     public ControlService(
-            ProcessSupervisor supervisor, NodeClient http, EventStreamHub hub, ClusterPoller poller, EventTimeline timeline) {
+            ProcessSupervisor supervisor,
+            NodeClient http,
+            EventStreamHub hub,
+            ClusterPoller poller,
+            EventTimeline timeline) {
         this.supervisor = supervisor;
         this.http = http;
         this.hub = hub;

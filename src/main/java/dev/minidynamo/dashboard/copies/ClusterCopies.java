@@ -1,8 +1,8 @@
 package dev.minidynamo.dashboard.copies;
 
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ring.Ring;
 
 import java.util.List;
 import java.util.Map;

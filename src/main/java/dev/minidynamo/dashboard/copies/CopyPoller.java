@@ -3,12 +3,12 @@ package dev.minidynamo.dashboard.copies;
 import dev.minidynamo.client.CopiesReport;
 import dev.minidynamo.client.JsonMapping;
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.client.NodeClient.Response;
 import dev.minidynamo.client.NodeClient.Body;
-import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.client.NodeClient.Response;
 import dev.minidynamo.dashboard.copies.NodeCopies.Status;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ring.Ring;
 
 import org.jspecify.annotations.Nullable;
 

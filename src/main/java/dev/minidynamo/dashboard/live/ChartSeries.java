@@ -1,9 +1,11 @@
 package dev.minidynamo.dashboard.live;
 
 import dev.minidynamo.client.NodeReport;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.process.AgentEvent;
 import dev.minidynamo.store.coordinator.CoordinatorStatus;
 import dev.minidynamo.store.coordinator.CoordinatorStatus.Latency;
-import dev.minidynamo.dashboard.process.AgentEvent;
 
 import org.jspecify.annotations.Nullable;
 
@@ -13,8 +15,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 
 /** The data of the charts: the last five minutes, with one point per second. */
 public final class ChartSeries {

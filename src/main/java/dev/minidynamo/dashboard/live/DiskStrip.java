@@ -1,6 +1,9 @@
 package dev.minidynamo.dashboard.live;
 
 import dev.minidynamo.client.CopiesReport;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.cluster.NodeCondition;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.copies.ClusterCopies;
 import dev.minidynamo.dashboard.copies.NodeCopies;
 import dev.minidynamo.store.storage.StoreStatus;
@@ -13,9 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import dev.minidynamo.dashboard.cluster.NodeCondition;
-import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.cluster.DisplayFormat;
 
 /**
  * The log of a node as a strip, and in words. Each bar is a slice of the log, filled as far as its

@@ -1,5 +1,8 @@
 package dev.minidynamo.dashboard.live;
 
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.EventTimeline;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
 
 import org.jspecify.annotations.Nullable;
@@ -23,9 +26,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
-import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.ClusterPoller;
-import dev.minidynamo.dashboard.cluster.EventTimeline;
 
 /**
  * Sends updates to every open page: first the whole state, then only changes.
@@ -56,7 +56,11 @@ public final class EventStreamHub {
      */
     private long lastVersion = System.currentTimeMillis();
 
-    public EventStreamHub(ClusterPoller poller, EventTimeline timeline, ProcessSupervisor supervisor, TrafficGenerator traffic) {
+    public EventStreamHub(
+            ClusterPoller poller,
+            EventTimeline timeline,
+            ProcessSupervisor supervisor,
+            TrafficGenerator traffic) {
         this.poller = poller;
         this.timeline = timeline;
         this.traffic = traffic;

@@ -1,16 +1,16 @@
 package dev.minidynamo.dashboard.live;
 
 import dev.minidynamo.client.CopiesReport;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.cluster.NodeCondition;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
-import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.NodeCondition;
-import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.cluster.DisplayFormat;
 
 /** The headline of the page: what is wrong, whether writes go on, and who keeps hints. */
 record Headline(ClusterSnapshot snapshot) {
@@ -50,7 +50,8 @@ record Headline(ClusterSnapshot snapshot) {
         Optional<String> split = split();
         split.ifPresent(faults::add);
         for (NodeCondition condition : NodeCondition.values()) {
-            if (condition != NodeCondition.UP && (condition != NodeCondition.CUT_OFF || split.isEmpty())) {
+            if (condition != NodeCondition.UP
+                    && (condition != NodeCondition.CUT_OFF || split.isEmpty())) {
                 List<String> nodes =
                         ids(
                                 snapshot.nodes().stream()
@@ -193,7 +194,8 @@ record Headline(ClusterSnapshot snapshot) {
                                         report.start().snapshotKeys() == null
                                                 ? ""
                                                 : "loaded a snapshot and ",
-                                        DisplayFormat.count(report.start().recovery().records(), "record"),
+                                        DisplayFormat.count(
+                                                report.start().recovery().records(), "record"),
                                         DisplayFormat.count(report.hintsReceived(), "hint")));
             }
         }

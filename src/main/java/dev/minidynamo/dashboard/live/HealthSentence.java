@@ -1,10 +1,11 @@
 package dev.minidynamo.dashboard.live;
 
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+
 import java.util.ArrayList;
 import java.util.List;
-import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.cluster.DisplayFormat;
 
 /**
  * The state of the cluster as a list of facts, which All controls shows below the {@link Headline}.
@@ -88,13 +89,18 @@ public record HealthSentence(ClusterSnapshot snapshot) {
         if (late.isEmpty() || snapshot.spareThen() <= spare) {
             return "";
         }
-        return " until " + DisplayFormat.list(late) + (late.size() == 1 ? " has" : " have") + " caught up";
+        return " until "
+                + DisplayFormat.list(late)
+                + (late.size() == 1 ? " has" : " have")
+                + " caught up";
     }
 
     private String spare() {
         int spare = snapshot.spare();
         if (spare < 0) {
-            return "needs " + DisplayFormat.count(snapshot.missing(), "more node") + " to serve all keys";
+            return "needs "
+                    + DisplayFormat.count(snapshot.missing(), "more node")
+                    + " to serve all keys";
         }
         String node = snapshot.up() < snapshot.nodes().size() ? "more node" : "node";
         return "can lose " + DisplayFormat.count(spare, node) + until(spare);

@@ -2,23 +2,23 @@ package dev.minidynamo.dashboard.live;
 
 import dev.minidynamo.client.CopiesReport;
 import dev.minidynamo.client.NodeReport;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot.Link;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.cluster.NodeCondition;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.copies.NodeCopies;
+import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.store.antientropy.AntiEntropyStatus;
 import dev.minidynamo.store.hints.HintStatus;
-import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.dashboard.cluster.ClusterSnapshot.Link;
-import dev.minidynamo.dashboard.copies.NodeCopies;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.StoreStatus;
 
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.NodeCondition;
-import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.cluster.DisplayFormat;
 
 /**
  * All changing texts of the page, by name.
@@ -90,7 +90,8 @@ final class LivePageTexts {
         NodeReport report = node.report();
         long reportedAt = node.answering() ? snapshot.atMillis() : node.told().atMillis();
         Map<String, String> figures = figures(report, reportedAt);
-        figures.forEach((name, text) -> values.put(id + name, reportedAt > 0 ? text : DisplayFormat.NONE));
+        figures.forEach(
+                (name, text) -> values.put(id + name, reportedAt > 0 ? text : DisplayFormat.NONE));
         long hints = report.hints().count();
         values.put(id + "hint-count", hints == 0 ? "" : DisplayFormat.number(hints));
     }
@@ -187,7 +188,8 @@ final class LivePageTexts {
         String waiting =
                 hints.targets().stream()
                         .filter(target -> target.count() > 0)
-                        .map(target -> target.target() + ": " + DisplayFormat.number(target.count()))
+                        .map(target ->
+                                target.target() + ": " + DisplayFormat.number(target.count()))
                         .collect(Collectors.joining(", "));
         return (waiting.isEmpty() ? "none" : waiting) + (hints.paused() ? "; delivery paused" : "");
     }

@@ -3,6 +3,9 @@ package dev.minidynamo.dashboard.live;
 import dev.minidynamo.client.CellPreview;
 import dev.minidynamo.client.CopiesReport;
 import dev.minidynamo.client.CopiesReport.Change;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.console.KeyText;
 import dev.minidynamo.dashboard.copies.KeyComparison;
 import dev.minidynamo.dashboard.copies.KeyComparison.Holding;
 import dev.minidynamo.dashboard.copies.KeyComparison.State;
@@ -18,9 +21,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.console.KeyText;
 
 /**
  * The table "What each node has" of one page, and the key that its ring shows.

@@ -1,13 +1,13 @@
 package dev.minidynamo.dashboard.live;
 
 import dev.minidynamo.client.CopiesReport;
-import dev.minidynamo.store.hints.HintStatus;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.copies.NodeCopies;
+import dev.minidynamo.store.hints.HintStatus;
 
 import java.util.List;
-import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.cluster.DisplayFormat;
 
 /**
  * The cells of one node in the rows "Hints" and "Disk".

@@ -1,10 +1,12 @@
 package dev.minidynamo.dashboard.live;
 
 import dev.minidynamo.client.NodeReport;
-import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.ring.Vnode;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.ring.Vnode;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -12,8 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.IntStream;
-import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.cluster.DisplayFormat;
 
 /**
  * The geometry of the ring's picture. Tokens run clockwise from twelve o'clock, in degrees. A

@@ -1,10 +1,15 @@
 package dev.minidynamo.dashboard.live;
 
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.client.NodeClient.Response;
 import dev.minidynamo.client.NodeClient.Body;
-import dev.minidynamo.store.model.Key;
+import dev.minidynamo.client.NodeClient.Response;
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.console.KeyText;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -23,11 +28,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.ClusterPoller;
-import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.console.KeyText;
 
 /**
  * A load that people can follow: twice a second, it reads one of a few keys and writes the next

@@ -1,10 +1,10 @@
 package dev.minidynamo.dashboard.live;
 
 import dev.minidynamo.client.CellPreview;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
 
 import java.util.ArrayList;
 import java.util.List;
-import dev.minidynamo.dashboard.cluster.DisplayFormat;
 
 /**
  * A value as the table and the ring show it.

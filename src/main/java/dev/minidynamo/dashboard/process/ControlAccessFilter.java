@@ -2,8 +2,8 @@ package dev.minidynamo.dashboard.process;
 
 import dev.minidynamo.server.http.Credentials;
 import dev.minidynamo.server.http.KnownHosts;
-import dev.minidynamo.server.kv.RawKey;
 import dev.minidynamo.server.http.RawRequest;
+import dev.minidynamo.server.kv.RawKey;
 
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;

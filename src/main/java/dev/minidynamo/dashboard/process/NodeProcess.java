@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The process of one node on this machine, as a state machine. {@link ProcessSupervisor} calls {@link #tick} at
- * short intervals.
+ * The process of one node on this machine, as a state machine. {@link ProcessSupervisor} calls
+ * {@link #tick} at short intervals.
  *
  * <p>The state is what this class observes. If another program pauses the process, the state is
  * paused; if another program kills the process, the state is crashed. A crashed node is restarted
@@ -27,8 +27,8 @@ import java.util.function.Predicate;
  *   <li>a node that ended with exit status 0, which means that it has left the ring
  * </ul>
  *
- * <p>A node that was paused with {@link #act} resumes after {@link #MAX_PAUSE}. A node that
- * another program paused does not resume by itself.
+ * <p>A node that was paused with {@link #act} resumes after {@link #MAX_PAUSE}. A node that another
+ * program paused does not resume by itself.
  */
 public final class NodeProcess implements NodeControl {
 
@@ -245,7 +245,9 @@ public final class NodeProcess implements NodeControl {
 
     private void restartIfDue() {
         long waited = System.currentTimeMillis() - view.sinceMillis();
-        if (view.state() == ProcessState.CRASHED && wish == ProcessState.UP && waited >= backoffMillis) {
+        if (view.state() == ProcessState.CRASHED
+                && wish == ProcessState.UP
+                && waited >= backoffMillis) {
             backoffMillis = Math.min(backoffMillis * 2, LAST_BACKOFF_MILLIS);
             restarts++;
             spawn();
@@ -263,7 +265,10 @@ public final class NodeProcess implements NodeControl {
                     new ProcessOutput(
                             fresh, "log-" + id(), line -> around.log().accept(id(), line));
         } catch (IOException e) {
-            enter(ProcessState.CRASHED, "It could not be started: " + e.getMessage(), "did not start");
+            enter(
+                    ProcessState.CRASHED,
+                    "It could not be started: " + e.getMessage(),
+                    "did not start");
         }
     }
 

@@ -1,9 +1,9 @@
 package dev.minidynamo.dashboard.process;
 
 import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.dashboard.process.NodeControl.Action;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.dashboard.process.NodeControl.Action;
 
 import org.jspecify.annotations.Nullable;
 

@@ -55,7 +55,8 @@ final class RemoteNodeControl implements NodeControl {
         } catch (ControlException e) {
             problem = String.valueOf(e.getMessage());
         }
-        ProcessState state = http.answers(member.address()) ? ProcessState.UP : ProcessState.UNKNOWN;
+        ProcessState state =
+                http.answers(member.address()) ? ProcessState.UP : ProcessState.UNKNOWN;
         seen(unsteered(state, last.sinceMillis(), problem));
     }
 

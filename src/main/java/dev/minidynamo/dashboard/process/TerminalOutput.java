@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
  * so would every thread that needs a lock of the first one.
  *
  * <p>A separate thread writes to the terminal. Normally each write waits for it, so that nothing is
- * lost if the process ends. A write that takes longer than {@link #TIMEOUT_MILLIS} continues in
- * the background, and later writes do not wait until the terminal has accepted everything.
+ * lost if the process ends. A write that takes longer than {@link #TIMEOUT_MILLIS} continues in the
+ * background, and later writes do not wait until the terminal has accepted everything.
  */
 public final class TerminalOutput extends OutputStream {
 

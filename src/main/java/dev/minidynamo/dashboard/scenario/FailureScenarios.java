@@ -1,8 +1,8 @@
 package dev.minidynamo.dashboard.scenario;
 
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.scenario.ScenarioClient.Write;
 import dev.minidynamo.dashboard.process.NodeControl.Action;
+import dev.minidynamo.dashboard.scenario.ScenarioClient.Write;
 
 import java.util.Arrays;
 import java.util.Map;
@@ -169,7 +169,8 @@ final class FailureScenarios {
      * Makes a node miss writes for which there are no hints. It is cut off rather than killed,
      * because a node that starts can catch up even while anti-entropy is paused.
      */
-    private static KeyBatch miss(ScenarioDriver run, String victim, String other) throws InterruptedException {
+    private static KeyBatch miss(ScenarioDriver run, String victim, String other)
+            throws InterruptedException {
         awaitKeys(run);
         KeyBatch keys = KeyBatch.of(run, victim);
 
@@ -335,7 +336,11 @@ final class FailureScenarios {
         long median = micros[micros.length / 2];
         String longest = DisplayFormat.micros(micros[micros.length - 1]);
         run.evidence(
-                "writes take " + DisplayFormat.micros(median) + " (median), " + longest + " (longest)");
+                "writes take "
+                        + DisplayFormat.micros(median)
+                        + " (median), "
+                        + longest
+                        + " (longest)");
         return median;
     }
 }

@@ -56,7 +56,8 @@ final class GrowAndShrinkScenario {
     }
 
     /** Waits until every key is exactly on the nodes that the ring assigns to it. */
-    private static void settle(ScenarioDriver run, KeyBatch keys, String through) throws InterruptedException {
+    private static void settle(ScenarioDriver run, KeyBatch keys, String through)
+            throws InterruptedException {
         List<String> words = new ArrayList<>();
         long took =
                 run.await(
@@ -66,7 +67,8 @@ final class GrowAndShrinkScenario {
                                     .forEach((node, count) -> words.add(node + " holds " + count));
                             return true;
                         });
-        run.evidence(DisplayFormat.list(words) + ", as the ring assigns them, after " + took + " ms");
+        run.evidence(
+                DisplayFormat.list(words) + ", as the ring assigns them, after " + took + " ms");
     }
 
     /**

@@ -1,10 +1,10 @@
 package dev.minidynamo.dashboard.scenario;
 
-import dev.minidynamo.store.ring.PreferenceList;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.scenario.ScenarioClient.Write;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ring.PreferenceList;
 
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +55,8 @@ final class KeyBatch {
                 }
             }
         }
-        throw new ScenarioFailedException(owner + " is a replica of too few keys for this scenario.");
+        throw new ScenarioFailedException(
+                owner + " is a replica of too few keys for this scenario.");
     }
 
     /** Returns a key with this prefix whose replicas include the first two nodes. */
@@ -66,7 +67,8 @@ final class KeyBatch {
                 .filter(key -> places(run, key).primaries().containsAll(two))
                 .findFirst()
                 .orElseThrow(() ->
-                        new ScenarioFailedException("This scenario needs keys with at least two replicas."));
+                        new ScenarioFailedException(
+                                "This scenario needs keys with at least two replicas."));
     }
 
     private static PreferenceList places(ScenarioDriver run, String key) {

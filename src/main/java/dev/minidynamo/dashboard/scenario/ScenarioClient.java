@@ -6,16 +6,16 @@ import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.NodeClient.Response;
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.client.SiblingValue;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.console.KeyText;
 import dev.minidynamo.dashboard.console.ValueFormat;
-import dev.minidynamo.store.model.ClusterConfig;
-import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.dashboard.process.NodeControl;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ring.Ring;
 
 import org.jspecify.annotations.Nullable;
 
@@ -86,10 +86,13 @@ class ScenarioClient {
         try {
             answer = http.send("GET", address(through), path, null, OPERATION);
         } catch (IOException e) {
-            throw new ScenarioFailedException(through + " did not answer a request to " + path + ".");
+            throw new ScenarioFailedException(
+                    through + " did not answer a request to " + path + ".");
         }
         ExplainResponse response = answer.as(ExplainResponse.class);
-        if (response == null || response.outcome() == null || response.outcome().equals("unavailable")) {
+        if (response == null
+                || response.outcome() == null
+                || response.outcome().equals("unavailable")) {
             throw new ScenarioFailedException(answer.refusal(through));
         }
         Stream<byte[]> values =
@@ -147,7 +150,8 @@ class ScenarioClient {
         try {
             return http.ask(address(through), path, KeyLookup.class, OPERATION).replicas();
         } catch (IOException e) {
-            throw new ScenarioFailedException(through + " did not say which replicas hold " + key + ".");
+            throw new ScenarioFailedException(
+                    through + " did not say which replicas hold " + key + ".");
         }
     }
 

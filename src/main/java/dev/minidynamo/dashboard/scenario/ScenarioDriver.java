@@ -2,13 +2,13 @@ package dev.minidynamo.dashboard.scenario;
 
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
-import dev.minidynamo.dashboard.control.ControlService;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.control.ControlService;
 import dev.minidynamo.dashboard.process.ControlException;
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.dashboard.process.LinkFaultRequest;
 import dev.minidynamo.dashboard.process.NodeControl.Action;
 import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
 
 import org.jspecify.annotations.Nullable;
 
@@ -60,7 +60,12 @@ class ScenarioDriver extends ScenarioClient {
     /** The maximum time to wait for a condition. */
     Duration timeout = Duration.ofSeconds(90);
 
-    ScenarioDriver(ClusterPoller poller, ProcessSupervisor supervisor, NodeClient http, ControlService control, Log log) {
+    ScenarioDriver(
+            ClusterPoller poller,
+            ProcessSupervisor supervisor,
+            NodeClient http,
+            ControlService control,
+            Log log) {
         super(poller, supervisor, http);
         this.control = control;
         this.log = log;
@@ -138,8 +143,8 @@ class ScenarioDriver extends ScenarioClient {
     }
 
     /**
-     * Repeats an attempt until it returns no failures. Throws {@link ScenarioFailedException} if there are
-     * still failures after {@link #RETRY_TIMEOUT}.
+     * Repeats an attempt until it returns no failures. Throws {@link ScenarioFailedException} if
+     * there are still failures after {@link #RETRY_TIMEOUT}.
      */
     private static void insist(Supplier<List<String>> attempt) throws InterruptedException {
         long deadline = System.nanoTime() + RETRY_TIMEOUT.toNanos();
@@ -180,7 +185,10 @@ class ScenarioDriver extends ScenarioClient {
         insist(() -> control.tellNodes("DELETE", ControlService.HINTS + "?target=" + target, ""));
     }
 
-    /** Adds a node and returns its name. Throws {@link ScenarioFailedException} if the node cannot join. */
+    /**
+     * Adds a node and returns its name. Throws {@link ScenarioFailedException} if the node cannot
+     * join.
+     */
     String join() {
         return change(() -> {
             newcomer = control.nextName();

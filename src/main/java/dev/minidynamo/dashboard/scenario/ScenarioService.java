@@ -33,7 +33,11 @@ public class ScenarioService {
 
     @Autowired
     ScenarioService(
-            ClusterPoller poller, ProcessSupervisor supervisor, NodeClient http, ControlService control, EventStreamHub hub) {
+            ClusterPoller poller,
+            ProcessSupervisor supervisor,
+            NodeClient http,
+            ControlService control,
+            EventStreamHub hub) {
         this(
                 ScenarioCatalog.ALL,
                 log -> new ScenarioDriver(poller, supervisor, http, control, log),

@@ -1,10 +1,11 @@
 package dev.minidynamo.server.admin;
 
+import dev.minidynamo.server.http.EventLoopCaller;
+import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.hints.HintManager;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.WalStore;
 
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,6 @@ import org.springframework.web.bind.annotation.RestController;
 
 import java.util.List;
 import java.util.Map;
-import dev.minidynamo.server.http.EventLoopCaller;
 
 /** {@code /admin}: commands to a node, for operators and scenarios. */
 @RestController

@@ -3,12 +3,15 @@ package dev.minidynamo.server.admin;
 import dev.minidynamo.client.KeyLookup;
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.client.RingReport;
-import dev.minidynamo.store.tombstones.TombstoneStatus;
-import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
+import dev.minidynamo.server.http.EventLoopCaller;
+import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.server.http.RawRequest;
+import dev.minidynamo.server.kv.ExplainView;
+import dev.minidynamo.server.kv.QueryParameters;
+import dev.minidynamo.server.kv.RawKey;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeStatus;
-import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.ring.Vnode;
+import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.Key;
@@ -17,11 +20,9 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.server.kv.ExplainView;
-import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.server.kv.QueryParameters;
-import dev.minidynamo.server.kv.RawKey;
-import dev.minidynamo.server.http.RawRequest;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.ring.Vnode;
+import dev.minidynamo.store.tombstones.TombstoneStatus;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
@@ -32,7 +33,6 @@ import org.springframework.web.bind.annotation.RestController;
 
 import java.util.List;
 import java.util.Map;
-import dev.minidynamo.server.http.EventLoopCaller;
 
 /** {@code /debug}: the internal state of one node. */
 @RestController

@@ -1,8 +1,8 @@
 package dev.minidynamo.server.admin;
 
+import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.antientropy.AntiEntropyStatus;
 import dev.minidynamo.store.hints.HintStatus;
-import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.storage.StoreOptions;
 import dev.minidynamo.store.storage.StoreStatus;

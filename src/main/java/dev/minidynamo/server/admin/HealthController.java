@@ -1,7 +1,8 @@
 package dev.minidynamo.server.admin;
 
-import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.storage.WalStore;
 
 import org.jspecify.annotations.Nullable;
@@ -10,11 +11,10 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
-import dev.minidynamo.server.http.EventLoopCaller;
 
 /** {@code /health}: whether the node answers. */
-@RestController public
-class HealthController {
+@RestController
+public class HealthController {
 
     private static final long TIMEOUT_MILLIS = 1000;
 

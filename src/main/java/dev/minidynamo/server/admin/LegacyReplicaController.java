@@ -3,19 +3,20 @@ package dev.minidynamo.server.admin;
 import com.fasterxml.jackson.annotation.JsonInclude;
 
 import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.EventLoopCaller;
+import dev.minidynamo.server.http.NodeContext;
+import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.server.http.RawRequest;
+import dev.minidynamo.server.kv.RawKey;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.BatchHeaderSource;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.RequestHandler;
-import dev.minidynamo.store.protocol.BatchHeaderSource;
-import dev.minidynamo.server.http.ApiOptions;
-import dev.minidynamo.server.http.NodeContext;
-import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.server.kv.RawKey;
-import dev.minidynamo.server.http.RawRequest;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -29,14 +30,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import dev.minidynamo.server.http.EventLoopCaller;
 
 /**
  * {@code /internal/put}, {@code /internal/get} and {@code /internal/keys}: JSON requests that
  * access only this node's own replica. They keep their first form, so that old scripts work.
  */
-@RestController public
-record LegacyReplicaController(
+@RestController
+public record LegacyReplicaController(
         EventLoopCaller loop,
         RequestHandler replica,
         BatchHeaderSource identity,
@@ -176,7 +176,8 @@ record LegacyReplicaController(
         try {
             return new Version(timestamp, writer == null ? node.self() : new NodeId(writer), 0);
         } catch (IllegalArgumentException e) {
-            throw ProblemException.badRequest("writer_id: " + ProblemException.excerpt(e.getMessage()));
+            throw ProblemException.badRequest(
+                    "writer_id: " + ProblemException.excerpt(e.getMessage()));
         }
     }
 

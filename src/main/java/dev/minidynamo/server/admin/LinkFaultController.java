@@ -1,10 +1,10 @@
 package dev.minidynamo.server.admin;
 
 import dev.minidynamo.client.NodeReport;
-import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.server.http.NodeContext;
 import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.LinkFaults;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -21,8 +21,8 @@ import java.util.Map;
 
 /** {@code /admin/links}: cuts or slows this node's links for some time, and heals them. */
 @RestController
-@RequestMapping("/admin/links") public
-record LinkFaultController(LinkFaults faults, NodeContext node) {
+@RequestMapping("/admin/links")
+public record LinkFaultController(LinkFaults faults, NodeContext node) {
 
     /**
      * A requested fault. A missing field means no fault of that kind. If {@code seconds} is

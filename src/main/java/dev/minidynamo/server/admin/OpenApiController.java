@@ -23,8 +23,8 @@ import java.util.Map;
  * /swagger-ui.html}. The description is written by hand, because Spring cannot derive it from the
  * controller of {@code /kv}, which reads the raw request.
  */
-@RestController public
-class OpenApiController {
+@RestController
+public class OpenApiController {
 
     @GetMapping("/v3/api-docs")
     ResponseEntity<Map<String, Object>> description() throws IOException {

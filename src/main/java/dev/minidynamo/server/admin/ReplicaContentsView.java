@@ -2,13 +2,13 @@ package dev.minidynamo.server.admin;
 
 import dev.minidynamo.client.KeyLookup.Hint;
 import dev.minidynamo.client.KeyLookup.Replica;
+import dev.minidynamo.server.kv.SiblingResponses;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.PageEntry;
-import dev.minidynamo.server.kv.SiblingResponses;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,14 +2,15 @@ package dev.minidynamo.server.admin;
 
 import dev.minidynamo.client.MembersReport;
 import dev.minidynamo.client.MembersReport.Move;
+import dev.minidynamo.server.http.EventLoopCaller;
+import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.Node;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.store.ring.Ring;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -27,7 +28,6 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import dev.minidynamo.server.http.EventLoopCaller;
 
 /** {@code /admin/ring}: shows the members of the ring, adds members and removes them. */
 @RestController
@@ -141,7 +141,8 @@ record RingController(EventLoopCaller loop, Node node) {
             }
         }
         if (members.size() > 1 && !dead) {
-            throw ProblemException.badRequest("only one node can leave at a time, unless dead=true");
+            throw ProblemException.badRequest(
+                    "only one node can leave at a time, unless dead=true");
         }
         return change(
                 now ->

@@ -4,8 +4,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * The flags of the commands that start servers. Picocli reads them as text, and {@link CommandLineFlags} turns
- * them into Spring properties, which are checked together with the other settings.
+ * The flags of the commands that start servers. Picocli reads them as text, and {@link
+ * CommandLineFlags} turns them into Spring properties, which are checked together with the other
+ * settings.
  */
 public record FlagDefinitions(CommandSpec command) {
 

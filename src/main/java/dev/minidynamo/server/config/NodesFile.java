@@ -124,7 +124,8 @@ public final class NodesFile {
         Integer requestedSize = settings.clusterSize();
         if (isDefault(settings.config())) {
             DefaultCluster cluster =
-                    new DefaultCluster(requestedSize == null ? size : requestedSize, settings.firstPort());
+                    new DefaultCluster(
+                            requestedSize == null ? size : requestedSize, settings.firstPort());
             return parse(NAME, cluster.json().getBytes(StandardCharsets.UTF_8), environment);
         }
         ClusterConfig cluster = read(settings.config(), environment);

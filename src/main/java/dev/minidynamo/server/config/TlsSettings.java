@@ -24,7 +24,8 @@ import javax.net.ssl.SSLContext;
  * certificate of its bundle both as a server and as a client. The bundle is read before any server
  * starts, so that errors are reported in one sentence.
  */
-public record TlsSettings(@Nullable String bundle, boolean clientsToo, @Nullable SSLContext context) {
+public record TlsSettings(
+        @Nullable String bundle, boolean clientsToo, @Nullable SSLContext context) {
 
     public static TlsSettings read(Settings settings, GenericApplicationContext application) {
         String name = settings.tls();
@@ -43,7 +44,8 @@ public record TlsSettings(@Nullable String bundle, boolean clientsToo, @Nullable
             return new TlsSettings(name, clientsToo, bundle(name, application).createSslContext());
         } catch (IllegalStateException | IllegalArgumentException e) {
             String why = NestedExceptionUtils.getMostSpecificCause(e).getMessage();
-            throw new CommandException("the SSL bundle \"" + name + "\" cannot be used: " + why + ".");
+            throw new CommandException(
+                    "the SSL bundle \"" + name + "\" cannot be used: " + why + ".");
         }
     }
 

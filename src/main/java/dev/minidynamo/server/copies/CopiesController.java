@@ -3,11 +3,11 @@ package dev.minidynamo.server.copies;
 import dev.minidynamo.client.CopiesReport;
 import dev.minidynamo.client.HintPage;
 import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.server.http.EventLoopCaller;
+import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.server.http.EventLoopCaller;
-import dev.minidynamo.server.http.ProblemException;
 
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;

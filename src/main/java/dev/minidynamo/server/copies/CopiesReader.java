@@ -12,8 +12,8 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.storage.CellLog;
 import dev.minidynamo.store.storage.EntryPage;
-import dev.minidynamo.store.storage.StoreStatus;
 import dev.minidynamo.store.storage.IndexEntry;
+import dev.minidynamo.store.storage.StoreStatus;
 import dev.minidynamo.store.storage.wal.LogLayout;
 
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package dev.minidynamo.server.gate;
 
+import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.Credentials;
 import dev.minidynamo.server.http.KnownHosts;
-import dev.minidynamo.server.http.ApiOptions;
-import dev.minidynamo.server.kv.KeyController;
 import dev.minidynamo.server.http.NodeContext;
 import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.server.kv.KeyController;
 import dev.minidynamo.server.kv.RawKey;
 
 import org.eclipse.jetty.http.HttpFields;
@@ -75,7 +75,8 @@ final class AccessCheck {
             checkOrigin(headers);
         } else if (!Credentials.match(
                 tokens, Credentials.of(headers.get(HttpHeader.AUTHORIZATION), "Bearer"))) {
-            throw new ProblemException(401, "this path requires a bearer token in the Authorization header")
+            throw new ProblemException(
+                            401, "this path requires a bearer token in the Authorization header")
                     .header("WWW-Authenticate", "Bearer");
         }
     }
@@ -98,7 +99,8 @@ final class AccessCheck {
         if (origin != null
                 && !KnownHosts.isOwnPage(
                         origin, headers.get("Sec-Fetch-Site"), headers.get(HttpHeader.HOST))) {
-            throw new ProblemException(403, "requests from web pages of other origins are not allowed");
+            throw new ProblemException(
+                    403, "requests from web pages of other origins are not allowed");
         }
     }
 
@@ -112,7 +114,8 @@ final class AccessCheck {
                     .header("Allow", String.join(", ", KeyController.METHODS));
         }
         if (route == Route.BATCHES && !method.equals("POST")) {
-            throw new ProblemException(405, "batches must be sent with POST").header("Allow", "POST");
+            throw new ProblemException(405, "batches must be sent with POST")
+                    .header("Allow", "POST");
         }
         if (method.equals("TRACE")) {
             throw new ProblemException(405, "the method TRACE is not supported");

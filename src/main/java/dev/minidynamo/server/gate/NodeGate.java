@@ -1,10 +1,10 @@
 package dev.minidynamo.server.gate;
 
 import dev.minidynamo.server.http.ApiOptions;
-import dev.minidynamo.server.kv.KeyService;
 import dev.minidynamo.server.http.MemoryBudget;
 import dev.minidynamo.server.http.NodeContext;
 import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.server.kv.KeyService;
 
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;

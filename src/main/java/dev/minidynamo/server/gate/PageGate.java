@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The gate of a dashboard or agent. It refuses ambiguous paths and reads each body within limits,
- * so that no thread waits for a slow client. The filter {@code ControlAccessFilter} decides who may enter.
+ * so that no thread waits for a slow client. The filter {@code ControlAccessFilter} decides who may
+ * enter.
  */
 public final class PageGate extends RequestGate {
 
@@ -57,7 +58,9 @@ public final class PageGate extends RequestGate {
         return true;
     }
 
-    /** Returns the limits for a request; throws a {@link ProblemException} if its URI is not valid. */
+    /**
+     * Returns the limits for a request; throws a {@link ProblemException} if its URI is not valid.
+     */
     private BodyLimits check(HttpURI uri) {
         String path = uri.getPath();
         if (path.startsWith(contextPath)
@@ -67,7 +70,8 @@ public final class PageGate extends RequestGate {
         }
         for (UriCompliance.Violation violation : uri.getViolations()) {
             if (!UriCompliance.DEFAULT.allows(violation)) {
-                throw ProblemException.badRequest("the path is not valid: " + violation.getDescription());
+                throw ProblemException.badRequest(
+                        "the path is not valid: " + violation.getDescription());
             }
         }
         RawKey.checkEncoding(path);

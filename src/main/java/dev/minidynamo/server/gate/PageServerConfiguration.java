@@ -1,7 +1,6 @@
 package dev.minidynamo.server.gate;
 
-
-
+import dev.minidynamo.server.http.ConnectionLimiter;
 
 import org.eclipse.jetty.ee11.servlet.ServletContextHandler;
 import org.eclipse.jetty.server.Connector;
@@ -18,7 +17,6 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
-import dev.minidynamo.server.http.ConnectionLimiter;
 
 /**
  * Configures the web server of a dashboard or agent. It puts a {@link PageGate} before the

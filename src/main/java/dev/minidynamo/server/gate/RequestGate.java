@@ -45,7 +45,10 @@ public abstract sealed class RequestGate extends Handler.Wrapper permits NodeGat
         }
     }
 
-    /** Throws a {@link ProblemException} for a forwarded prefix that Spring could not decode as a path. */
+    /**
+     * Throws a {@link ProblemException} for a forwarded prefix that Spring could not decode as a
+     * path.
+     */
     static void checkForwardedPrefix(Request request) {
         request.getHeaders().getValuesList("X-Forwarded-Prefix").forEach(RawKey::checkEncoding);
     }
@@ -65,7 +68,8 @@ public abstract sealed class RequestGate extends Handler.Wrapper permits NodeGat
      * Sends a refusal without waiting, and then discards the rest of the body. Many clients read no
      * response before they have sent the whole request; they would find the connection closed.
      */
-    static void refuse(ProblemException problem, Request request, Response response, Callback callback) {
+    static void refuse(
+            ProblemException problem, Request request, Response response, Callback callback) {
         Callback sent =
                 Callback.from(
                         InvocationType.NON_BLOCKING,

@@ -21,9 +21,9 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Sends the result of a controller method that returns {@code CompletableFuture<BufferedResponse>}, on
- * the thread that completes it. Spring's own handler, which takes all other futures, dispatches the
- * request a second time on another thread.
+ * Sends the result of a controller method that returns {@code CompletableFuture<BufferedResponse>},
+ * on the thread that completes it. Spring's own handler, which takes all other futures, dispatches
+ * the request a second time on another thread.
  */
 public record AsyncResponseHandler(Scheduler loop) implements AsyncHandlerMethodReturnValueHandler {
 

@@ -4,7 +4,6 @@ import com.sun.management.UnixOperatingSystemMXBean;
 
 import dev.minidynamo.store.ports.Clock;
 
-
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.ConnectionMetaData;

@@ -2,7 +2,6 @@ package dev.minidynamo.server.http;
 
 import dev.minidynamo.store.ports.Scheduler;
 
-
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -29,7 +28,8 @@ public record EventLoopCaller(Scheduler loop, long maxWaitMillis) {
 
     /**
      * Runs {@code question} on the event loop, and waits for the result that {@code question}
-     * passes to its argument. Throws a {@link ProblemException} 503 if the result does not arrive in time.
+     * passes to its argument. Throws a {@link ProblemException} 503 if the result does not arrive
+     * in time.
      */
     public <T> T await(Consumer<Consumer<T>> question) {
         return await((answer, _) -> question.accept(answer));

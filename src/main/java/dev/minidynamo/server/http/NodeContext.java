@@ -1,10 +1,10 @@
 package dev.minidynamo.server.http;
 
 import dev.minidynamo.store.coordinator.QuorumMode;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ring.Ring;
 
 import java.util.Set;
 import java.util.function.Supplier;

@@ -63,7 +63,8 @@ public final class ProblemException extends RuntimeException {
     }
 
     public static ProblemException tooLarge(int maxBytes) {
-        return new ProblemException(413, "the body is too large; the limit is " + maxBytes + " bytes")
+        return new ProblemException(
+                        413, "the body is too large; the limit is " + maxBytes + " bytes")
                 .with("maxValueBytes", maxBytes);
     }
 

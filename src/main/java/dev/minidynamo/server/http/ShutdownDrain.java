@@ -2,8 +2,6 @@ package dev.minidynamo.server.http;
 
 import dev.minidynamo.store.ports.Scheduler;
 
-
-
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
@@ -19,8 +17,8 @@ import org.springframework.stereotype.Component;
  *
  * <p>No other bean with a lifecycle may depend on this one, because Spring would stop it first.
  */
-@Component public
-final class ShutdownDrain implements SmartLifecycle {
+@Component
+public final class ShutdownDrain implements SmartLifecycle {
 
     private static final long LOOK_MILLIS = 500;
 

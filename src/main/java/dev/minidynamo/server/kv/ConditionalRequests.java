@@ -1,11 +1,12 @@
 package dev.minidynamo.server.kv;
 
+import dev.minidynamo.server.http.ProblemException;
+
 import org.eclipse.jetty.http.HttpDateTime;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 
 import java.util.List;
-import dev.minidynamo.server.http.ProblemException;
 
 /**
  * Evaluates the conditions of a request (RFC 9110, §13), and refuses headers that writes do not

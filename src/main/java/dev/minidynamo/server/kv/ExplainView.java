@@ -7,13 +7,13 @@ import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.ReplicaAnswer;
 import dev.minidynamo.store.coordinator.RoundsReport;
 import dev.minidynamo.store.coordinator.WriteOutcome;
-import dev.minidynamo.store.ring.PreferenceList;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.ring.PreferenceList;
+import dev.minidynamo.store.ring.Ring;
 
 import org.jspecify.annotations.Nullable;
 
@@ -143,7 +143,8 @@ public record ExplainView(Ring ring) {
     }
 
     private static ExplainResponse.Round round(String name, RoundsReport.Round round) {
-        return new ExplainResponse.Round(name, round.required(), KeyResponses.replicas(round.replicas()));
+        return new ExplainResponse.Round(
+                name, round.required(), KeyResponses.replicas(round.replicas()));
     }
 
     private static String whyNothing(@Nullable Cell winner) {
@@ -155,7 +156,8 @@ public record ExplainView(Ring ring) {
         };
     }
 
-    private static List<String> having(List<ReplicaAnswer> answers, ReplicaAnswer.@Nullable Kind answer) {
+    private static List<String> having(
+            List<ReplicaAnswer> answers, ReplicaAnswer.@Nullable Kind answer) {
         return answers.stream()
                 .filter(one -> one.answer() == answer)
                 .map(one -> one.node().value())

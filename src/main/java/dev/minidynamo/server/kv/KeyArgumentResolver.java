@@ -1,5 +1,9 @@
 package dev.minidynamo.server.kv;
 
+import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.NodeContext;
+import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.server.http.RawRequest;
 import dev.minidynamo.store.coordinator.QuorumMode;
 
 import jakarta.servlet.http.HttpServletRequest;
@@ -12,10 +16,6 @@ import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.method.support.ModelAndViewContainer;
 
 import java.io.IOException;
-import dev.minidynamo.server.http.ApiOptions;
-import dev.minidynamo.server.http.NodeContext;
-import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.server.http.RawRequest;
 
 /** Creates the arguments {@link KeyRequest} and {@link RawRequest}; refuses invalid requests. */
 public record KeyArgumentResolver(NodeContext node, ApiOptions options)

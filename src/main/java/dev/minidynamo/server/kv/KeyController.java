@@ -1,5 +1,7 @@
 package dev.minidynamo.server.kv;
 
+import dev.minidynamo.server.http.BufferedResponse;
+
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -10,7 +12,6 @@ import org.springframework.web.bind.annotation.RestController;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import dev.minidynamo.server.http.BufferedResponse;
 
 /**
  * {@code /kv}: reads, writes, deletes and lists keys. The key is everything after {@code /kv/}, or

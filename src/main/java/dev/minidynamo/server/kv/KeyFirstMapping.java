@@ -1,8 +1,5 @@
 package dev.minidynamo.server.kv;
 
-
-
-
 import jakarta.servlet.http.HttpServletRequest;
 
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,12 @@
 package dev.minidynamo.server.kv;
 
-import dev.minidynamo.store.coordinator.QuorumMode;
-import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.NodeContext;
+import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.server.http.RawRequest;
 import dev.minidynamo.store.coordinator.ClientValue;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
@@ -12,10 +16,6 @@ import org.eclipse.jetty.http.HttpHeader;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
-import dev.minidynamo.server.http.ApiOptions;
-import dev.minidynamo.server.http.NodeContext;
-import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.server.http.RawRequest;
 
 /**
  * A client's request for one key.
@@ -52,7 +52,9 @@ public record KeyRequest(
     static KeyRequest of(RawRequest request, NodeContext node, ApiOptions api) {
         HttpFields headers = request.headers();
         Kind what = what(request.method());
-        QueryParameters query = new QueryParameters(request.query(), what == Kind.PUT ? PUT_PARAMETERS : PARAMETERS);
+        QueryParameters query =
+                new QueryParameters(
+                        request.query(), what == Kind.PUT ? PUT_PARAMETERS : PARAMETERS);
         Key key = key(request.path(), query);
         QuorumMode mode = query.mode(api.defaultMode());
         ClusterConfig config = node.config(mode);
@@ -114,7 +116,8 @@ public record KeyRequest(
         byte[] key = query.bytes("key");
         if (!path.equals(PARAMETER_PATH)) {
             if (key != null) {
-                throw ProblemException.badRequest("the key is given twice: in the path and as a parameter");
+                throw ProblemException.badRequest(
+                        "the key is given twice: in the path and as a parameter");
             }
             return RawKey.fromPath(path, PATH);
         }

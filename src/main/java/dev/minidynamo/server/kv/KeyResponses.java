@@ -2,11 +2,12 @@ package dev.minidynamo.server.kv;
 
 import dev.minidynamo.client.ExplainResponse;
 import dev.minidynamo.client.SiblingValue;
+import dev.minidynamo.server.http.BufferedResponse;
+import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.coordinator.ListOutcome;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.ReplicaAnswer;
 import dev.minidynamo.store.coordinator.WriteOutcome;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
@@ -15,6 +16,7 @@ import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.protocol.ContextCodec;
 import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.ring.Ring;
 
 import org.eclipse.jetty.http.DateGenerator;
 import org.eclipse.jetty.http.HttpFields;
@@ -23,8 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Set;
-import dev.minidynamo.server.http.BufferedResponse;
-import dev.minidynamo.server.http.ProblemException;
 
 /**
  * Converts outcomes to HTTP answers. These distinguish rejected writes, which will never appear,
@@ -42,14 +42,16 @@ public record KeyResponses(Ring ring, Clock clock) {
      */
     BufferedResponse read(KeyRequest request, ReadOutcome outcome, long micros) {
         return request.explained()
-                ? explained(status(outcome), new ExplainView(ring).explain(request, outcome, micros))
+                ? explained(
+                        status(outcome), new ExplainView(ring).explain(request, outcome, micros))
                 : read(request, outcome);
     }
 
     /** Returns the answer to a write or a delete. */
     BufferedResponse written(KeyRequest request, WriteOutcome outcome, long micros) {
         return request.explained()
-                ? explained(status(outcome), new ExplainView(ring).explain(request, outcome, micros))
+                ? explained(
+                        status(outcome), new ExplainView(ring).explain(request, outcome, micros))
                 : written(request, outcome);
     }
 
@@ -61,7 +63,8 @@ public record KeyResponses(Ring ring, Clock clock) {
     /** Returns the answer to a request for a page of keys. */
     BufferedResponse page(ListOutcome outcome) {
         return switch (outcome) {
-            case ListOutcome.Page page -> new BufferedResponse(200).json(ListKeysRequest.json(page));
+            case ListOutcome.Page page ->
+                    new BufferedResponse(200).json(ListKeysRequest.json(page));
             case ListOutcome.Unavailable(int answered, int needed) ->
                     ProblemException.retryLater(
                                     ("only %d of %d required replicas of a partition listed its"
@@ -137,7 +140,8 @@ public record KeyResponses(Ring ring, Clock clock) {
      * the value to a file if the client that stored it chose no type, or if {@code curl -d}
      * declared a form. If such a value is text, the browser shows it.
      */
-    private static BufferedResponse content(BufferedResponse answer, Cell.Live cell, HttpFields headers) {
+    private static BufferedResponse content(
+            BufferedResponse answer, Cell.Live cell, HttpFields headers) {
         if (UNCHOSEN_TYPES.contains(cell.contentType())
                 && isFromBrowser(headers)
                 && SiblingValue.text(cell.value()) != null) {

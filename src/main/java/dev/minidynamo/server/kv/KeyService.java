@@ -1,9 +1,13 @@
 package dev.minidynamo.server.kv;
 
+import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.BufferedResponse;
+import dev.minidynamo.server.http.NodeContext;
+import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.coordinator.ListOutcome;
-import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.ClusterConfig;
@@ -19,10 +23,6 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import dev.minidynamo.server.http.ApiOptions;
-import dev.minidynamo.server.http.BufferedResponse;
-import dev.minidynamo.server.http.NodeContext;
-import dev.minidynamo.server.http.ProblemException;
 
 /**
  * Carries out the requests of clients with the {@link QuorumCoordinator}. Any thread may call it.
@@ -134,6 +134,7 @@ public class KeyService {
     }
 
     private static ProblemException overloaded(int required) {
-        return ProblemException.rejected("this node is overloaded; the request was not executed", required);
+        return ProblemException.rejected(
+                "this node is overloaded; the request was not executed", required);
     }
 }

@@ -1,9 +1,12 @@
 package dev.minidynamo.server.kv;
 
 import dev.minidynamo.client.KeyPage;
+import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.server.http.RawRequest;
 import dev.minidynamo.store.coordinator.ListOutcome;
-import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Reply.PageEntry;
@@ -13,9 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Base64;
 import java.util.List;
-import dev.minidynamo.server.http.ApiOptions;
-import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.server.http.RawRequest;
 
 /** A request {@code GET /kv?prefix=}, which lists keys in key order, page by page. */
 record ListKeysRequest(Scan page, OperationOptions options) implements KeyController.ReadRequest {

@@ -1,5 +1,7 @@
 package dev.minidynamo.server.kv;
 
+import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.coordinator.QuorumMode;
 
 import org.jspecify.annotations.Nullable;
@@ -8,8 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import dev.minidynamo.server.http.ApiOptions;
-import dev.minidynamo.server.http.ProblemException;
 
 /**
  * The parameters of a raw query string, as bytes. The servlet API is not used, because it also
@@ -47,7 +47,8 @@ public final class QueryParameters {
                             .formatted(name));
         }
         if (parameters.put(name, RawKey.decode(parts.length == 1 ? "" : parts[1])) != null) {
-            throw ProblemException.badRequest("the query parameter \"" + name + "\" is given twice");
+            throw ProblemException.badRequest(
+                    "the query parameter \"" + name + "\" is given twice");
         }
     }
 

@@ -1,12 +1,12 @@
 package dev.minidynamo.server.kv;
 
+import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.model.Key;
 
 import org.springframework.web.util.UriUtils;
 
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
-import dev.minidynamo.server.http.ProblemException;
 
 /**
  * Reads the key of a request as bytes, from the URI as it was sent. Clients and servers normalise
@@ -61,7 +61,8 @@ public final class RawKey {
             throw ProblemException.badRequest("the key is empty; it must have 1 to 1,024 bytes");
         }
         if (bytes.length > Key.MAX_BYTES) {
-            throw new ProblemException(414, "the key has " + bytes.length + " bytes; the limit is 1,024");
+            throw new ProblemException(
+                    414, "the key has " + bytes.length + " bytes; the limit is 1,024");
         }
         return Key.of(bytes);
     }

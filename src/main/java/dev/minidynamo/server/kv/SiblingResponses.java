@@ -1,6 +1,8 @@
 package dev.minidynamo.server.kv;
 
 import dev.minidynamo.client.SiblingValue;
+import dev.minidynamo.server.http.BufferedResponse;
+import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
@@ -15,8 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import dev.minidynamo.server.http.BufferedResponse;
-import dev.minidynamo.server.http.ProblemException;
 
 /**
  * Converts the concurrent values of a key to HTTP answers, and reads and writes the context: the
@@ -95,7 +95,10 @@ public final class SiblingResponses {
         StringBuilder text = new StringBuilder(); // one character for each byte
         for (Cell.Live value : values) {
             text.append("--" + boundary + "\r\nContent-Type: " + value.contentType())
-                    .append("\r\nETag: " + KeyResponses.etag(value.version()) + "\r\nLast-Modified: ")
+                    .append(
+                            "\r\nETag: "
+                                    + KeyResponses.etag(value.version())
+                                    + "\r\nLast-Modified: ")
                     .append(DateGenerator.formatDate(value.version().wallMillis()) + "\r\n\r\n")
                     .append(new String(value.value(), StandardCharsets.ISO_8859_1) + "\r\n");
         }

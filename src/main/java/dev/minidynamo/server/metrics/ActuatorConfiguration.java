@@ -1,11 +1,11 @@
 package dev.minidynamo.server.metrics;
 
+import dev.minidynamo.server.http.NodeContext;
+import dev.minidynamo.server.replication.HttpTransport;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Scheduler;
-import dev.minidynamo.server.replication.HttpTransport;
-import dev.minidynamo.server.http.NodeContext;
 
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;

@@ -24,7 +24,8 @@ import java.util.concurrent.atomic.LongAdder;
  * time that Jetty asks whether debug messages are on: dozens of times for each request.
  */
 @Component
-final class LogEventCounter extends AppenderBase<ILoggingEvent> implements MeterBinder, AutoCloseable {
+final class LogEventCounter extends AppenderBase<ILoggingEvent>
+        implements MeterBinder, AutoCloseable {
 
     private final Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
     private final Map<Level, LongAdder> counts = new LinkedHashMap<>();

@@ -1,12 +1,12 @@
 package dev.minidynamo.server.metrics;
 
-import dev.minidynamo.store.hints.HintStatus;
+import dev.minidynamo.server.http.NodeContext;
+import dev.minidynamo.store.Node;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
-import dev.minidynamo.store.Node;
+import dev.minidynamo.store.hints.HintStatus;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.server.http.NodeContext;
 import dev.minidynamo.store.storage.StoreStatus;
 import dev.minidynamo.store.storage.wal.LogStatus;
 

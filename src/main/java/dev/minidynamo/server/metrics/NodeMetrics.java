@@ -1,9 +1,9 @@
 package dev.minidynamo.server.metrics;
 
+import dev.minidynamo.store.NodeStatus;
 import dev.minidynamo.store.coordinator.CoordinatorStatus;
 import dev.minidynamo.store.coordinator.CoordinatorStatus.ModeStatus;
 import dev.minidynamo.store.coordinator.QuorumMode;
-import dev.minidynamo.store.NodeStatus;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.storage.StoreStatus;
 import dev.minidynamo.store.storage.wal.LogStatus;
@@ -26,7 +26,8 @@ final class NodeMetrics {
                     "operations",
                     "Reads and writes coordinated by this node, by outcome and mode");
     private static final MetricDefinition KEYS =
-            new MetricDefinition("dynamo.keys", "keys", "Keys in the store, live or deleted (tombstone)");
+            new MetricDefinition(
+                    "dynamo.keys", "keys", "Keys in the store, live or deleted (tombstone)");
     private static final MetricDefinition LOG_BYTES =
             new MetricDefinition(
                     "dynamo.log",
@@ -42,7 +43,8 @@ final class NodeMetrics {
     private NodeMetrics() {}
 
     static void register(MeterRegistry registry, StatusSampler samples) {
-        StatusMeterRegistrar<NodeStatus> node = new StatusMeterRegistrar<>(registry, samples, Tags.empty(), StatusSample::status);
+        StatusMeterRegistrar<NodeStatus> node =
+                new StatusMeterRegistrar<>(registry, samples, Tags.empty(), StatusSample::status);
         for (QuorumMode mode : QuorumMode.values()) {
             Tags tags = Tags.of("mode", mode.name().toLowerCase(Locale.ROOT));
             operations(
@@ -78,7 +80,8 @@ final class NodeMetrics {
 
     private static void coordinator(StatusMeterRegistrar<CoordinatorStatus> coordinator) {
         coordinator.counter(
-                new MetricDefinition("dynamo.read.repairs", "repairs", "Stale replicas repaired by reads"),
+                new MetricDefinition(
+                        "dynamo.read.repairs", "repairs", "Stale replicas repaired by reads"),
                 CoordinatorStatus::repairs);
         coordinator.counter(
                 new MetricDefinition(
@@ -112,7 +115,8 @@ final class NodeMetrics {
                         "Damaged ranges of keys that have not been repaired yet"),
                 StoreStatus::damagedLeaves);
         store.gauge(
-                new MetricDefinition("dynamo.snapshot.age", "seconds", "Time since the last index snapshot"),
+                new MetricDefinition(
+                        "dynamo.snapshot.age", "seconds", "Time since the last index snapshot"),
                 status -> age(status.snapshot().atMillis()));
         store.gauge(
                 new MetricDefinition(
@@ -121,7 +125,8 @@ final class NodeMetrics {
                         "Time that recovering the store took at the last start"),
                 status -> status.start().millis() / MILLIS);
         store.gauge(
-                new MetricDefinition("dynamo.key.memory", "bytes", "Memory used by the index of keys"),
+                new MetricDefinition(
+                        "dynamo.key.memory", "bytes", "Memory used by the index of keys"),
                 StoreStatus::indexBytes);
         store.gauge(
                 new MetricDefinition(
@@ -148,10 +153,12 @@ final class NodeMetrics {
                         "1 while writes are refused because the disk is full"),
                 status -> status.spaceShort() ? 1 : 0);
         log.counter(
-                new MetricDefinition("dynamo.log.forces", "forces", "Syncs of the store's log to disk"),
+                new MetricDefinition(
+                        "dynamo.log.forces", "forces", "Syncs of the store's log to disk"),
                 LogStatus::syncs);
         log.counter(
-                new MetricDefinition("dynamo.log.records", "records", "Records appended to the store's log"),
+                new MetricDefinition(
+                        "dynamo.log.records", "records", "Records appended to the store's log"),
                 LogStatus::appended);
     }
 

@@ -1,11 +1,11 @@
 package dev.minidynamo.server.metrics;
 
+import dev.minidynamo.server.replication.PeerTrafficStats;
 import dev.minidynamo.store.antientropy.AntiEntropyStatus;
-import dev.minidynamo.store.hints.HintStatus;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
+import dev.minidynamo.store.hints.HintStatus;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.server.replication.PeerTrafficStats;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -90,7 +90,8 @@ final class PeerMetrics {
                 new MetricDefinition("dynamo.queue", "bytes", "Bytes waiting to be sent to a peer"),
                 PeerTrafficStats::queuedBytes);
         sent.counter(
-                new MetricDefinition("dynamo.peer.batches", "batches", "Batches that a peer answered"),
+                new MetricDefinition(
+                        "dynamo.peer.batches", "batches", "Batches that a peer answered"),
                 PeerTrafficStats::batches);
         sent.counter(
                 new MetricDefinition(
@@ -111,7 +112,8 @@ final class PeerMetrics {
                                 + " once in 10 times, 2 once in 100"),
                 FailureDetectorStatus.Peer::phi);
         member.gauge(
-                new MetricDefinition("dynamo.peer.up", "boolean", "1 if this node considers the peer up"),
+                new MetricDefinition(
+                        "dynamo.peer.up", "boolean", "1 if this node considers the peer up"),
                 peer -> peer.liveness() == FailureDetector.Liveness.UP ? 1 : 0);
         member.gauge(
                 new MetricDefinition(

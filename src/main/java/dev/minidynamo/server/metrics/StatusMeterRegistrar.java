@@ -17,7 +17,10 @@ import java.util.function.ToDoubleFunction;
  *     then 0
  */
 record StatusMeterRegistrar<T>(
-        MeterRegistry registry, StatusSampler samples, Tags tags, Function<StatusSample, @Nullable T> part) {
+        MeterRegistry registry,
+        StatusSampler samples,
+        Tags tags,
+        Function<StatusSample, @Nullable T> part) {
 
     /** Returns an instance with the same tags that reads another part. */
     <P> StatusMeterRegistrar<P> of(Function<StatusSample, @Nullable P> other) {

@@ -1,8 +1,8 @@
 package dev.minidynamo.server.metrics;
 
+import dev.minidynamo.server.replication.PeerTrafficStats;
 import dev.minidynamo.store.NodeStatus;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.server.replication.PeerTrafficStats;
 
 import java.util.Map;
 import java.util.Set;
@@ -15,4 +15,7 @@ import java.util.Set;
  * @param letIn whether the cluster has accepted this node as a member
  */
 record StatusSample(
-        NodeStatus status, Map<NodeId, PeerTrafficStats> traffic, Set<NodeId> otherRings, boolean letIn) {}
+        NodeStatus status,
+        Map<NodeId, PeerTrafficStats> traffic,
+        Set<NodeId> otherRings,
+        boolean letIn) {}

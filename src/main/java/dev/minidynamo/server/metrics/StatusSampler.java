@@ -1,7 +1,7 @@
 package dev.minidynamo.server.metrics;
 
-import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.server.http.EventLoopCaller;
+import dev.minidynamo.store.ports.Scheduler;
 
 import org.jspecify.annotations.Nullable;
 
@@ -10,9 +10,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Provides the latest {@link StatusSample} of the node. A sample is taken on the event loop at most once
- * a second, however many metrics are read. So metrics do not slow down requests, and the values of
- * one scrape are consistent.
+ * Provides the latest {@link StatusSample} of the node. A sample is taken on the event loop at most
+ * once a second, however many metrics are read. So metrics do not slow down requests, and the
+ * values of one scrape are consistent.
  */
 final class StatusSampler {
 

@@ -1,13 +1,14 @@
 package dev.minidynamo.server.replication;
 
+import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.store.protocol.BatchHeaderSource;
 import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
-import dev.minidynamo.store.protocol.BatchHeaderSource;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import javax.net.ssl.SSLContext;
-import dev.minidynamo.server.runtime.EventLoop;
 
 /**
  * Sends requests to other nodes over HTTP. Each peer has one queue for cells that clients write,
@@ -151,7 +151,9 @@ public final class HttpTransport implements Transport, AutoCloseable {
         peers.forEach((id, queues) ->
                 all.put(
                         id,
-                        queues.all().map(PeerQueue::traffic).reduce(PeerTrafficStats.NONE, PeerTrafficStats::plus)));
+                        queues.all()
+                                .map(PeerQueue::traffic)
+                                .reduce(PeerTrafficStats.NONE, PeerTrafficStats::plus)));
         return all;
     }
 

@@ -1,18 +1,20 @@
 package dev.minidynamo.server.replication;
 
+import dev.minidynamo.server.replication.PeerConnection.Result.Answered;
+import dev.minidynamo.server.replication.PeerConnection.Result.Unanswered;
+import dev.minidynamo.server.runtime.EventLoop;
+import dev.minidynamo.server.runtime.WorkerThread;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.BatchAnswer;
 import dev.minidynamo.store.protocol.BatchHeader;
+import dev.minidynamo.store.protocol.BatchHeaderSource;
 import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Failure;
 import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Transport.Priority;
-import dev.minidynamo.store.protocol.BatchHeaderSource;
-import dev.minidynamo.server.replication.PeerConnection.Result.Answered;
-import dev.minidynamo.server.replication.PeerConnection.Result.Unanswered;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +25,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 
 import javax.net.ssl.SSLContext;
-import dev.minidynamo.server.runtime.EventLoop;
-import dev.minidynamo.server.runtime.WorkerThread;
 
 /**
  * A queue of requests to one peer, which are sent in batches, one at a time. Requests that arrive

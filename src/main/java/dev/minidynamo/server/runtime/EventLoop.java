@@ -99,7 +99,8 @@ public final class EventLoop implements Scheduler, AutoCloseable {
 
     @Override
     public Timer after(long delayMillis, Runnable task) {
-        ScheduledTask timer = new ScheduledTask(System.nanoTime() + Math.max(0, delayMillis) * 1_000_000L, task);
+        ScheduledTask timer =
+                new ScheduledTask(System.nanoTime() + Math.max(0, delayMillis) * 1_000_000L, task);
         if (onLoop()) {
             timers.add(timer);
         } else {

@@ -1,7 +1,7 @@
 package dev.minidynamo.server.runtime;
 
-import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.ports.DiskWorker;
+import dev.minidynamo.store.ports.Scheduler;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

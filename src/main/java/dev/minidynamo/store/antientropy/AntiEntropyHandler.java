@@ -1,5 +1,12 @@
 package dev.minidynamo.store.antientropy;
 
+import dev.minidynamo.store.catchup.CatchUpManager;
+import dev.minidynamo.store.catchup.StaleDataCheck;
+import dev.minidynamo.store.merkle.MerkleSync;
+import dev.minidynamo.store.merkle.MerkleTree;
+import dev.minidynamo.store.merkle.MerkleWalk;
+import dev.minidynamo.store.merkle.ReadPacer;
+import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
@@ -14,13 +21,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import dev.minidynamo.store.catchup.CatchUpManager;
-import dev.minidynamo.store.catchup.StaleDataCheck;
-import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.MerkleWalk;
-import dev.minidynamo.store.merkle.RepairContext;
-import dev.minidynamo.store.merkle.ReadPacer;
-import dev.minidynamo.store.merkle.MerkleSync;
 
 /**
  * Answers the requests of peers that compare their data with this node's. The answers contain
@@ -29,7 +29,11 @@ import dev.minidynamo.store.merkle.MerkleSync;
  * @param given the number of cells that each peer has fetched from this node
  */
 public record AntiEntropyHandler(
-        RepairContext node, MerkleTree tree, StaleDataCheck start, CatchUpManager catchUp, Map<NodeId, Long> given) {
+        RepairContext node,
+        MerkleTree tree,
+        StaleDataCheck start,
+        CatchUpManager catchUp,
+        Map<NodeId, Long> given) {
 
     private static final int MAX_LEAVES = 4_096;
     private static final int MAX_TOKENS = 4_096;

@@ -1,18 +1,26 @@
 package dev.minidynamo.store.antientropy;
 
-import dev.minidynamo.store.hints.HandoffSource;
+import dev.minidynamo.store.catchup.CatchUpManager;
+import dev.minidynamo.store.catchup.OwnershipHandoff;
+import dev.minidynamo.store.catchup.ResurrectionGuard;
+import dev.minidynamo.store.catchup.StaleDataCheck;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
-import dev.minidynamo.store.replica.ReadEligibility;
-import dev.minidynamo.store.ring.PartitionSets;
-import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.hints.HandoffSource;
+import dev.minidynamo.store.merkle.MerkleSync;
+import dev.minidynamo.store.merkle.MerkleTree;
+import dev.minidynamo.store.merkle.MerkleWalk;
+import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.store.ports.Scheduler.Timer;
 import dev.minidynamo.store.ports.DiskWorker;
+import dev.minidynamo.store.ports.Scheduler.Timer;
 import dev.minidynamo.store.protocol.DataWatermark;
 import dev.minidynamo.store.protocol.Reply.LeafEntry;
+import dev.minidynamo.store.replica.ReadEligibility;
+import dev.minidynamo.store.ring.PartitionSets;
+import dev.minidynamo.store.ring.Ring;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,14 +30,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import dev.minidynamo.store.catchup.CatchUpManager;
-import dev.minidynamo.store.catchup.ResurrectionGuard;
-import dev.minidynamo.store.catchup.OwnershipHandoff;
-import dev.minidynamo.store.catchup.StaleDataCheck;
-import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.MerkleWalk;
-import dev.minidynamo.store.merkle.RepairContext;
-import dev.minidynamo.store.merkle.MerkleSync;
 
 /**
  * Runs the anti-entropy of one node (Dynamo, SOSP 2007, §4.7). At each interval it compares this
@@ -169,8 +169,8 @@ public class AntiEntropyScheduler {
     }
 
     /**
-     * Returns the milliseconds since this node was last {@link ReadEligibility#BLANK} and held nothing;
-     * -1 if it never was since its start.
+     * Returns the milliseconds since this node was last {@link ReadEligibility#BLANK} and held
+     * nothing; -1 if it never was since its start.
      */
     public long blankMillisAgo() {
         return start.blankMillisAgo();

@@ -1,11 +1,15 @@
 package dev.minidynamo.store.catchup;
 
 import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.merkle.MerkleSync;
+import dev.minidynamo.store.merkle.MerkleTree;
+import dev.minidynamo.store.merkle.PartitionSync;
+import dev.minidynamo.store.merkle.RepairContext;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.ring.PartitionSets;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.store.ports.Scheduler;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -14,17 +18,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import dev.minidynamo.store.merkle.PartitionSync;
-import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.RepairContext;
-import dev.minidynamo.store.merkle.MerkleSync;
 
 /**
  * Compares this replica with the other owners of its partitions, until it may answer for them.
  *
  * <p>This is necessary after every event that may leave the replica without an acknowledged write
- * or with a deleted value. {@link ReadEligibility} lists these events. {@link SyncSourceSelector} decides with
- * which owners the replica has to be compared. After a change of the ring, {@link
+ * or with a deleted value. {@link ReadEligibility} lists these events. {@link SyncSourceSelector}
+ * decides with which owners the replica has to be compared. After a change of the ring, {@link
  * PartitionTransfer} copies from the earlier owners.
  */
 public final class CatchUpManager {
@@ -69,7 +69,8 @@ public final class CatchUpManager {
     /** Whether this node started empty or from a backup, so it may have forgotten rings. */
     private boolean forgetful;
 
-    public CatchUpManager(RepairContext node, MerkleTree tree, StaleDataCheck start, ResurrectionGuard deleted) {
+    public CatchUpManager(
+            RepairContext node, MerkleTree tree, StaleDataCheck start, ResurrectionGuard deleted) {
         this.node = node;
         this.tree = tree;
         this.start = start;
@@ -144,7 +145,9 @@ public final class CatchUpManager {
         return switch (start.mayAnswer()) {
             case YES -> partitions.mayAnswer(partition);
             case CUT_OFF ->
-                    partitions.gained.get(partition) ? ReadEligibility.NOT_COMPARED : ReadEligibility.CUT_OFF;
+                    partitions.gained.get(partition)
+                            ? ReadEligibility.NOT_COMPARED
+                            : ReadEligibility.CUT_OFF;
             case ReadEligibility no -> no;
         };
     }
@@ -227,8 +230,8 @@ public final class CatchUpManager {
     }
 
     /**
-     * Starts to compare each partition for which the owners that {@link SyncSourceSelector} requires can
-     * be asked.
+     * Starts to compare each partition for which the owners that {@link SyncSourceSelector}
+     * requires can be asked.
      */
     private void compareNext() {
         Map<NodeId, BitSet> toAsk = new TreeMap<>();
@@ -292,7 +295,8 @@ public final class CatchUpManager {
         Predicate<NodeId> compared = owner -> comparison.isCompared(one, owner);
         boolean everything =
                 rounds.stream().filter(r -> r.answeredFor.get(one)).count() >= otherOwners.needed();
-        boolean lackedNothing = start.mayAnswer() == ReadEligibility.BLANK || !partitions.gained.get(one);
+        boolean lackedNothing =
+                start.mayAnswer() == ReadEligibility.BLANK || !partitions.gained.get(one);
         if (everything
                 || others.stream().allMatch(compared)
                 || (lackedNothing && otherOwners.mayDoWithout(others, compared))) {

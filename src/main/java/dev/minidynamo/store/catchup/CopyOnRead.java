@@ -1,5 +1,8 @@
 package dev.minidynamo.store.catchup;
 
+import dev.minidynamo.store.merkle.MerkleSync;
+import dev.minidynamo.store.merkle.MerkleTree;
+import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.ring.PartitionSets;
 
 import java.util.ArrayList;
@@ -7,9 +10,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.RepairContext;
-import dev.minidynamo.store.merkle.MerkleSync;
 
 /**
  * Copies a partition when it is read, so that a cluster stays as available as before while the ring

@@ -1,5 +1,8 @@
 package dev.minidynamo.store.catchup;
 
+import dev.minidynamo.store.merkle.MerkleTree;
+import dev.minidynamo.store.merkle.ReadPacer;
+import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.storage.EntryDigest;
@@ -7,9 +10,6 @@ import dev.minidynamo.store.storage.EntryDigest;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Deque;
-import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.RepairContext;
-import dev.minidynamo.store.merkle.ReadPacer;
 
 /**
  * Hands over the copies that this node no longer owns after a change of the ring. Each copy is sent

@@ -1,5 +1,8 @@
 package dev.minidynamo.store.catchup;
 
+import dev.minidynamo.store.merkle.MerkleSync;
+import dev.minidynamo.store.merkle.MerkleTree;
+import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.ring.PartitionSets;
 import dev.minidynamo.store.ring.Ring;
@@ -7,9 +10,6 @@ import dev.minidynamo.store.storage.CompletePartitionsFile;
 
 import java.util.BitSet;
 import java.util.Collection;
-import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.RepairContext;
-import dev.minidynamo.store.merkle.MerkleSync;
 
 /**
  * The partitions that this node owns, and which of them it still has to compare with their other

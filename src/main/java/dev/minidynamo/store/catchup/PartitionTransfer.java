@@ -1,7 +1,10 @@
 package dev.minidynamo.store.catchup;
 
-import dev.minidynamo.store.ring.PartitionSets;
+import dev.minidynamo.store.merkle.MerkleSync;
+import dev.minidynamo.store.merkle.MerkleTree;
+import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ring.PartitionSets;
 
 import org.jspecify.annotations.Nullable;
 
@@ -9,9 +12,6 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.RepairContext;
-import dev.minidynamo.store.merkle.MerkleSync;
 
 /**
  * Copies the partitions that this node has taken over from their earlier owners, a slice at a time.

@@ -1,12 +1,14 @@
 package dev.minidynamo.store.catchup;
 
 import dev.minidynamo.store.heartbeat.FailureDetector;
-import dev.minidynamo.store.ring.PartitionSets;
-import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.merkle.MerkleSync;
+import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.DiskWorker;
+import dev.minidynamo.store.ring.PartitionSets;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.EarlierRingsFile;
 
 import java.util.ArrayList;
@@ -14,17 +16,15 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import dev.minidynamo.store.merkle.RepairContext;
-import dev.minidynamo.store.merkle.MerkleSync;
 
 /**
  * The earlier rings whose changes are unfinished: some member still has to copy partitions from
  * their owners, or to hand over copies.
  *
  * <p>A node answers for a partition if, for each of these rings, it owned the partition or has
- * copied it from N-W+1 of its owners; {@link TransferProgress} has the exact rule. Usually there is one such
- * ring, the one before the current one. There are more if a dead member was removed during a
- * change. No node joins at such a time, because it would not know the rings before the last one.
+ * copied it from N-W+1 of its owners; {@link TransferProgress} has the exact rule. Usually there is
+ * one such ring, the one before the current one. There are more if a dead member was removed during
+ * a change. No node joins at such a time, because it would not know the rings before the last one.
  */
 public final class PendingRingChanges {
 
@@ -178,7 +178,8 @@ public final class PendingRingChanges {
                 others++;
             }
         }
-        return new TransferProgress(owners.size(), ring.members().config().w(), kept, complete, others);
+        return new TransferProgress(
+                owners.size(), ring.members().config().w(), kept, complete, others);
     }
 
     /** Returns the peers from which some of the partitions can be copied now, with these. */

@@ -1,7 +1,10 @@
 package dev.minidynamo.store.catchup;
 
 import dev.minidynamo.store.hints.HandoffSource;
-import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.merkle.ClusterSurvey;
+import dev.minidynamo.store.merkle.MerkleSync;
+import dev.minidynamo.store.merkle.MerkleTree;
+import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
@@ -11,6 +14,7 @@ import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Inspected;
 import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.EntryPage;
 import dev.minidynamo.store.storage.IndexEntry;
 
@@ -27,10 +31,6 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import dev.minidynamo.store.merkle.ClusterSurvey;
-import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.RepairContext;
-import dev.minidynamo.store.merkle.MerkleSync;
 
 /**
  * Finds values that were deleted while this node was away, and whose tombstones have been removed

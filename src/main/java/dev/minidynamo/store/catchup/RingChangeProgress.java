@@ -1,15 +1,15 @@
 package dev.minidynamo.store.catchup;
 
 import dev.minidynamo.store.heartbeat.FailureDetector;
-import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.ring.Ring;
 
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import dev.minidynamo.store.merkle.RepairContext;
 
 /**
  * Finds out whether the other members have ended their part of a change of the ring.

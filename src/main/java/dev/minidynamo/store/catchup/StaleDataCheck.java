@@ -2,15 +2,15 @@ package dev.minidynamo.store.catchup;
 
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
-import dev.minidynamo.store.replica.ReadEligibility;
+import dev.minidynamo.store.merkle.MerkleTree;
+import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.DataWatermark;
+import dev.minidynamo.store.replica.ReadEligibility;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
-import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.RepairContext;
 
 /**
  * Decides whether this node may answer reads at all, given the data with which it started. If not,
@@ -75,8 +75,8 @@ public final class StaleDataCheck {
 
     /**
      * Records on disk that this node has to catch up, in case it stops before it has done so. Does
-     * this only in the states {@link ReadEligibility#AWAY} and {@link ReadEligibility#DAMAGED}; otherwise, only
-     * runs {@code durable}.
+     * this only in the states {@link ReadEligibility#AWAY} and {@link ReadEligibility#DAMAGED};
+     * otherwise, only runs {@code durable}.
      */
     void writeDown(Runnable durable) {
         if (lacksWrites()) {
@@ -112,7 +112,8 @@ public final class StaleDataCheck {
             return;
         }
         List<NodeId> others = node.peers();
-        List<NodeId> answered = others.stream().filter(o -> peers.peer(o).markSeen() != null).toList();
+        List<NodeId> answered =
+                others.stream().filter(o -> peers.peer(o).markSeen() != null).toList();
         if (answered.stream().anyMatch(this::sawMore)) {
             mayAnswer = ReadEligibility.AWAY;
             writeDown(() -> {});

@@ -2,6 +2,7 @@ package dev.minidynamo.store.catchup;
 
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
+import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.DataWatermark;
 
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import dev.minidynamo.store.merkle.RepairContext;
 
 /**
  * Decides with which of the other owners of a partition this node has to compare itself before it
@@ -40,8 +40,8 @@ final class SyncSourceSelector {
     private final FailureDetector peers;
 
     /**
-     * The peers that could not answer reads {@link StaleDataCheck#ASKING_MILLIS} after they came up,
-     * because they have to catch up themselves.
+     * The peers that could not answer reads {@link StaleDataCheck#ASKING_MILLIS} after they came
+     * up, because they have to catch up themselves.
      */
     private final Set<NodeId> wereBehind = new TreeSet<>();
 

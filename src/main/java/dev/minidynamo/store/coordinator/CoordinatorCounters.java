@@ -13,7 +13,8 @@ final class CoordinatorCounters {
 
     private final LatencyWindow readLatency = new LatencyWindow();
     private final LatencyWindow writeLatency = new LatencyWindow();
-    private final List<OfMode> modes = Arrays.stream(QuorumMode.values()).map(_ -> new OfMode()).toList();
+    private final List<OfMode> modes =
+            Arrays.stream(QuorumMode.values()).map(_ -> new OfMode()).toList();
     long repairs;
     long repairsSkipped;
     int backgroundRepairs;
@@ -76,7 +77,9 @@ final class CoordinatorCounters {
 
     CoordinatorStatus status(long inFlightBytes) {
         List<ModeStatus> now =
-                Arrays.stream(QuorumMode.values()).map(m -> modes.get(m.ordinal()).status(m)).toList();
+                Arrays.stream(QuorumMode.values())
+                        .map(m -> modes.get(m.ordinal()).status(m))
+                        .toList();
         return new CoordinatorStatus(
                 sum(now, ModeStatus::written),
                 sum(now, ModeStatus::rejected),

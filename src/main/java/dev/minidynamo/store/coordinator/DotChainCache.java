@@ -13,8 +13,9 @@ import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /**
- * The {@link DotChains} of the keys that were last written through this node. They are only in memory.
- * The next write of a forgotten key begins a new chain, with a number that the key has not had.
+ * The {@link DotChains} of the keys that were last written through this node. They are only in
+ * memory. The next write of a forgotten key begins a new chain, with a number that the key has not
+ * had.
  *
  * <p>The numbers are random, but many keys begin with the same one. So the index of the store,
  * which has a table of all numbers, stays small.

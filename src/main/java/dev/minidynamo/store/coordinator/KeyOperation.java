@@ -1,12 +1,12 @@
 package dev.minidynamo.store.coordinator;
 
-import dev.minidynamo.store.replica.LargeReadLimit;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport.Priority;
+import dev.minidynamo.store.replica.LargeReadLimit;
 import dev.minidynamo.store.version.VersionSource;
 
 import org.jspecify.annotations.Nullable;
@@ -16,8 +16,8 @@ import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 
 /**
- * A client's request for one key. It consists of {@link RequestRound}s, each of which sends a request to
- * the replicas of the key. {@link Put} and {@link Get} define the rounds.
+ * A client's request for one key. It consists of {@link RequestRound}s, each of which sends a
+ * request to the replicas of the key. {@link Put} and {@link Get} define the rounds.
  *
  * <p>Every reply belongs to the round that sent the request. If the ring has changed when a reply
  * arrives, other nodes may own the key. The reply is then dropped, and the operation starts again

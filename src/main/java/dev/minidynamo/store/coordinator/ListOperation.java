@@ -105,7 +105,8 @@ final class ListOperation {
         List<PageEntry> alive =
                 complete.values().stream().filter(this::isAlive).limit(request.limit()).toList();
         boolean isCut =
-                alive.size() == request.limit() && !alive.getLast().key().equals(complete.lastKey());
+                alive.size() == request.limit()
+                        && !alive.getLast().key().equals(complete.lastKey());
         return new ListOutcome.Page(alive, isCut ? alive.getLast().key() : end);
     }
 

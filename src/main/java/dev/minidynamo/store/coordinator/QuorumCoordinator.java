@@ -1,6 +1,5 @@
 package dev.minidynamo.store.coordinator;
 
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
@@ -11,7 +10,7 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport.Priority;
-
+import dev.minidynamo.store.ring.Ring;
 
 import org.jspecify.annotations.Nullable;
 
@@ -63,7 +62,8 @@ public class QuorumCoordinator {
     }
 
     /** Stores a value; {@code done} is called once, on the event loop. */
-    public void put(Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
+    public void put(
+            Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
         write(key, value, options, done);
     }
 
@@ -73,16 +73,22 @@ public class QuorumCoordinator {
     }
 
     private void write(
-            Key key, @Nullable ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
+            Key key,
+            @Nullable ClientValue value,
+            OperationOptions options,
+            Consumer<WriteOutcome> done) {
         Supplier<RequiredQuorums> quorums =
-                () -> RequiredQuorums.ofWrite(options, ring.members().config(), ring.keepsSiblings(key));
+                () ->
+                        RequiredQuorums.ofWrite(
+                                options, ring.members().config(), ring.keepsSiblings(key));
         int bytes = key.bytes().length + (value == null ? 0 : value.bytes().length);
         ObjLongConsumer<WriteOutcome> counted =
                 (outcome, nanos) -> {
                     counters.wrote(options.mode(), outcome, nanos);
                     done.accept(outcome);
                 };
-        KeyOperation.Call<WriteOutcome> call = new KeyOperation.Call<>(key, options, quorums, counted);
+        KeyOperation.Call<WriteOutcome> call =
+                new KeyOperation.Call<>(key, options, quorums, counted);
         Put put =
                 ring.keepsSiblings(key)
                         ? new SiblingPut(this, value, call)
@@ -92,7 +98,9 @@ public class QuorumCoordinator {
 
     public void get(Key key, OperationOptions options, Consumer<ReadOutcome> done) {
         Supplier<RequiredQuorums> quorums =
-                () -> RequiredQuorums.ofRead(options, ring.members().config(), ring.keepsSiblings(key));
+                () ->
+                        RequiredQuorums.ofRead(
+                                options, ring.members().config(), ring.keepsSiblings(key));
         ObjLongConsumer<ReadOutcome> counted =
                 (outcome, nanos) -> {
                     counters.read(options.mode(), outcome, nanos);

@@ -40,7 +40,8 @@ public sealed interface ReadOutcome {
      * The values of a key that keeps siblings. {@code held} is the whole cell, and {@code alive}
      * contains at least one value, without expired ones.
      */
-    record Several(Siblings held, List<Cell.Live> alive, RoundsReport rounds) implements ReadOutcome {}
+    record Several(Siblings held, List<Cell.Live> alive, RoundsReport rounds)
+            implements ReadOutcome {}
 
     /** No value: the newest cell is a tombstone or has expired, or no replica has the key. */
     record NotFound(@Nullable Cell winner, RoundsReport rounds) implements ReadOutcome {}

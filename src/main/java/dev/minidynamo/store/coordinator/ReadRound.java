@@ -46,7 +46,9 @@ final class ReadRound extends RequestRound {
         super(operation, needed);
         this.neededForNothing = neededForNothing;
         this.fallbacks = replicas.fallbacksToAsk();
-        List.copyOf(participants).stream().filter(RoundParticipant::hasFailed).forEach(this::replace);
+        List.copyOf(participants).stream()
+                .filter(RoundParticipant::hasFailed)
+                .forEach(this::replace);
     }
 
     @Override

@@ -3,8 +3,8 @@ package dev.minidynamo.store.coordinator;
 import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
-import dev.minidynamo.store.ring.PreferenceList;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ring.PreferenceList;
 
 import org.jspecify.annotations.Nullable;
 

@@ -15,14 +15,17 @@ import dev.minidynamo.store.model.ClusterConfig;
  */
 record RequiredQuorums(int r, int w, boolean strict, boolean siblings) {
 
-    static RequiredQuorums ofWrite(OperationOptions options, ClusterConfig cluster, boolean siblings) {
+    static RequiredQuorums ofWrite(
+            OperationOptions options, ClusterConfig cluster, boolean siblings) {
         int meetsAllWrites = cluster.n() - cluster.w() + 1;
         boolean strict =
-                options.quorum() >= cluster.w() && isStrict(options, cluster.r(), cluster, siblings);
+                options.quorum() >= cluster.w()
+                        && isStrict(options, cluster.r(), cluster, siblings);
         return new RequiredQuorums(meetsAllWrites, options.quorum(), strict, siblings);
     }
 
-    static RequiredQuorums ofRead(OperationOptions options, ClusterConfig cluster, boolean siblings) {
+    static RequiredQuorums ofRead(
+            OperationOptions options, ClusterConfig cluster, boolean siblings) {
         boolean strict = isStrict(options, cluster.w(), cluster, siblings);
         return new RequiredQuorums(options.quorum(), cluster.w(), strict, siblings);
     }
@@ -34,6 +37,8 @@ record RequiredQuorums(int r, int w, boolean strict, boolean siblings) {
      */
     private static boolean isStrict(
             OperationOptions options, int otherQuorum, ClusterConfig cluster, boolean siblings) {
-        return options.mode() == QuorumMode.STRICT && options.quorum() + otherQuorum > cluster.n() && !siblings;
+        return options.mode() == QuorumMode.STRICT
+                && options.quorum() + otherQuorum > cluster.n()
+                && !siblings;
     }
 }

@@ -3,7 +3,6 @@ package dev.minidynamo.store.coordinator;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
-
 import dev.minidynamo.store.version.VersionSource;
 
 import org.jspecify.annotations.Nullable;
@@ -22,7 +21,8 @@ final class SiblingPut extends Put {
     /** The versions that the client has read. */
     private final Siblings context;
 
-    SiblingPut(QuorumCoordinator coordinator, @Nullable ClientValue value, Call<WriteOutcome> call) {
+    SiblingPut(
+            QuorumCoordinator coordinator, @Nullable ClientValue value, Call<WriteOutcome> call) {
         super(coordinator, value, call);
         this.context = options.context() == null ? Siblings.NONE : options.context();
     }

@@ -8,7 +8,6 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request.Cause;
 
-
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -25,7 +25,8 @@ public sealed interface WriteOutcome {
     record Written(Version version, RoundsReport rounds) implements WriteOutcome {}
 
     /** No replica has stored the write, and it will never appear. */
-    record Rejected(String why, int live, int needed, RoundsReport rounds) implements WriteOutcome {}
+    record Rejected(String why, int live, int needed, RoundsReport rounds)
+            implements WriteOutcome {}
 
     /** The write was not stored; {@code why} says what the client must do first. */
     record Conflict(String why, RoundsReport rounds) implements WriteOutcome {}

@@ -101,7 +101,8 @@ sealed class WriteRound extends RequestRound permits SiblingWriteRound {
             return VoteCount.State.PENDING;
         }
         int filled = filled();
-        int reachable = WriteQuorumRule.filled(participants, one -> fillsPlace(one) || mayFillPlace(one));
+        int reachable =
+                WriteQuorumRule.filled(participants, one -> fillsPlace(one) || mayFillPlace(one));
         VoteCount.State state = new VoteCount(filled, reachable - filled, needed).state();
         // If all replicas decline a write, the client learns that the write will never appear.
         boolean decided = state != VoteCount.State.IMPOSSIBLE || isOver() || !isDeclined();

@@ -1,8 +1,8 @@
 package dev.minidynamo.store.hints;
 
+import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.hints.HintManager.Loss;
 import dev.minidynamo.store.hints.TargetHintQueue.Disposal;
-import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.Scheduler;
@@ -130,7 +130,8 @@ final class HintDelivery {
             Disposal disposal = hints.endingOf(hint.key(), hint.cell().version());
             switch (disposal) {
                 case DELIVERED -> deliver(hint);
-                case ADOPTED -> node.take(hint.key(), hint.cell(), held -> endIf(held, hint, disposal));
+                case ADOPTED ->
+                        node.take(hint.key(), hint.cell(), held -> endIf(held, hint, disposal));
                 case DROPPED -> endIf(true, hint, disposal);
             }
         }

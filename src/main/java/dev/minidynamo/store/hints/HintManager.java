@@ -7,13 +7,13 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.DiskFullException;
-import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.ports.DiskWorker;
+import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
-import dev.minidynamo.store.version.CellMerge;
 import dev.minidynamo.store.storage.CellLog;
 import dev.minidynamo.store.storage.IndexEntry;
+import dev.minidynamo.store.version.CellMerge;
 
 import org.jspecify.annotations.Nullable;
 
@@ -324,7 +324,8 @@ public final class HintManager {
     }
 
     public HintStatus status() {
-        List<HintStatus.Target> list = targets.values().stream().map(TargetHintQueue::status).toList();
+        List<HintStatus.Target> list =
+                targets.values().stream().map(TargetHintQueue::status).toList();
         return new HintStatus(
                 list.stream().mapToLong(HintStatus.Target::count).sum(),
                 list.stream().mapToLong(HintStatus.Target::bytes).sum(),

@@ -9,13 +9,13 @@ import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
-import dev.minidynamo.store.version.CellMerge;
-import dev.minidynamo.store.version.LastWriteWinsRule;
 import dev.minidynamo.store.storage.CellLog;
 import dev.minidynamo.store.storage.EntryPage;
 import dev.minidynamo.store.storage.HintRecord;
 import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.store.storage.wal.LogOptions;
+import dev.minidynamo.store.version.CellMerge;
+import dev.minidynamo.store.version.LastWriteWinsRule;
 
 import org.jspecify.annotations.Nullable;
 
@@ -110,7 +110,9 @@ final class TargetHintQueue implements HandoffSource {
         IndexEntry held = cells.meta(key);
         boolean siblings = cell instanceof Siblings;
         boolean newer =
-                held == null || siblings || LastWriteWinsRule.compare(cell.version(), held.version()) > 0;
+                held == null
+                        || siblings
+                        || LastWriteWinsRule.compare(cell.version(), held.version()) > 0;
         if (newer && isTooOld(key, cell.version())) {
             lost(key, Loss.EXPIRED);
             done.accept(new Reply.Refused(Reason.OVERLOADED, "the write is too old for a hint"));

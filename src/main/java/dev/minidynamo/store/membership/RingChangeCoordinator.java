@@ -1,6 +1,5 @@
 package dev.minidynamo.store.membership;
 
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Scheduler;
@@ -9,6 +8,7 @@ import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.ChangeRing.Part;
 import dev.minidynamo.store.protocol.Transport.Priority;
+import dev.minidynamo.store.ring.Ring;
 
 import org.jspecify.annotations.Nullable;
 
@@ -164,7 +164,8 @@ public final class RingChangeCoordinator {
                 asked.stream().filter(now::contains).toList(),
                 replies -> {
                     // Earlier versions do not know from which owners they have to copy partitions.
-                    Set<String> outdated = objections(replies, RingChangeCoordinator::isUnknown, "");
+                    Set<String> outdated =
+                            objections(replies, RingChangeCoordinator::isUnknown, "");
                     if (removal || outdated.isEmpty()) {
                         askToAgree(next, removal, asked, onReply);
                     } else {

@@ -1,20 +1,20 @@
 package dev.minidynamo.store.membership;
 
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
-import dev.minidynamo.store.merkle.RepairContext;
-import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
-import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.hints.HintManager;
+import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Disk;
-import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.ports.DiskWorker;
+import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport.Priority;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.EarlierRingsFile;
 import dev.minidynamo.store.storage.RingFile;
 
@@ -34,8 +34,8 @@ import java.util.function.Function;
  *
  * <p>Each change of the ring raises its number, the epoch. Two nodes that notice that their rings
  * differ exchange them. Both adopt the ring with the higher epoch, and write it to disk before they
- * use it. Heartbeats reveal such a difference, so a change spreads with them. {@link RingChangeCoordinator}
- * makes the changes.
+ * use it. Heartbeats reveal such a difference, so a change spreads with them. {@link
+ * RingChangeCoordinator} makes the changes.
  */
 public final class RingGossip {
 
@@ -74,8 +74,8 @@ public final class RingGossip {
     /**
      * @param maker creates the ring of the given members
      */
-    @SuppressWarnings("this-escape") public
-    RingGossip(
+    @SuppressWarnings("this-escape")
+    public RingGossip(
             ClusterConfig config,
             Function<Membership, Ring> maker,
             RepairContext own,

@@ -20,7 +20,10 @@ import java.util.function.BiPredicate;
  * @param mayGoOn tests each reply; the survey ends after a round with a reply that fails the test
  */
 public record ClusterSurvey(
-        RepairContext node, List<NodeId> nodes, Request request, BiPredicate<NodeId, Reply> mayGoOn) {
+        RepairContext node,
+        List<NodeId> nodes,
+        Request request,
+        BiPredicate<NodeId, Reply> mayGoOn) {
 
     private static final int ROUNDS = 3;
 

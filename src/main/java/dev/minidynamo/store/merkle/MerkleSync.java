@@ -1,8 +1,7 @@
 package dev.minidynamo.store.merkle;
 
+import dev.minidynamo.store.catchup.ResurrectionGuard;
 import dev.minidynamo.store.merkle.MerkleWalk.Differences;
-import dev.minidynamo.store.ring.PartitionSets;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Scheduler;
@@ -10,6 +9,8 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.protocol.Reply.LeafEntry;
 import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.ring.PartitionSets;
+import dev.minidynamo.store.ring.Ring;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import dev.minidynamo.store.catchup.ResurrectionGuard;
 
 /**
  * One comparison with one peer. It goes down the two Merkle trees to the keys that differ, and
@@ -84,7 +84,8 @@ public final class MerkleSync {
     /**
      * @param wanted decides which of the peer's newer entries are fetched
      */
-    public MerkleSync(RepairContext node, NodeId peer, MerkleWalk walk, Predicate<LeafEntry> wanted) {
+    public MerkleSync(
+            RepairContext node, NodeId peer, MerkleWalk walk, Predicate<LeafEntry> wanted) {
         this.node = node;
         this.peer = peer;
         this.walk = walk;
@@ -98,7 +99,8 @@ public final class MerkleSync {
     }
 
     /** Prepares a round that fetches everything that is newer on the peer, however young it is. */
-    public static MerkleSync ofAllEntries(RepairContext node, MerkleTree tree, NodeId peer, BitSet partitions) {
+    public static MerkleSync ofAllEntries(
+            RepairContext node, MerkleTree tree, NodeId peer, BitSet partitions) {
         return new MerkleSync(
                 node, peer, new MerkleWalk(tree, peer, node.store()::leaf, partitions), _ -> true);
     }
@@ -252,7 +254,8 @@ public final class MerkleSync {
         return switch (reply) {
             case Reply.Hashes(List<Long> hashes) -> 8L * hashes.size();
             case Reply.LeafEntries(List<LeafEntry> entries) -> 24L * entries.size();
-            case Reply.Cells(List<KeyCell> cells) -> cells.stream().mapToLong(MerkleSync::bytesOf).sum();
+            case Reply.Cells(List<KeyCell> cells) ->
+                    cells.stream().mapToLong(MerkleSync::bytesOf).sum();
             default -> 0;
         };
     }

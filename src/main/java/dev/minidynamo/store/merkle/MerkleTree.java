@@ -1,8 +1,8 @@
 package dev.minidynamo.store.merkle;
 
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.PartitionSets;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.storage.IndexChangeListener;
 
 import java.util.BitSet;
@@ -57,7 +57,8 @@ public final class MerkleTree implements IndexChangeListener {
     public void arrange(Ring ring) {
         owned = ring.ownedBy(self);
         shared.clear();
-        ring.nodes().forEach(node -> shared.put(node, PartitionSets.and(owned, ring.ownedBy(node))));
+        ring.nodes()
+                .forEach(node -> shared.put(node, PartitionSets.and(owned, ring.ownedBy(node))));
         notOwned = strays().stream().mapToLong(p -> entries[p]).sum();
     }
 

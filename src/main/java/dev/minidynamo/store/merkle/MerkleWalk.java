@@ -1,13 +1,13 @@
 package dev.minidynamo.store.merkle;
 
-import dev.minidynamo.store.ring.PartitionSets;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.LeafEntry;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.store.version.LastWriteWinsRule;
+import dev.minidynamo.store.ring.PartitionSets;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.EntryDigest;
+import dev.minidynamo.store.version.LastWriteWinsRule;
 
 import org.jspecify.annotations.Nullable;
 
@@ -85,7 +85,8 @@ public final class MerkleWalk {
         }
 
         private static boolean mayReplace(LeafEntry theirs, EntryDigest held) {
-            return held.siblings() || LastWriteWinsRule.mayReplace(theirs.timestamp(), held.timestamp());
+            return held.siblings()
+                    || LastWriteWinsRule.mayReplace(theirs.timestamp(), held.timestamp());
         }
     }
 
@@ -113,7 +114,10 @@ public final class MerkleWalk {
 
     /** Prepares a walk; {@code ownEntries} returns this node's entries of a leaf. */
     public MerkleWalk(
-            MerkleTree tree, NodeId peer, IntFunction<List<EntryDigest>> ownEntries, BitSet wanted) {
+            MerkleTree tree,
+            NodeId peer,
+            IntFunction<List<EntryDigest>> ownEntries,
+            BitSet wanted) {
         this.tree = tree;
         this.peer = peer;
         this.ownEntries = ownEntries;

@@ -1,21 +1,21 @@
 package dev.minidynamo.store.merkle;
 
-import dev.minidynamo.store.hints.HintPorts;
 import dev.minidynamo.store.heartbeat.FailureDetector;
-import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.hints.HintPorts;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.SiblingLimits;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.ports.DiskWorker;
+import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.protocol.DataWatermark;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.protocol.Transport.Priority;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.CellLog;
 import dev.minidynamo.store.storage.EntryPage;
 import dev.minidynamo.store.storage.IndexEntry;

@@ -19,7 +19,8 @@ import java.util.function.Predicate;
  * @param maxAgeMillis the maximum age of a batch: the difference between the receiver's and the
  *     sender's estimates of the majority's time
  */
-public record BatchAdmission(BatchHeaderSource identity, Predicate<NodeId> members, long maxAgeMillis) {
+public record BatchAdmission(
+        BatchHeaderSource identity, Predicate<NodeId> members, long maxAgeMillis) {
 
     /** The maximum age of a message between nodes; tests can set another one. */
     public static final long MAX_AGE_MILLIS = 60_000;

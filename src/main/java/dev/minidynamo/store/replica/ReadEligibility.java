@@ -4,8 +4,8 @@ package dev.minidynamo.store.replica;
  * Whether a node may answer reads of a key that it owns, and if not, why (promises P5, P7, P11 and
  * P13).
  *
- * <p>A node that may not answer still accepts writes. It may answer again once {@code CatchUpManager} has
- * copied the missing writes from other owners.
+ * <p>A node that may not answer still accepts writes. It may answer again once {@code
+ * CatchUpManager} has copied the missing writes from other owners.
  */
 public enum ReadEligibility {
     /**

@@ -9,11 +9,11 @@ import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.store.version.CellMerge;
-import dev.minidynamo.store.version.VersionSource;
-import dev.minidynamo.store.version.LastWriteWinsRule;
 import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.version.CellMerge;
+import dev.minidynamo.store.version.LastWriteWinsRule;
+import dev.minidynamo.store.version.VersionSource;
 
 import org.jspecify.annotations.Nullable;
 
@@ -123,7 +123,8 @@ public record Replica(
             boolean outdated =
                     hinted == null
                             || (held != null
-                                    && LastWriteWinsRule.compare(held.version(), hinted.version()) > 0);
+                                    && LastWriteWinsRule.compare(held.version(), hinted.version())
+                                            > 0);
             return outdated ? MAY_NOT_ANSWER : toReply(hinted, read.known());
         }
         if (hinted == null && read.known() != null && store.holds(read.key(), read.known())) {

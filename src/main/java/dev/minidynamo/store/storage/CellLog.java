@@ -4,18 +4,18 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.ports.DiskWorker;
+import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.storage.IndexBucket.Slot;
 import dev.minidynamo.store.storage.KeyIndex.Place;
 import dev.minidynamo.store.storage.wal.LogLayout;
 import dev.minidynamo.store.storage.wal.LogLayoutBuilder;
-import dev.minidynamo.store.storage.wal.LogPosition;
-import dev.minidynamo.store.storage.wal.LogOptions;
-import dev.minidynamo.store.storage.wal.LogStatus;
 import dev.minidynamo.store.storage.wal.LogOpenRequest;
+import dev.minidynamo.store.storage.wal.LogOptions;
+import dev.minidynamo.store.storage.wal.LogPosition;
+import dev.minidynamo.store.storage.wal.LogStatus;
 import dev.minidynamo.store.storage.wal.SegmentedLog;
 import dev.minidynamo.store.storage.wal.SpaceReserve;
 
@@ -64,7 +64,11 @@ public final class CellLog {
      * records that the event loop should not read itself, for example those that compaction copies.
      */
     public record Ports(
-            NodePorts node, DiskWorker writer, DiskWorker reader, IndexMemory memory, SpaceReserve space) {}
+            NodePorts node,
+            DiskWorker writer,
+            DiskWorker reader,
+            IndexMemory memory,
+            SpaceReserve space) {}
 
     /**
      * Opens the log of a directory, which is created if it does not exist. Runs on the log's
@@ -163,7 +167,8 @@ public final class CellLog {
      */
     public boolean holdsOlderThan(Key key, Version delete) {
         IndexEntry held = meta(key);
-        return (held != null && held.mayBeHiddenBy(delete)) || cellWriter.holdsOlderThan(key, delete);
+        return (held != null && held.mayBeHiddenBy(delete))
+                || cellWriter.holdsOlderThan(key, delete);
     }
 
     /** Returns the entry of a key in the index, or null. */

@@ -7,10 +7,10 @@ import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.protocol.Reply.Reason;
-import dev.minidynamo.store.version.CellMerge;
-import dev.minidynamo.store.version.LastWriteWinsRule;
 import dev.minidynamo.store.storage.IndexBucket.Slot;
 import dev.minidynamo.store.storage.wal.LogOptions;
+import dev.minidynamo.store.version.CellMerge;
+import dev.minidynamo.store.version.LastWriteWinsRule;
 
 import org.jspecify.annotations.Nullable;
 

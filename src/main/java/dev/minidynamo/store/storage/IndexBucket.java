@@ -216,7 +216,9 @@ final class IndexBucket {
             return number(HASH);
         }
 
-        /** Returns the {@link dev.minidynamo.store.storage.wal.LogPosition#position} of the record. */
+        /**
+         * Returns the {@link dev.minidynamo.store.storage.wal.LogPosition#position} of the record.
+         */
         long position() {
             return number(POSITION);
         }

@@ -4,9 +4,9 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.Invariants;
-import dev.minidynamo.store.version.LastWriteWinsRule;
 import dev.minidynamo.store.storage.IndexBucket.Slot;
 import dev.minidynamo.store.storage.wal.LogPosition;
+import dev.minidynamo.store.version.LastWriteWinsRule;
 
 import org.jspecify.annotations.Nullable;
 
@@ -111,7 +111,8 @@ final class KeyIndex {
         for (Slot slot : slots(leaf)) {
             if (!slot.damaged()) {
                 entries.add(
-                        new EntryDigest(slot.token(), slot.timestamp(), slot.hash(), slot.siblings()));
+                        new EntryDigest(
+                                slot.token(), slot.timestamp(), slot.hash(), slot.siblings()));
             }
         }
         return entries;

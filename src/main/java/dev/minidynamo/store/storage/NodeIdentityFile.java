@@ -73,7 +73,8 @@ record NodeIdentityFile(String cluster, String id, int incarnation) {
     static @Nullable NodeIdentityFile decode(String text) {
         try {
             int incarnation = (int) Long.parseLong(value("incarnation", text), 16);
-            NodeIdentityFile found = new NodeIdentityFile(value("cluster", text), value("id", text), incarnation);
+            NodeIdentityFile found =
+                    new NodeIdentityFile(value("cluster", text), value("id", text), incarnation);
             return found.encode().equals(text.stripTrailing() + "\n") ? found : null;
         } catch (NumberFormatException damaged) {
             return null;

@@ -1,8 +1,8 @@
 package dev.minidynamo.store.storage;
 
 import dev.minidynamo.store.ports.DiskFile;
-import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.ports.DiskWorker;
+import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.storage.wal.LogPosition;
 import dev.minidynamo.store.storage.wal.SegmentedLog;
 
@@ -78,9 +78,9 @@ final class Snapshotter {
     }
 
     /**
-     * Writes a snapshot if one is due according to {@link StoreOptions.Maintenance}: the log has grown
-     * by {@code snapshotBytes}, or it has grown at all and the last snapshot is older than {@code
-     * snapshotMillis}.
+     * Writes a snapshot if one is due according to {@link StoreOptions.Maintenance}: the log has
+     * grown by {@code snapshotBytes}, or it has grown at all and the last snapshot is older than
+     * {@code snapshotMillis}.
      */
     void runIfNeeded() {
         long grown = logBytesSince();

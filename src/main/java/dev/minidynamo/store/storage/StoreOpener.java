@@ -5,9 +5,9 @@ import dev.minidynamo.store.ports.DiskFullException;
 import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.storage.IndexBucket.Slot;
 import dev.minidynamo.store.storage.wal.ChecksummedFile;
-import dev.minidynamo.store.storage.wal.LogPosition;
-import dev.minidynamo.store.storage.wal.LogOpenRequest;
 import dev.minidynamo.store.storage.wal.DamageQuarantine;
+import dev.minidynamo.store.storage.wal.LogOpenRequest;
+import dev.minidynamo.store.storage.wal.LogPosition;
 import dev.minidynamo.store.storage.wal.RecoveryResult.Damage;
 import dev.minidynamo.store.storage.wal.SegmentedLog;
 
@@ -188,7 +188,8 @@ final class StoreOpener {
      * Reads a small file; returns {@code missing} if there is none. If the file fails its check, it
      * is moved to the quarantine, and {@code damaged} is returned.
      */
-    private <T> T read(ChecksummedFile file, Function<byte[], @Nullable T> decode, T missing, T damaged)
+    private <T> T read(
+            ChecksummedFile file, Function<byte[], @Nullable T> decode, T missing, T damaged)
             throws IOException {
         try {
             ChecksummedFile.Contents contents = file.read();

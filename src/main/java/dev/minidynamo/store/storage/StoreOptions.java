@@ -50,6 +50,7 @@ public record StoreOptions(
     /** Returns these options with a snapshot after each interval in which something was written. */
     public StoreOptions withSnapshotEvery(long millis) {
         long often = Math.min(upkeep.everyMillis, millis);
-        return withUpkeep(new Maintenance(upkeep.snapshotBytes, millis, upkeep.compactBytes, often));
+        return withUpkeep(
+                new Maintenance(upkeep.snapshotBytes, millis, upkeep.compactBytes, often));
     }
 }

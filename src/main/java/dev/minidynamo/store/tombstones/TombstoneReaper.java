@@ -1,8 +1,8 @@
 package dev.minidynamo.store.tombstones;
 
-import dev.minidynamo.store.tombstones.TombstonePurgeRule.TombstoneReply;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
-import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.merkle.MerkleTree;
+import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
@@ -11,9 +11,11 @@ import dev.minidynamo.store.ports.Scheduler.Timer;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.KeyVersion;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.EntryPage;
 import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.tombstones.TombstonePurgeRule.TombstoneReply;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,8 +28,6 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.RepairContext;
 
 /**
  * Removes tombstones and expired cells once nothing that they hide can come back (P7).
@@ -245,7 +245,8 @@ public final class TombstoneReaper {
         return reply instanceof Reply.Done ? TombstoneReply.AGREES : TombstoneReply.SILENT;
     }
 
-    private static String objection(Map<NodeId, TombstoneReply> answers, Map<NodeId, Reply> replies) {
+    private static String objection(
+            Map<NodeId, TombstoneReply> answers, Map<NodeId, Reply> replies) {
         return replies.entrySet().stream()
                 .filter(reply -> answers.get(reply.getKey()) != TombstoneReply.AGREES)
                 .map(reply -> "node " + reply.getKey() + objection(reply.getValue()))
@@ -287,7 +288,8 @@ public final class TombstoneReaper {
                 others,
                 theirs,
                 replies -> {
-                    if (TombstonePurgeRule.isSafe(answers(replies, TombstoneReaper::hasForgotten))) {
+                    if (TombstonePurgeRule.isSafe(
+                            answers(replies, TombstoneReaper::hasForgotten))) {
                         reap(new Request.ReapTombstones(agreed), here);
                     } else {
                         next.run();

@@ -1,5 +1,7 @@
 package dev.minidynamo.store.tombstones;
 
+import dev.minidynamo.store.merkle.ClusterSurvey;
+import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
@@ -8,12 +10,10 @@ import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.store.version.CellMerge;
 import dev.minidynamo.store.storage.IndexEntry;
+import dev.minidynamo.store.version.CellMerge;
 
 import java.util.List;
-import dev.minidynamo.store.merkle.ClusterSurvey;
-import dev.minidynamo.store.merkle.RepairContext;
 
 /**
  * Shortens the stored version vectors of keys that keep siblings, even while clients write them.
@@ -78,6 +78,8 @@ record VectorPruner(RepairContext node, long beforeMillis) {
     /** Writes to all owners, because anti-entropy leaves out a key that was just written. */
     private void store(Key key, Siblings pruned, Runnable done) {
         node.askAll(
-                node.owners(key), _ -> RepairContext.write(new KeyCell(key, pruned)), _ -> done.run());
+                node.owners(key),
+                _ -> RepairContext.write(new KeyCell(key, pruned)),
+                _ -> done.run());
     }
 }

@@ -9,9 +9,9 @@ import java.util.List;
 /**
  * Merges two cells of a key. Every node uses this rule, whatever the reason for the merge.
  *
- * <p>Of two cells without siblings, {@link LastWriteWinsRule} decides which one is kept. Of {@link Siblings},
- * {@link SiblingMergeRule} decides which values are kept. If a cell without siblings is merged
- * with siblings, it counts as a write that has seen all writes before it.
+ * <p>Of two cells without siblings, {@link LastWriteWinsRule} decides which one is kept. Of {@link
+ * Siblings}, {@link SiblingMergeRule} decides which values are kept. If a cell without siblings is
+ * merged with siblings, it counts as a write that has seen all writes before it.
  *
  * <p>{@link #join} is commutative, associative and idempotent. So all nodes end up with the same
  * cell, in whatever order the cells arrive.

@@ -11,8 +11,8 @@ import static dev.minidynamo.teaching.course.CourseAction.Kind.PUT;
 import static dev.minidynamo.teaching.course.CourseAction.Kind.SLOW_DOWN;
 import static dev.minidynamo.teaching.course.CourseAction.Kind.START;
 
-import dev.minidynamo.teaching.simulator.SimRandom;
 import dev.minidynamo.teaching.course.CourseAction.Kind;
+import dev.minidynamo.teaching.simulator.SimRandom;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.minidynamo.teaching.course;
 
-import static dev.minidynamo.teaching.recording.Recording.CLIENT;
 import static dev.minidynamo.teaching.course.CourseCluster.KEYS;
+import static dev.minidynamo.teaching.recording.Recording.CLIENT;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -9,16 +9,16 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.teaching.replay.RecordingBuilder;
-import dev.minidynamo.teaching.replay.Replay;
-import dev.minidynamo.teaching.recording.StateChangeText;
-import dev.minidynamo.teaching.recording.RunVerdict;
+import dev.minidynamo.teaching.course.CourseNode.Copy;
+import dev.minidynamo.teaching.recording.ClientView;
+import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.recording.RecordedNodeState;
 import dev.minidynamo.teaching.recording.Recording;
-import dev.minidynamo.teaching.recording.ClientView;
+import dev.minidynamo.teaching.recording.RunVerdict;
+import dev.minidynamo.teaching.recording.StateChangeText;
 import dev.minidynamo.teaching.recording.VersionTable;
-import dev.minidynamo.teaching.recording.MessageLabel;
-import dev.minidynamo.teaching.course.CourseNode.Copy;
+import dev.minidynamo.teaching.replay.RecordingBuilder;
+import dev.minidynamo.teaching.replay.Replay;
 
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +44,9 @@ final class RunRecorder implements RunObserver {
     private RunRecorder(CourseCluster cluster) {
         this.cluster = cluster;
         List<Key> keys = KEYS.stream().map(Key::utf8).toList();
-        builder = new RecordingBuilder(cluster.names, keys, new StateChangeText(cluster.names, KEYS, versions));
+        builder =
+                new RecordingBuilder(
+                        cluster.names, keys, new StateChangeText(cluster.names, KEYS, versions));
         builder.showMessages();
     }
 
@@ -80,16 +82,24 @@ final class RunRecorder implements RunObserver {
         shownKey = request.key;
         String label = request.value != null ? request.value : request.isWrite ? "delete" : "?";
         MessageLabel words =
-                new MessageLabel(request.isWrite ? MessageLabel.WRITE : MessageLabel.ASK, label, request.command());
+                new MessageLabel(
+                        request.isWrite ? MessageLabel.WRITE : MessageLabel.ASK,
+                        label,
+                        request.command());
         int question = builder.fly(CLIENT, request.coordinator.number, words);
         requests.put(request, new ClientView.Request(question, Recording.NEVER));
     }
 
     @Override
     public void answered(ClientRequest request, boolean success, String text) {
-        MessageLabel label = new MessageLabel(success ? MessageLabel.YES : MessageLabel.NO, VersionTable.label(text), text);
+        MessageLabel label =
+                new MessageLabel(
+                        success ? MessageLabel.YES : MessageLabel.NO,
+                        VersionTable.label(text),
+                        text);
         int answer = builder.fly(request.coordinator.number, CLIENT, label);
-        requests.computeIfPresent(request, (_, open) -> new ClientView.Request(open.question(), answer));
+        requests.computeIfPresent(
+                request, (_, open) -> new ClientView.Request(open.question(), answer));
         eventEnded();
         builder.land(answer);
     }
@@ -124,7 +134,9 @@ final class RunRecorder implements RunObserver {
             for (SimulatedMachine owner : cluster.machines) {
                 Copy copy = machine.hints.get(new CourseNode.Hint(owner.name, key));
                 if (copy != null) {
-                    hints.add(new RecordedNodeState.Hint(KEYS.indexOf(key), owner.number, numberOf(copy)));
+                    hints.add(
+                            new RecordedNodeState.Hint(
+                                    KEYS.indexOf(key), owner.number, numberOf(copy)));
                 }
             }
         }

@@ -3,9 +3,9 @@ package dev.minidynamo.teaching.course;
 import static java.util.Objects.requireNonNull;
 
 import dev.minidynamo.store.ports.Scheduler;
-import dev.minidynamo.teaching.simulator.SimProcess;
 import dev.minidynamo.teaching.course.CourseNode.Copy;
 import dev.minidynamo.teaching.course.CourseNode.Hint;
+import dev.minidynamo.teaching.simulator.SimProcess;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package dev.minidynamo.teaching.exercises;
 
-import dev.minidynamo.teaching.recording.RunVerdict;
-import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.exercises.RecordingQueries.Write;
+import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.recording.RunVerdict;
 
 import java.util.List;
 

@@ -1,21 +1,22 @@
 package dev.minidynamo.teaching.exercises;
 
-import dev.minidynamo.teaching.recording.RunVerdict;
+import dev.minidynamo.teaching.lessons.Intervention;
+import dev.minidynamo.teaching.lessons.Lesson;
+import dev.minidynamo.teaching.lessons.LessonScript;
+import dev.minidynamo.teaching.lessons.LessonSetup;
+import dev.minidynamo.teaching.lessons.RunOverrides;
 import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.recording.RunVerdict;
 import dev.minidynamo.teaching.simulator.Feature;
 
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import dev.minidynamo.teaching.lessons.Intervention;
-import dev.minidynamo.teaching.lessons.RunOverrides;
-import dev.minidynamo.teaching.lessons.Lesson;
-import dev.minidynamo.teaching.lessons.LessonSetup;
-import dev.minidynamo.teaching.lessons.LessonScript;
 
 /**
- * A task for visitors: to bring a simulated cluster into a certain state with a few {@link Intervention}s.
+ * A task for visitors: to bring a simulated cluster into a certain state with a few {@link
+ * Intervention}s.
  *
  * @param acts the maximum number of acts
  * @param moral the explanation with references to the paper, shown once the goal is reached
@@ -46,7 +47,8 @@ public record Puzzle(
                     "This puzzle allows " + acts + " acts. Take one back first.");
         }
         Lesson life = Lesson.of(name, "", scene.stage, scene.before);
-        Recording played = LessonScript.tellOpen(life, new RunOverrides(deeds, scene.without), goal);
+        Recording played =
+                LessonScript.tellOpen(life, new RunOverrides(deeds, scene.without), goal);
         return played.with(judge.apply(new RecordingQueries(played)));
     }
 }

@@ -1,13 +1,13 @@
 package dev.minidynamo.teaching.exercises;
 
-import dev.minidynamo.teaching.simulator.Feature;
 import dev.minidynamo.teaching.exercises.Puzzle.Setup;
+import dev.minidynamo.teaching.lessons.LessonScript;
+import dev.minidynamo.teaching.lessons.LessonSetup;
+import dev.minidynamo.teaching.simulator.Feature;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import dev.minidynamo.teaching.lessons.LessonSetup;
-import dev.minidynamo.teaching.lessons.LessonScript;
 
 /** The puzzles, the easiest first. */
 public final class PuzzleCatalog {

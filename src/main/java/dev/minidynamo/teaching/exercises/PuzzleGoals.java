@@ -1,8 +1,8 @@
 package dev.minidynamo.teaching.exercises;
 
-import dev.minidynamo.teaching.recording.RunVerdict;
-import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.exercises.RecordingQueries.Write;
+import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.recording.RunVerdict;
 
 /** Checks whether a recorded run reaches the goal of a puzzle, and at which event. */
 final class PuzzleGoals {

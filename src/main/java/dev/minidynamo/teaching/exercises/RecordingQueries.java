@@ -1,17 +1,17 @@
 package dev.minidynamo.teaching.exercises;
 
-import dev.minidynamo.teaching.recording.RunVerdict;
-import dev.minidynamo.teaching.recording.RecordedNodeState;
-import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.lessons.Intervention;
 import dev.minidynamo.teaching.recording.ClientView;
 import dev.minidynamo.teaching.recording.MessageLabel;
+import dev.minidynamo.teaching.recording.RecordedNodeState;
+import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.recording.RunVerdict;
 
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import dev.minidynamo.teaching.lessons.Intervention;
 
 /** Answers questions about a recorded run in which clients use one key. */
 record RecordingQueries(Recording life) {
@@ -70,7 +70,8 @@ record RecordingQueries(Recording life) {
         Recording.Message question = question(request);
         if (request.answer() == Recording.NEVER) {
             int never = Recording.NEVER;
-            return new Write(question.to(), question.label(), question.sent(), false, "", never, never);
+            return new Write(
+                    question.to(), question.label(), question.sent(), false, "", never, never);
         }
         Recording.Message response = life.messages().get(request.answer());
         return new Write(

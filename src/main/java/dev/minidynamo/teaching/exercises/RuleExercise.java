@@ -1,19 +1,19 @@
 package dev.minidynamo.teaching.exercises;
 
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.teaching.recording.RunVerdict;
+import dev.minidynamo.teaching.lessons.LessonScript;
+import dev.minidynamo.teaching.lessons.PlanRecorder;
+import dev.minidynamo.teaching.lessons.RunOverrides;
 import dev.minidynamo.teaching.recording.Recording;
-import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.teaching.recording.RunVerdict;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.util.Arrays;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.function.Function;
 import java.util.function.LongFunction;
-import dev.minidynamo.teaching.lessons.RunOverrides;
-import dev.minidynamo.teaching.lessons.PlanRecorder;
-import dev.minidynamo.teaching.lessons.LessonScript;
 
 /**
  * A rule of the store that visitors can program themselves, and the simulated runs that test it.

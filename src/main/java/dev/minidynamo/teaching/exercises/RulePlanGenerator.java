@@ -7,21 +7,21 @@ import static dev.minidynamo.teaching.simulator.FaultKind.PAUSE;
 import static dev.minidynamo.teaching.simulator.FaultKind.SLOW_LINK;
 
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.store.storage.wal.SyncMode;
+import dev.minidynamo.teaching.lessons.LessonScript;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.ClusterSpec.Comparison;
+import dev.minidynamo.teaching.simulator.FaultKind;
+import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.PlanStep.Verb;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNetwork;
 import dev.minidynamo.teaching.simulator.SimRandom;
-import dev.minidynamo.teaching.simulator.PlanStep;
-import dev.minidynamo.teaching.simulator.PlanStep.Verb;
-import dev.minidynamo.store.storage.wal.SyncMode;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import dev.minidynamo.teaching.lessons.LessonScript;
 
 /**
  * Generates short random scenarios with one key and a few writes, whose result depends on a {@link
@@ -43,7 +43,8 @@ final class RulePlanGenerator {
         this.spec = spec;
     }
 
-    private static ClusterSpec shape(int nodes, int r, int w, long activeMillis, Comparison comparison) {
+    private static ClusterSpec shape(
+            int nodes, int r, int w, long activeMillis, Comparison comparison) {
         return new ClusterSpec(
                 nodes,
                 0,
@@ -85,7 +86,8 @@ final class RulePlanGenerator {
      * visitor's rule chooses the same version on every node.
      */
     static SimulationPlan writes(long seed) {
-        RulePlanGenerator draw = new RulePlanGenerator(seed, shape(3, 2, 2, 3_000, Comparison.NEVER));
+        RulePlanGenerator draw =
+                new RulePlanGenerator(seed, shape(3, 2, 2, 3_000, Comparison.NEVER));
         long at = 50;
         for (int round = 0; round < 3; round++) {
             int node = draw.random.nextInt(3);
@@ -115,7 +117,8 @@ final class RulePlanGenerator {
 
     /** Clients write while one owner is slow or dead, and sometimes another one is unreachable. */
     static SimulationPlan slowOwners(long seed) {
-        RulePlanGenerator draw = new RulePlanGenerator(seed, shape(4, 1, 3, 4_000, Comparison.ALWAYS));
+        RulePlanGenerator draw =
+                new RulePlanGenerator(seed, shape(4, 1, 3, 4_000, Comparison.ALWAYS));
         long at = 50;
         for (int write = 0; write < 4; write++) {
             List<Integer> owners = draw.owners();
@@ -136,7 +139,8 @@ final class RulePlanGenerator {
     }
 
     private List<Integer> owners() {
-        List<Integer> order = ClusterSpec.order(SimCluster.ring(spec.config()), Key.utf8(LessonScript.KEY));
+        List<Integer> order =
+                ClusterSpec.order(SimCluster.ring(spec.config()), Key.utf8(LessonScript.KEY));
         return new ArrayList<>(order.subList(0, spec.n()));
     }
 
@@ -144,7 +148,8 @@ final class RulePlanGenerator {
      * A node misses a delete, and returns when the others may already have removed the tombstone.
      */
     static SimulationPlan longAbsence(long seed) {
-        RulePlanGenerator draw = new RulePlanGenerator(seed, shape(3, 2, 1, 30_000, Comparison.ALWAYS));
+        RulePlanGenerator draw =
+                new RulePlanGenerator(seed, shape(3, 2, 1, 30_000, Comparison.ALWAYS));
         // The first owner stays, because it decides when a tombstone is removed.
         int away = draw.owners().get(1 + draw.random.nextInt(2));
         int door = draw.another(away);
@@ -157,7 +162,8 @@ final class RulePlanGenerator {
 
     /** Clients read a cart and write it back, often two of them at the same time. */
     static SimulationPlan carts(long seed) {
-        RulePlanGenerator draw = new RulePlanGenerator(seed, shape(3, 2, 2, 3_000, Comparison.NEVER));
+        RulePlanGenerator draw =
+                new RulePlanGenerator(seed, shape(3, 2, 2, 3_000, Comparison.NEVER));
         long at = 50;
         for (int round = 0; round < 3; round++) {
             int node = draw.random.nextInt(3);

@@ -21,9 +21,11 @@ public record Intervention(String text, long micros, List<String> words) {
 
     /** Parses the acts in a URL, which are separated by commas. */
     public static List<Intervention> all(List<String> texts) {
-        List<Intervention> interventions = split(String.join(",", texts), ",").stream().map(Intervention::of).toList();
+        List<Intervention> interventions =
+                split(String.join(",", texts), ",").stream().map(Intervention::of).toList();
         if (interventions.size() > MAX_PER_RUN) {
-            throw new IllegalArgumentException("A run can have at most " + MAX_PER_RUN + " changes.");
+            throw new IllegalArgumentException(
+                    "A run can have at most " + MAX_PER_RUN + " changes.");
         }
         return interventions;
     }
@@ -46,7 +48,8 @@ public record Intervention(String text, long micros, List<String> words) {
         } else if (words.size() < 2 || !words.getFirst().endsWith(UNIT)) {
             throw wrong(text, "it must begin with a time and a verb, such as 44ms:kill:n3");
         }
-        return new Intervention(text, micros(text, words.getFirst()), words.subList(1, words.size()));
+        return new Intervention(
+                text, micros(text, words.getFirst()), words.subList(1, words.size()));
     }
 
     private static long micros(String text, String time) {

@@ -2,6 +2,7 @@ package dev.minidynamo.teaching.lessons;
 
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.teaching.recording.ClusterRecorder;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNetwork.Links;
 import dev.minidynamo.teaching.simulator.SimNode;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import dev.minidynamo.teaching.recording.ClusterRecorder;
 
 /** Carries out the {@link Intervention}s of a visitor on a cluster, each at its time. */
 final class InterventionRunner {
@@ -62,13 +62,16 @@ final class InterventionRunner {
             case "pause" -> to(intervention, "is paused", node -> node.pause(FOR_EVER));
             case "resume" -> to(intervention, "is resumed", SimNode::resume);
             case "wipe" -> to(intervention, "gets a new, empty disk", InterventionRunner::wipe);
-            case "ahead" -> to(intervention, "has a wrong clock", node -> node.clock.jump(HOUR_MILLIS));
+            case "ahead" ->
+                    to(intervention, "has a wrong clock", node -> node.clock.jump(HOUR_MILLIS));
             case "behind" -> to(intervention, "has a wrong clock", node -> node.clock.jump(-1_000));
-            case "correct" -> to(intervention, "gets the correct time", node -> node.clock.correct());
+            case "correct" ->
+                    to(intervention, "gets the correct time", node -> node.clock.correct());
             case "leave" -> leave(intervention);
             case "join" -> this::join;
             case "cut" -> between(intervention, "is cut", (a, b) -> links().cut(a, b, 1));
-            case "slow" -> between(intervention, "is slow", (a, b) -> links().slow(a, b, SLOW_MILLIS));
+            case "slow" ->
+                    between(intervention, "is slow", (a, b) -> links().slow(a, b, SLOW_MILLIS));
             case "mend" -> between(intervention, "is healed", (a, b) -> links().mend(a, b));
             case "put", "get", "delete" -> request(intervention);
             case "key" -> () -> {};
@@ -89,7 +92,8 @@ final class InterventionRunner {
         node.disk().lose();
     }
 
-    private Runnable between(Intervention intervention, String what, BiConsumer<Integer, Integer> deed) {
+    private Runnable between(
+            Intervention intervention, String what, BiConsumer<Integer, Integer> deed) {
         SimNode a = node(intervention, 1);
         SimNode b = node(intervention, 2);
         return () -> {
@@ -107,7 +111,8 @@ final class InterventionRunner {
         return cluster.nodes.stream()
                 .filter(node -> node.id.value().equals(intervention.word(place)))
                 .findFirst()
-                .orElseThrow(() -> intervention.wrong("there is no node " + intervention.word(place)));
+                .orElseThrow(
+                        () -> intervention.wrong("there is no node " + intervention.word(place)));
     }
 
     private Runnable leave(Intervention intervention) {
@@ -140,7 +145,8 @@ final class InterventionRunner {
         boolean puts = intervention.word(0).equals("put");
         String value = puts ? intervention.word(3) : "";
         boolean strict =
-                intervention.words().getLast().equals("strict") && intervention.words().size() > (puts ? 4 : 3);
+                intervention.words().getLast().equals("strict")
+                        && intervention.words().size() > (puts ? 4 : 3);
         QuorumMode mode = change.mode(strict, !intervention.word(0).equals("get"));
         return () -> {
             switch (intervention.word(0)) {

@@ -25,14 +25,15 @@ public record Lesson(
         @Nullable Trial trial) {
 
     /**
-     * A suggestion to repeat the lesson while one {@link Feature} of all nodes, such as read repair,
-     * is disabled.
+     * A suggestion to repeat the lesson while one {@link Feature} of all nodes, such as read
+     * repair, is disabled.
      *
      * @param acts additional {@link Intervention}s, as in URLs; usually empty
      */
     public record Trial(Feature part, String sentence, String acts) {}
 
-    public static Lesson of(String name, String section, LessonSetup setup, Consumer<LessonScript> script) {
+    public static Lesson of(
+            String name, String section, LessonSetup setup, Consumer<LessonScript> script) {
         return new Lesson(name, "", "", section, "/", List.of(), setup, script, null);
     }
 

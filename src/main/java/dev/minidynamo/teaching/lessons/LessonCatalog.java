@@ -1,9 +1,9 @@
 package dev.minidynamo.teaching.lessons;
 
+import dev.minidynamo.teaching.recording.MessageTopic;
 import dev.minidynamo.teaching.simulator.Feature;
 
 import java.util.List;
-import dev.minidynamo.teaching.recording.MessageTopic;
 
 /** The lessons, in the order in which they should be taught. */
 public final class LessonCatalog {
@@ -165,7 +165,8 @@ public final class LessonCatalog {
                             "No node can know for certain. Each one judges by the answers that it"
                                     + " gets, or does not get.")
                     .live("/?scenario=gray-failure#scenario-gray-failure")
-                    .without(Feature.HEARTBEATS, "Without failure detection, no node notices this.");
+                    .without(
+                            Feature.HEARTBEATS, "Without failure detection, no node notices this.");
 
     private static void failureDetection(LessonScript script) {
         script.step(

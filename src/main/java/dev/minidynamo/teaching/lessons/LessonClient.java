@@ -1,18 +1,19 @@
 package dev.minidynamo.teaching.lessons;
 
-import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
-import dev.minidynamo.store.coordinator.ClientValue;
-import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
-import dev.minidynamo.teaching.recording.ClientResult;
 import dev.minidynamo.teaching.recording.ClientHistory;
-import dev.minidynamo.teaching.recording.VersionTable;
+import dev.minidynamo.teaching.recording.ClientResult;
+import dev.minidynamo.teaching.recording.ClusterRecorder;
 import dev.minidynamo.teaching.recording.MessageLabel;
+import dev.minidynamo.teaching.recording.VersionTable;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
 
@@ -21,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 import java.nio.charset.StandardCharsets;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import dev.minidynamo.teaching.recording.ClusterRecorder;
 
 /** A simulated client that reads and writes one key. The recording shows its requests. */
 final class LessonClient {
@@ -49,7 +49,8 @@ final class LessonClient {
         put(at, value, options(cluster.spec.w(), QuorumMode.SLOPPY, seen), answered);
     }
 
-    private void put(SimNode at, String value, OperationOptions options, Consumer<MessageLabel> answered) {
+    private void put(
+            SimNode at, String value, OperationOptions options, Consumer<MessageLabel> answered) {
         byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
         ClientValue what = new ClientValue(bytes, Cell.DEFAULT_CONTENT_TYPE, 0);
         String note = options.context() == null ? "" : ", in place of what I have read";
@@ -61,7 +62,11 @@ final class LessonClient {
                         key + " = " + VersionTable.text(value) + note),
                 answered,
                 (node, onResult) ->
-                        node.put(key, what, options, outcome -> onResult.accept(ClientResult.of(outcome))));
+                        node.put(
+                                key,
+                                what,
+                                options,
+                                outcome -> onResult.accept(ClientResult.of(outcome))));
     }
 
     void delete(SimNode at, QuorumMode mode, Consumer<MessageLabel> answered) {
@@ -71,7 +76,11 @@ final class LessonClient {
                 at,
                 new MessageLabel(MessageLabel.WRITE, "delete", "delete " + key),
                 answered,
-                (node, onResult) -> node.delete(key, options, outcome -> onResult.accept(ClientResult.of(outcome))));
+                (node, onResult) ->
+                        node.delete(
+                                key,
+                                options,
+                                outcome -> onResult.accept(ClientResult.of(outcome))));
     }
 
     void get(SimNode at, QuorumMode mode, Consumer<MessageLabel> answered) {
@@ -92,7 +101,8 @@ final class LessonClient {
                                 }));
     }
 
-    private static OperationOptions options(int quorum, QuorumMode mode, @Nullable Siblings context) {
+    private static OperationOptions options(
+            int quorum, QuorumMode mode, @Nullable Siblings context) {
         return new OperationOptions(quorum, mode, TIMEOUT_MILLIS, context);
     }
 

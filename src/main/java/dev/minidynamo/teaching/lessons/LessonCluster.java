@@ -1,18 +1,19 @@
 package dev.minidynamo.teaching.lessons;
 
-import dev.minidynamo.store.coordinator.QuorumMode;
-import dev.minidynamo.store.coordinator.OperationOptions;
-import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.Node;
+import dev.minidynamo.store.coordinator.ClientValue;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.teaching.recording.ClusterRecorder;
+import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.recording.RecordedNodeState;
 import dev.minidynamo.teaching.recording.Recording;
-import dev.minidynamo.teaching.recording.MessageLabel;
-import dev.minidynamo.teaching.simulator.SimulationPlan;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +24,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import dev.minidynamo.teaching.recording.ClusterRecorder;
 
 /**
  * The cluster and the client of a lesson. Methods identify a node by its position in the preference
@@ -69,7 +69,8 @@ public class LessonCluster {
         Key key = Key.utf8(setup.key());
         cluster =
                 new SimCluster(
-                        new SimulationPlan(SEED, spec, List.of()), new LongGraceNodeFactory(change.blueprint()));
+                        new SimulationPlan(SEED, spec, List.of()),
+                        new LongGraceNodeFactory(change.blueprint()));
         order = new ArrayList<>(ClusterSpec.order(SimCluster.ring(spec.config()), key));
         // The nodes that have not joined the ring yet come last.
         IntStream.range(order.size(), spec.nodes()).forEach(order::add);
@@ -78,11 +79,18 @@ public class LessonCluster {
         for (int i = 1; i <= OTHER_KEYS; i++) {
             ClientValue value = new ClientValue(new byte[1], Cell.DEFAULT_CONTENT_TYPE, 0);
             Key other = Key.utf8("dish-" + i);
-            OperationOptions options = new OperationOptions(spec.n(), QuorumMode.SLOPPY, TIMEOUT_MILLIS);
-            Objects.requireNonNull(node(1).node()).coordinator().put(other, value, options, _ -> {});
+            OperationOptions options =
+                    new OperationOptions(spec.n(), QuorumMode.SLOPPY, TIMEOUT_MILLIS);
+            Objects.requireNonNull(node(1).node())
+                    .coordinator()
+                    .put(other, value, options, _ -> {});
             cluster.loop.runFor(SHORT_PAUSE_MILLIS);
         }
-        recorder = new ClusterRecorder(cluster, InterventionRunner.keys(List.of(key), change.acts()), setup.topics());
+        recorder =
+                new ClusterRecorder(
+                        cluster,
+                        InterventionRunner.keys(List.of(key), change.acts()),
+                        setup.topics());
         mode = change.mode(true, true);
         client = new LessonClient(cluster, recorder, key);
         beganNanos = cluster.loop.nowNanos();

@@ -1,6 +1,8 @@
 package dev.minidynamo.teaching.lessons;
 
 import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.teaching.recording.ClusterRecorder;
+import dev.minidynamo.teaching.recording.MessageTopic;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimCluster;
@@ -16,16 +18,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import dev.minidynamo.teaching.recording.ClusterRecorder;
-import dev.minidynamo.teaching.recording.MessageTopic;
 
 /**
  * Runs the script of a lesson and records it as steps. Each step has a text, and shows the events
  * that happen during the step.
  *
- * <p>With a {@link RunOverrides} of a visitor, the events can differ from those that the texts describe.
- * So the lesson is also run without the change. If something that happens there is missing in a
- * step of the changed run, the text of the step is replaced by a description of the difference.
+ * <p>With a {@link RunOverrides} of a visitor, the events can differ from those that the texts
+ * describe. So the lesson is also run without the change. If something that happens there is
+ * missing in a step of the changed run, the text of the step is replaced by a description of the
+ * difference.
  */
 public final class LessonScript extends LessonCluster {
 
@@ -60,7 +61,8 @@ public final class LessonScript extends LessonCluster {
     private String question = "";
     private List<String> choices = List.of();
 
-    private LessonScript(Lesson lesson, LessonSetup setup, RunOverrides change, @Nullable LessonScript usual) {
+    private LessonScript(
+            Lesson lesson, LessonSetup setup, RunOverrides change, @Nullable LessonScript usual) {
         super(setup, change);
         this.usual = usual;
         allMarks = setup.topics().contains(MessageTopic.DATA) ? Recording.Step.ALL_MARKS : 0;
@@ -78,7 +80,8 @@ public final class LessonScript extends LessonCluster {
 
     public static Recording tell(Lesson lesson, LessonSetup setup, RunOverrides change) {
         boolean asUsual = change.isNothing() || lesson.equals(LessonCatalog.OWN);
-        LessonScript usual = asUsual ? null : new LessonScript(lesson, setup, RunOverrides.NOTHING, null);
+        LessonScript usual =
+                asUsual ? null : new LessonScript(lesson, setup, RunOverrides.NOTHING, null);
         LessonScript script = new LessonScript(lesson, setup, change, usual);
         return script.recorder.recording(script.steps);
     }
@@ -94,7 +97,8 @@ public final class LessonScript extends LessonCluster {
         if (!change.acts().isEmpty()) {
             script.leaveAlone(change.endMillis());
             ends.clear();
-            change.acts().forEach(intervention -> ends.add(recorder.eventBefore(intervention.micros())));
+            change.acts()
+                    .forEach(intervention -> ends.add(recorder.eventBefore(intervention.micros())));
             ends.add(recorder.lastEvent());
         }
         int from = 0;
@@ -188,7 +192,8 @@ public final class LessonScript extends LessonCluster {
     }
 
     private String owners() {
-        List<String> names = order.stream().limit(owns()).map(i -> ClusterSpec.id(i).value()).toList();
+        List<String> names =
+                order.stream().limit(owns()).map(i -> ClusterSpec.id(i).value()).toList();
         String before = String.join(", ", names.subList(0, names.size() - 1));
         return before.isEmpty() ? names.getLast() : before + " and " + names.getLast();
     }
@@ -227,7 +232,8 @@ public final class LessonScript extends LessonCluster {
                 difference("After this step, ", usual.pictures.get(number), pictures.get(number));
         if (text.isEmpty()) {
             Set<String> sentences = recorder.told(step.from() + 1, recorder.lastEvent());
-            List<String> untold = without(usual.recorder.told(same.from() + 1, same.to()), sentences);
+            List<String> untold =
+                    without(usual.recorder.told(same.from() + 1, same.to()), sentences);
             if (untold.isEmpty()) {
                 return step;
             }

@@ -1,12 +1,12 @@
 package dev.minidynamo.teaching.lessons;
 
+import dev.minidynamo.store.storage.wal.SyncMode;
+import dev.minidynamo.teaching.recording.MessageTopic;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNetwork;
-import dev.minidynamo.store.storage.wal.SyncMode;
 
 import java.util.Map;
 import java.util.Set;
-import dev.minidynamo.teaching.recording.MessageTopic;
 
 /**
  * The settings of the simulated cluster in a lesson, and the topics of the messages that are shown.
@@ -14,7 +14,14 @@ import dev.minidynamo.teaching.recording.MessageTopic;
  * @param spares how many of the nodes are not members at the start, and join later
  */
 public record LessonSetup(
-        int nodes, int spares, int vnodes, int n, int r, int w, Set<MessageTopic> topics, String key) {
+        int nodes,
+        int spares,
+        int vnodes,
+        int n,
+        int r,
+        int w,
+        Set<MessageTopic> topics,
+        String key) {
 
     private static final int MAX_VNODES = 32;
     public static final int MAX_NODES = 8;
@@ -33,7 +40,8 @@ public record LessonSetup(
 
     /** Returns this stage with a key that keeps both of two concurrent writes. */
     public LessonSetup ofCart() {
-        return new LessonSetup(nodes, spares, vnodes, n, r, w, topics, ClusterSpec.SIBLINGS + "ann");
+        return new LessonSetup(
+                nodes, spares, vnodes, n, r, w, topics, ClusterSpec.SIBLINGS + "ann");
     }
 
     LessonSetup showing(MessageTopic... some) {

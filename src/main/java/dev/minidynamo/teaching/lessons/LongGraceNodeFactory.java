@@ -1,9 +1,9 @@
 package dev.minidynamo.teaching.lessons;
 
-import dev.minidynamo.store.merkle.AntiEntropyOptions;
-import dev.minidynamo.store.hints.HintOptions;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.hints.HintOptions;
+import dev.minidynamo.store.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.teaching.simulator.NodeFactory;
 

@@ -1,27 +1,29 @@
 package dev.minidynamo.teaching.lessons;
 
-import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
-import dev.minidynamo.store.coordinator.ClientValue;
-import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
-import dev.minidynamo.teaching.recording.ClientResult;
 import dev.minidynamo.teaching.recording.ClientHistory;
+import dev.minidynamo.teaching.recording.ClientResult;
+import dev.minidynamo.teaching.recording.ClusterRecorder;
+import dev.minidynamo.teaching.recording.MessageLabel;
+import dev.minidynamo.teaching.recording.MessageTopic;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.recording.VersionTable;
-import dev.minidynamo.teaching.recording.MessageLabel;
-import dev.minidynamo.teaching.simulator.SimClients;
-import dev.minidynamo.teaching.simulator.FaultInjector;
-import dev.minidynamo.teaching.simulator.SimulationPlan;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.FaultInjector;
+import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.SimClients;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +36,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
-import dev.minidynamo.teaching.recording.ClusterRecorder;
-import dev.minidynamo.teaching.recording.MessageTopic;
 
 /**
  * Records a scenario as the test suite runs it: clients send requests during faults; then all
@@ -78,7 +78,9 @@ public final class PlanRecorder implements SimClients.Invoker {
         cluster.keys.set(0, first);
         recorder =
                 new ClusterRecorder(
-                        cluster, InterventionRunner.keys(cluster.keys, change.acts()), Set.of(MessageTopic.DATA)) {
+                        cluster,
+                        InterventionRunner.keys(cluster.keys, change.acts()),
+                        Set.of(MessageTopic.DATA)) {
                     @Override
                     public void ready(SimNode node) {
                         clients.nodeReady(node);
@@ -235,14 +237,19 @@ public final class PlanRecorder implements SimClients.Invoker {
         if (request.verb() == PlanStep.Verb.DELETE || request.ttlMillis() > 0) {
             recorder.clientHistory.mayForget(key);
         }
-        ClientHistory.Request recorded = recorder.clientAsks(request.node(), key, words(request, key));
+        ClientHistory.Request recorded =
+                recorder.clientAsks(request.node(), key, words(request, key));
         switch (request.verb()) {
             case PUT -> {
                 ClientValue value =
-                        new ClientValue(request.value(), Cell.DEFAULT_CONTENT_TYPE, request.ttlMillis());
-                coordinator.put(key, value, options, o -> ended(request, recorded, ClientResult.of(o)));
+                        new ClientValue(
+                                request.value(), Cell.DEFAULT_CONTENT_TYPE, request.ttlMillis());
+                coordinator.put(
+                        key, value, options, o -> ended(request, recorded, ClientResult.of(o)));
             }
-            case DELETE -> coordinator.delete(key, options, o -> ended(request, recorded, ClientResult.of(o)));
+            case DELETE ->
+                    coordinator.delete(
+                            key, options, o -> ended(request, recorded, ClientResult.of(o)));
             case GET ->
                     coordinator.get(
                             key,
@@ -265,7 +272,8 @@ public final class PlanRecorder implements SimClients.Invoker {
         };
     }
 
-    private void ended(PlanStep.Request request, ClientHistory.Request recorded, ClientResult answer) {
+    private void ended(
+            PlanStep.Request request, ClientHistory.Request recorded, ClientResult answer) {
         unanswered.remove(request.id());
         recorder.clientHears(recorded, answer);
         cluster.loop.at(cluster.loop.nowNanos(), () -> clients.ended(request.id()));

@@ -1,9 +1,9 @@
 package dev.minidynamo.teaching.lessons;
 
+import dev.minidynamo.teaching.recording.MessageTopic;
 import dev.minidynamo.teaching.simulator.Feature;
 
 import java.util.List;
-import dev.minidynamo.teaching.recording.MessageTopic;
 
 /** The lessons about replicas that differ, and how they become equal again. */
 final class RepairLessons {
@@ -31,7 +31,8 @@ final class RepairLessons {
         script.run(1_500);
         script.step(
                 "A client reads. {1} compares the answers and returns the newest one: {answer}.");
-        script.guess("{1} has fish, {3} has soup. What does a read return?", "fish", "soup", "Both");
+        script.guess(
+                "{1} has fish, {3} has soup. What does a read return?", "fish", "soup", "Both");
         script.get(1);
         script.step(
                 "{1} has seen that the copy on {3} is old, and sends {3} the new value. This is"
@@ -134,7 +135,11 @@ final class RepairLessons {
     }
 
     static final Lesson CART =
-            Lesson.of("shopping-cart", "4.4 and 6.3", LessonSetup.of(5).ofCart(), RepairLessons::cart)
+            Lesson.of(
+                            "shopping-cart",
+                            "4.4 and 6.3",
+                            LessonSetup.of(5).ofCart(),
+                            RepairLessons::cart)
                     .about(
                             "The shopping cart",
                             "Two people write at the same time, and neither write may be lost.")

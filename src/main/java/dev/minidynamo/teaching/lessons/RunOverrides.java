@@ -1,8 +1,8 @@
 package dev.minidynamo.teaching.lessons;
 
 import dev.minidynamo.store.coordinator.QuorumMode;
-import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.Feature;
+import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.PartialNodeFactory;
 
 import java.util.List;
@@ -34,7 +34,8 @@ public record RunOverrides(List<Intervention> acts, Set<Feature> without) {
     }
 
     public int newcomers() {
-        return (int) acts.stream().filter(intervention -> intervention.word(0).equals("join")).count();
+        return (int)
+                acts.stream().filter(intervention -> intervention.word(0).equals("join")).count();
     }
 
     /**

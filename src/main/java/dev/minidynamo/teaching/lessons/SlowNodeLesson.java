@@ -1,13 +1,13 @@
 package dev.minidynamo.teaching.lessons;
 
-import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.simulator.NodeFactory;
-import dev.minidynamo.teaching.simulator.SimulationPlan;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.util.Arrays;
 import java.util.List;
@@ -103,7 +103,10 @@ final class SlowNodeLesson {
             long start = cluster.loop.nowNanos();
             long slow = i % ONE_IN == 0 ? SLOW_MILLIS : 0;
             cluster.network.links().slow(2, 0, slow);
-            first.get(Key.utf8(LessonScript.KEY), options, _ -> nanos[read] = cluster.loop.nowNanos() - start);
+            first.get(
+                    Key.utf8(LessonScript.KEY),
+                    options,
+                    _ -> nanos[read] = cluster.loop.nowNanos() - start);
             cluster.loop.runFor(slow + SHORT_PAUSE_MILLIS);
         }
         Arrays.sort(nanos);

@@ -1,6 +1,5 @@
 package dev.minidynamo.teaching.node;
 
-
 import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.teaching.replay.capture.NoteBuffer;

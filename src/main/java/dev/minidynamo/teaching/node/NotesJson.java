@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonValue;
 
+import dev.minidynamo.client.JsonMapping;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Reply;
@@ -12,7 +13,6 @@ import dev.minidynamo.teaching.replay.capture.Note;
 import dev.minidynamo.teaching.replay.capture.NotePage;
 
 import tools.jackson.databind.json.JsonMapper;
-import dev.minidynamo.client.JsonMapping;
 
 /** Converts the notes of a node to JSON and back. Their messages keep all their fields. */
 public final class NotesJson {

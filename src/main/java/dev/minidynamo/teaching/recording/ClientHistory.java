@@ -1,9 +1,9 @@
 package dev.minidynamo.teaching.recording;
 
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.teaching.simulator.LinearizabilityChecker;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.store.storage.wal.SyncMode;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.LinearizabilityChecker;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -63,7 +63,8 @@ public final class ClientHistory {
 
         /** Returns a short text for the value that the request wrote or read. */
         private String value() {
-            String written = requestLabel.label().equals("delete") ? "deleted" : requestLabel.label();
+            String written =
+                    requestLabel.label().equals("delete") ? "deleted" : requestLabel.label();
             return requestLabel.kind().equals(MessageLabel.ASK) ? heard.label() : written;
         }
     }
@@ -123,11 +124,14 @@ public final class ClientHistory {
     }
 
     public ClientView told() {
-        Map<LinearizabilityChecker.Timed, LinearizabilityChecker.Contradiction> found = new LinkedHashMap<>();
+        Map<LinearizabilityChecker.Timed, LinearizabilityChecker.Contradiction> found =
+                new LinkedHashMap<>();
         all.contradictions().forEach(one -> found.put(one.answered(), one));
         strict.contradictions().forEach(one -> found.put(one.answered(), one));
         return new ClientView(
-                requests.stream().map(one -> new ClientView.Request(one.question, one.answer)).toList(),
+                requests.stream()
+                        .map(one -> new ClientView.Request(one.question, one.answer))
+                        .toList(),
                 found.values().stream().map(this::describe).toList());
     }
 
@@ -144,7 +148,8 @@ public final class ClientHistory {
                         + " was already “"
                         + before.value()
                         + "”. ";
-        return new ClientView.Contradiction(before.place, answered.place, broken, what + why(broken));
+        return new ClientView.Contradiction(
+                before.place, answered.place, broken, what + why(broken));
     }
 
     private String why(boolean broken) {

@@ -18,7 +18,8 @@ import java.util.List;
  *     succeeded, and the key has at most one value
  * @param version the version that was written or read, or null if there is none
  */
-public record ClientResult(MessageLabel words, boolean known, @Nullable Version version, boolean strict) {
+public record ClientResult(
+        MessageLabel words, boolean known, @Nullable Version version, boolean strict) {
 
     public static final ClientResult SILENCE = unknown(MessageLabel.SILENCE);
 
@@ -50,7 +51,8 @@ public record ClientResult(MessageLabel words, boolean known, @Nullable Version 
             case ReadOutcome.Several several ->
                     unknown(found(key, new Siblings(Siblings.NOTHING, List.of(), several.alive())));
             case ReadOutcome.NotFound(var winner, var rounds) -> {
-                MessageLabel label = new MessageLabel(MessageLabel.YES, "nothing", "there is no " + key);
+                MessageLabel label =
+                        new MessageLabel(MessageLabel.YES, "nothing", "there is no " + key);
                 Version version = winner == null ? null : winner.version();
                 yield new ClientResult(label, true, version, rounds.strict());
             }
@@ -59,6 +61,7 @@ public record ClientResult(MessageLabel words, boolean known, @Nullable Version 
     }
 
     private static MessageLabel found(Key key, Cell cell) {
-        return new MessageLabel(MessageLabel.YES, VersionTable.label(cell), key + " is " + VersionTable.text(cell));
+        return new MessageLabel(
+                MessageLabel.YES, VersionTable.label(cell), key + " is " + VersionTable.text(cell));
     }
 }

@@ -1,21 +1,11 @@
 package dev.minidynamo.teaching.recording;
 
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-
-
-
-
-
-
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.teaching.recording.RecordedNodeState.PeerView;
-
-
-
-
 import dev.minidynamo.teaching.simulator.ClusterObserver;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimCluster;
@@ -78,7 +68,8 @@ public class ClusterRecorder implements ClusterObserver {
         this.beganNanos = cluster.loop.nowNanos();
         this.clientHistory = new ClientHistory(cluster.spec);
         this.trees = new MerkleWalkRecorder(keys, versions);
-        this.changes = new StateChangeText(names, keys.stream().map(Key::toString).toList(), versions);
+        this.changes =
+                new StateChangeText(names, keys.stream().map(Key::toString).toList(), versions);
         for (SimNode node : cluster.nodes) {
             boolean beliefs = topics.contains(MessageTopic.HEARTBEATS);
             eyes.add(new NodeStateReader(cluster, node, keys, versions, beliefs));
@@ -180,7 +171,9 @@ public class ClusterRecorder implements ClusterObserver {
     public boolean holds(int node, String value) {
         List<Integer> copies = stateOf(node).copies();
         int held = copies.isEmpty() ? RecordedNodeState.NOTHING : copies.getFirst();
-        return held == RecordedNodeState.NOTHING ? value.isEmpty() : versions.labelOf(held).equals(value);
+        return held == RecordedNodeState.NOTHING
+                ? value.isEmpty()
+                : versions.labelOf(held).equals(value);
     }
 
     /** Describes the visible state of all nodes in sentences. */
@@ -190,7 +183,8 @@ public class ClusterRecorder implements ClusterObserver {
             picture.add(objection);
         }
         List<PeerView> none = Collections.nCopies(shown.size(), new PeerView("", 0));
-        RecordedNodeState nothing = new RecordedNodeState("up", List.of(), List.of(), "", 0, List.of(), none);
+        RecordedNodeState nothing =
+                new RecordedNodeState("up", List.of(), List.of(), "", 0, List.of(), none);
         for (int node = 0; node < shown.size(); node++) {
             changes.between(node, nothing, shown.get(node)).stream()
                     .map(ClusterRecorder::inShort)
@@ -321,7 +315,8 @@ public class ClusterRecorder implements ClusterObserver {
                 ring.vnodes().stream()
                         .map(vnode ->
                                 new Recording.Arc(
-                                        Recording.angle(vnode.token()), ClusterSpec.index(vnode.node())))
+                                        Recording.angle(vnode.token()),
+                                        ClusterSpec.index(vnode.node())))
                         .toList(),
                 keys.stream().map(key -> ClusterSpec.order(ring, key)).toList());
     }

@@ -1,9 +1,9 @@
 package dev.minidynamo.teaching.recording;
 
-import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.Node;
-import dev.minidynamo.store.model.NumberPadding;
+import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NumberPadding;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;

@@ -21,7 +21,8 @@ public record MessageLabel(String kind, String label, String text) {
     public static final String NO = "no";
 
     /** Stands for the answer to a client's request if there is none. */
-    public static final MessageLabel SILENCE = new MessageLabel(NO, "silence", "there is no answer");
+    public static final MessageLabel SILENCE =
+            new MessageLabel(NO, "silence", "there is no answer");
 
     private static final List<String> LEVELS =
             List.of("the root", "the groups", "the partitions", "the leaves");
@@ -34,19 +35,24 @@ public record MessageLabel(String kind, String label, String text) {
         return switch (request) {
             case Request.Write write -> ofWrite(write);
             case Request.Update update ->
-                    new MessageLabel(WRITE, "change", "change " + update.key() + " and assign a version");
+                    new MessageLabel(
+                            WRITE, "change", "change " + update.key() + " and assign a version");
             case Request.Read read -> new MessageLabel(ASK, "?", "what is " + read.key() + "?");
             case Request.Ping _ -> new MessageLabel(ASK, "♥", "are you there?");
             case Request.TreeHashes hashes ->
-                    new MessageLabel(ASK, "#?", "the hashes of " + LEVELS.get(hashes.level()) + "?");
-            case Request.LeafList _ -> new MessageLabel(ASK, "keys?", "which keys are in this leaf?");
+                    new MessageLabel(
+                            ASK, "#?", "the hashes of " + LEVELS.get(hashes.level()) + "?");
+            case Request.LeafList _ ->
+                    new MessageLabel(ASK, "keys?", "which keys are in this leaf?");
             case Request.Fetch fetch ->
                     new MessageLabel(ASK, "fetch", "send " + count(fetch.tokens().size(), "key"));
             case Request.ConfirmTombstones _ ->
                     new MessageLabel(ASK, "forget?", "do you have these tombstones too?");
-            case Request.ReapTombstones _ -> new MessageLabel(WRITE, "forget", "remove these tombstones");
+            case Request.ReapTombstones _ ->
+                    new MessageLabel(WRITE, "forget", "remove these tombstones");
             case Request.ShareRing _ -> new MessageLabel(ASK, "ring", "this is my ring");
-            case Request.PrepareChange _ -> new MessageLabel(ASK, "ring?", "what is in your nodes.json?");
+            case Request.PrepareChange _ ->
+                    new MessageLabel(ASK, "ring?", "what is in your nodes.json?");
             case Request.ChangeRing _ -> new MessageLabel(ASK, "ring?", "change the ring");
             case Request.Scan _, Request.Inspect _ ->
                     new MessageLabel(ASK, "list", "which keys do you have?");
@@ -89,7 +95,8 @@ public record MessageLabel(String kind, String label, String text) {
             case Reply.Done _ -> new MessageLabel(YES, "✓", "done");
             case Reply.SharedRing _ -> new MessageLabel(YES, "ring", "this is my ring");
             case Reply.Prepared _ -> new MessageLabel(YES, "ring", "this is in my nodes.json");
-            case Reply.Page _, Reply.Inspected _ -> new MessageLabel(YES, "list", "these are my keys");
+            case Reply.Page _, Reply.Inspected _ ->
+                    new MessageLabel(YES, "list", "these are my keys");
         };
     }
 

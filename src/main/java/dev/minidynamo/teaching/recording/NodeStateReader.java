@@ -5,14 +5,14 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.protocol.Reply;
-import dev.minidynamo.teaching.recording.RecordedNodeState.PeerView;
+import dev.minidynamo.store.storage.IndexEntry;
+import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.recording.RecordedNodeState.Hint;
+import dev.minidynamo.teaching.recording.RecordedNodeState.PeerView;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimClock;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.store.storage.IndexEntry;
-import dev.minidynamo.store.storage.wal.SyncMode;
 
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -43,6 +43,7 @@ public record RecordedNodeState(
      * because they are on its disk.
      */
     public RecordedNodeState without(String newCondition) {
-        return new RecordedNodeState(newCondition, copies, hints, "", clockMillis, cutOff, List.of());
+        return new RecordedNodeState(
+                newCondition, copies, hints, "", clockMillis, cutOff, List.of());
     }
 }

@@ -1,7 +1,7 @@
 package dev.minidynamo.teaching.recording;
 
-import dev.minidynamo.teaching.recording.RecordedNodeState.PeerView;
 import dev.minidynamo.teaching.recording.RecordedNodeState.Hint;
+import dev.minidynamo.teaching.recording.RecordedNodeState.PeerView;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +52,8 @@ public record StateChangeText(List<String> nodes, List<String> keys, VersionTabl
                 : "holds " + key + " = " + value + ", on its disk";
     }
 
-    private void addBeliefs(String name, List<PeerView> before, List<PeerView> now, List<String> sentences) {
+    private void addBeliefs(
+            String name, List<PeerView> before, List<PeerView> now, List<String> sentences) {
         for (int peer = 0; peer < Math.min(before.size(), now.size()); peer++) {
             String word = now.get(peer).word();
             if (!word.isEmpty() && !word.equals(before.get(peer).word())) {

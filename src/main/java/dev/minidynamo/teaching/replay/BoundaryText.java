@@ -41,7 +41,8 @@ final class BoundaryText {
         return "";
     }
 
-    private static List<String> in(String condition, List<String> names, List<RecordedNodeState> states) {
+    private static List<String> in(
+            String condition, List<String> names, List<RecordedNodeState> states) {
         return IntStream.range(0, names.size())
                 .filter(node -> states.get(node).condition().equals(condition))
                 .mapToObj(names::get)

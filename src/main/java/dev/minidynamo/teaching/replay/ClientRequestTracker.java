@@ -1,16 +1,16 @@
 package dev.minidynamo.teaching.replay;
 
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.teaching.recording.ClientHistory;
+import dev.minidynamo.teaching.recording.ClientResult;
+import dev.minidynamo.teaching.recording.ClientView;
+import dev.minidynamo.teaching.recording.MessageLabel;
+import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.recording.VersionTable;
 import dev.minidynamo.teaching.replay.capture.Note;
 import dev.minidynamo.teaching.replay.merge.MergedHistory;
-import dev.minidynamo.teaching.recording.ClientResult;
-import dev.minidynamo.teaching.recording.ClientHistory;
-import dev.minidynamo.teaching.recording.Recording;
-import dev.minidynamo.teaching.recording.ClientView;
-import dev.minidynamo.teaching.recording.VersionTable;
-import dev.minidynamo.teaching.recording.MessageLabel;
 
 import org.jspecify.annotations.Nullable;
 
@@ -72,7 +72,8 @@ final class ClientRequestTracker {
     private static MessageLabel words(Note.Asked request) {
         return switch (request.wish()) {
             case READ -> new MessageLabel(MessageLabel.ASK, "?", "what is " + request.key() + "?");
-            case DELETE -> new MessageLabel(MessageLabel.WRITE, "delete", "delete " + request.key());
+            case DELETE ->
+                    new MessageLabel(MessageLabel.WRITE, "delete", "delete " + request.key());
             case WRITE ->
                     new MessageLabel(
                             MessageLabel.WRITE,
@@ -126,7 +127,8 @@ final class ClientRequestTracker {
         ClientResult answer = one.answer;
         if (answer != null && one.noted != null) {
             boolean known = answer.known() && !ring.keepsSiblings(one.request.key());
-            ClientResult judged = new ClientResult(answer.words(), known, answer.version(), answer.strict());
+            ClientResult judged =
+                    new ClientResult(answer.words(), known, answer.version(), answer.strict());
             clientHistory.answered(one.noted, judged, one.flight);
         }
     }

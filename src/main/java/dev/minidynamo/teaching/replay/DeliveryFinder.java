@@ -5,11 +5,11 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.replay.ReplayEvent.DeliveryPath;
 import dev.minidynamo.teaching.replay.capture.Note;
-import dev.minidynamo.teaching.replay.merge.MessageExchange;
 import dev.minidynamo.teaching.replay.merge.MergedHistory;
-import dev.minidynamo.teaching.recording.MessageLabel;
+import dev.minidynamo.teaching.replay.merge.MessageExchange;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -71,7 +71,8 @@ final class DeliveryFinder {
     }
 
     private static boolean isWorthAStep(Transfer one, boolean needless) {
-        return one.way == DeliveryPath.HINT || (!needless && (one.way != DeliveryPath.LATE_WRITE || one.isLate()));
+        return one.way == DeliveryPath.HINT
+                || (!needless && (one.way != DeliveryPath.LATE_WRITE || one.isLate()));
     }
 
     private static ReplayEvent describe(Transfer one, boolean needless, ValueTimeline copies) {
@@ -109,7 +110,8 @@ final class DeliveryFinder {
         for (MergedHistory.TimedNote dated : history.notes().reversed()) {
             if (dated.note() instanceof Note.Copied(var key, var to, var cell)) {
                 long sent = dated.micros();
-                long stored = copies.gets(to, key, sent, copy -> ValueTimeline.includes(copy, cell));
+                long stored =
+                        copies.gets(to, key, sent, copy -> ValueTimeline.includes(copy, cell));
                 // A fetched copy may get lost, and only its receiver's store shows that it did not.
                 if (stored - sent < FETCH_MICROS) {
                     long received = stored - sent > ValueTimeline.LATE_MICROS ? stored : sent;

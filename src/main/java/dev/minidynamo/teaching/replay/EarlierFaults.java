@@ -55,7 +55,10 @@ final class EarlierFaults {
     }
 
     private static void add(
-            Map<String, List<ReplayChapter>> inForce, String what, ReplayChapter chapter, boolean works) {
+            Map<String, List<ReplayChapter>> inForce,
+            String what,
+            ReplayChapter chapter,
+            boolean works) {
         if (works) {
             inForce.remove(what);
         } else {

@@ -4,14 +4,14 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.teaching.recording.ClientResult;
+import dev.minidynamo.teaching.recording.MessageLabel;
+import dev.minidynamo.teaching.recording.VersionTable;
 import dev.minidynamo.teaching.replay.ReplayEvent.Change;
 import dev.minidynamo.teaching.replay.capture.Note;
+import dev.minidynamo.teaching.replay.merge.CollectedNotes;
 import dev.minidynamo.teaching.replay.merge.MergedHistory;
 import dev.minidynamo.teaching.replay.merge.MergedHistory.TimedNote;
-import dev.minidynamo.teaching.replay.merge.CollectedNotes;
-import dev.minidynamo.teaching.recording.ClientResult;
-import dev.minidynamo.teaching.recording.VersionTable;
-import dev.minidynamo.teaching.recording.MessageLabel;
 
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +43,8 @@ final class EventExtractor {
      *
      * @param processEvents the events of processes, with their corrected times
      */
-    static List<ReplayChapter> of(MergedHistory history, List<CollectedNotes.Event> processEvents, ValueTimeline copies) {
+    static List<ReplayChapter> of(
+            MergedHistory history, List<CollectedNotes.Event> processEvents, ValueTimeline copies) {
         EventExtractor extractor = new EventExtractor(history, copies);
         extractor.addProcesses(processEvents);
         extractor.addRequests();
@@ -51,7 +52,9 @@ final class EventExtractor {
         extractor.addSuspicions();
         extractor.addRings();
         extractor.chapters.addAll(DeliveryFinder.chapters(history, extractor.copies));
-        extractor.chapters.addAll(NetworkChangeFinder.chapters(NetworkChangeFinder.of(history.notes(), processEvents)));
+        extractor.chapters.addAll(
+                NetworkChangeFinder.chapters(
+                        NetworkChangeFinder.of(history.notes(), processEvents)));
         extractor.chapters.sort(Comparator.comparingLong(ReplayChapter::micros));
         return extractor.chapters;
     }

@@ -35,7 +35,8 @@ record LatestFault(long micros, ReplayEvent what) {
                     fault = !links.containsAll(network.links());
                     links = network.links();
                 }
-                case ReplayEvent.Ring(var node, var change) when change == ReplayEvent.Change.JOINS -> {
+                case ReplayEvent.Ring(var node, var change)
+                        when change == ReplayEvent.Change.JOINS -> {
                     leavers.remove(node);
                     fault = true;
                 }
@@ -65,7 +66,9 @@ record LatestFault(long micros, ReplayEvent what) {
                         one ->
                                 one instanceof ReplayEvent.Delivery delivery
                                         && concerns(delivery.to()),
-                        one -> one instanceof ReplayEvent.Request request && !request.isSuccessful())
+                        one ->
+                                one instanceof ReplayEvent.Request request
+                                        && !request.isSuccessful())
                 .flatMap(isEffect -> later.stream().filter(one -> isEffect.test(one.what())))
                 .flatMap(one -> Stream.ofNullable(one.key()))
                 .distinct()

@@ -1,9 +1,9 @@
 package dev.minidynamo.teaching.replay;
 
+import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.replay.ReplayEvent.Link;
 import dev.minidynamo.teaching.replay.capture.Note.Wish;
 import dev.minidynamo.teaching.replay.merge.CollectedNotes;
-import dev.minidynamo.teaching.recording.MessageLabel;
 
 import org.jspecify.annotations.Nullable;
 
@@ -115,7 +115,8 @@ final class Narrator {
                 : stored + " A newer value stays on " + list(on.newer()) + ".";
     }
 
-    private static String process(CollectedNotes.State state, CollectedNotes.@Nullable State before) {
+    private static String process(
+            CollectedNotes.State state, CollectedNotes.@Nullable State before) {
         return switch (state) {
             case STARTING -> before == null ? "starts" : "starts again";
             case UP ->

@@ -3,8 +3,8 @@ package dev.minidynamo.teaching.replay;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.teaching.replay.ReplayEvent.Link;
 import dev.minidynamo.teaching.replay.capture.Note;
-import dev.minidynamo.teaching.replay.merge.MergedHistory.TimedNote;
 import dev.minidynamo.teaching.replay.merge.CollectedNotes;
+import dev.minidynamo.teaching.replay.merge.MergedHistory.TimedNote;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -4,10 +4,10 @@ import static dev.minidynamo.teaching.replay.merge.MessageExchange.NEVER;
 
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.teaching.replay.capture.Note;
-import dev.minidynamo.teaching.replay.merge.MessageExchange;
-import dev.minidynamo.teaching.replay.merge.MergedHistory;
 import dev.minidynamo.teaching.replay.merge.CollectedNotes;
 import dev.minidynamo.teaching.replay.merge.CollectedNotes.Event;
+import dev.minidynamo.teaching.replay.merge.MergedHistory;
+import dev.minidynamo.teaching.replay.merge.MessageExchange;
 
 import org.jspecify.annotations.Nullable;
 
@@ -81,7 +81,9 @@ final class ProcessEventAligner {
                 continue;
             }
             long time =
-                    before == null && aligner.isOlder(event) ? UNKNOWN : aligner.time(event, before);
+                    before == null && aligner.isOlder(event)
+                            ? UNKNOWN
+                            : aligner.time(event, before);
             Event right = new Event(time, event.node(), event.state());
             last.put(event.node(), right);
             corrected.add(right);
@@ -95,7 +97,9 @@ final class ProcessEventAligner {
      * nothing shows that it was alive before.
      */
     private boolean isOlder(Event first) {
-        boolean runs = first.state() == CollectedNotes.State.STARTING || first.state() == CollectedNotes.State.UP;
+        boolean runs =
+                first.state() == CollectedNotes.State.STARTING
+                        || first.state() == CollectedNotes.State.UP;
         return !runs
                 && signs.getOrDefault(first.node(), new TreeSet<>()).floor(first.micros()) == null
                 && history.runs().stream()

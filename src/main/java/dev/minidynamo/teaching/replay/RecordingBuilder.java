@@ -1,11 +1,11 @@
 package dev.minidynamo.teaching.replay;
 
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.teaching.recording.StateChangeText;
+import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.recording.RecordedNodeState;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.recording.Recording.Message;
-import dev.minidynamo.teaching.recording.MessageLabel;
+import dev.minidynamo.teaching.recording.StateChangeText;
 
 import org.jspecify.annotations.Nullable;
 

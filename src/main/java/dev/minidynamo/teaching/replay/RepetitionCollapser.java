@@ -139,7 +139,8 @@ final class RepetitionCollapser {
         if (last != null && last.key() == null) {
             folded.set(
                     folded.size() - 1,
-                    new ReplayChapter(last.micros(), key, new ReplayEvent.Continued(last.what(), all)));
+                    new ReplayChapter(
+                            last.micros(), key, new ReplayEvent.Continued(last.what(), all)));
         } else {
             ReplayChapter first = repeated.getFirst();
             folded.add(repeated.size() == 1 ? first : new ReplayChapter(first.micros(), key, all));
@@ -160,7 +161,8 @@ final class RepetitionCollapser {
     }
 
     /** Returns the index of the last wanted chapter before {@code end}, or -1. */
-    private static int last(List<ReplayChapter> chapters, int end, Predicate<ReplayChapter> isWanted) {
+    private static int last(
+            List<ReplayChapter> chapters, int end, Predicate<ReplayChapter> isWanted) {
         int index = end - 1;
         while (index >= 0 && !isWanted.test(chapters.get(index))) {
             index--;

@@ -51,8 +51,7 @@ final class RepetitionSummary {
                 counts.add(verb + " " + (counts.isEmpty() ? key : "it") + " " + times(count));
             }
         }
-        List<String> sentences =
-                new ArrayList<>(List.of("Clients " + Narrator.list(counts) + "."));
+        List<String> sentences = new ArrayList<>(List.of("Clients " + Narrator.list(counts) + "."));
         long failed = all.stream().filter(one -> !one.isSuccessful()).count();
         if (failed > 0) {
             sentences.add("This fails, or has no answer, " + times(failed) + ".");

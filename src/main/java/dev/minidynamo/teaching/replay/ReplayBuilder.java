@@ -2,23 +2,23 @@ package dev.minidynamo.teaching.replay;
 
 import static dev.minidynamo.teaching.replay.merge.MessageExchange.NEVER;
 
-import dev.minidynamo.store.ring.PreferenceList;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.teaching.replay.capture.Note;
-import dev.minidynamo.teaching.replay.merge.MessageExchange;
-import dev.minidynamo.teaching.replay.merge.MergedHistory;
-import dev.minidynamo.teaching.replay.merge.CollectedNotes;
-import dev.minidynamo.teaching.recording.StateChangeText;
-import dev.minidynamo.teaching.recording.RunVerdict;
-import dev.minidynamo.teaching.recording.Recording;
-import dev.minidynamo.teaching.recording.VersionTable;
+import dev.minidynamo.store.ring.PreferenceList;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.teaching.recording.MessageLabel;
+import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.recording.RunVerdict;
+import dev.minidynamo.teaching.recording.StateChangeText;
+import dev.minidynamo.teaching.recording.VersionTable;
+import dev.minidynamo.teaching.replay.capture.Note;
+import dev.minidynamo.teaching.replay.merge.CollectedNotes;
+import dev.minidynamo.teaching.replay.merge.MergedHistory;
+import dev.minidynamo.teaching.replay.merge.MessageExchange;
 
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +75,8 @@ public final class ReplayBuilder {
         this.state = new ReplayState(nodes, keys, versions);
         this.names = nodes.stream().map(NodeId::value).toList();
         List<String> keyNames = keys.stream().map(Key::toString).toList();
-        this.builder = new RecordingBuilder(names, keys, new StateChangeText(names, keyNames, versions));
+        this.builder =
+                new RecordingBuilder(names, keys, new StateChangeText(names, keyNames, versions));
         this.clients = new ClientRequestTracker(names, rings.getLast().members(), builder);
     }
 
@@ -97,7 +98,8 @@ public final class ReplayBuilder {
         MergedHistory all = MergedHistory.of(collected, _ -> true);
         ShownKeys shown = ShownKeys.of(all, choice);
         Set<Key> keys = new HashSet<>(shown.keys());
-        ReplayBuilder replay = new ReplayBuilder(MergedHistory.of(collected, keys::contains), shown.keys(), usual);
+        ReplayBuilder replay =
+                new ReplayBuilder(MergedHistory.of(collected, keys::contains), shown.keys(), usual);
         return replay.make(shown.fromMicros(), choice);
     }
 
@@ -135,7 +137,8 @@ public final class ReplayBuilder {
             new Ring(rings.getFirst().members())
                     .preferenceList(key)
                     .primaries()
-                    .forEach(owner -> at(ValueTimeline.ALWAYS, () -> state.holdsUnknown(owner, key)));
+                    .forEach(owner ->
+                            at(ValueTimeline.ALWAYS, () -> state.holdsUnknown(owner, key)));
         }
     }
 
@@ -147,13 +150,16 @@ public final class ReplayBuilder {
                     if (seen.add(List.of(dated.node(), holds.key()))) {
                         // What a node has at the first look, it has had for longer.
                         List<Note.Hint> earlier = copies.earlierHints(holds);
-                        at(ValueTimeline.ALWAYS, () -> state.keeps(dated.node(), holds.key(), earlier));
+                        at(
+                                ValueTimeline.ALWAYS,
+                                () -> state.keeps(dated.node(), holds.key(), earlier));
                     }
                     at(dated.micros(), () -> state.keeps(dated.node(), holds.key(), holds.hints()));
                 }
                 case Note.Copied(var key, var to, var cell) -> {
                     int from = nodes.indexOf(dated.node());
-                    MessageLabel label = MessageLabel.of(new Reply.Cells(List.of(new Reply.KeyCell(key, cell))));
+                    MessageLabel label =
+                            MessageLabel.of(new Reply.Cells(List.of(new Reply.KeyCell(key, cell))));
                     fly(from, nodes.indexOf(to), label, dated.micros(), dated.micros() + 1);
                 }
                 case Note.Asked request ->
@@ -163,7 +169,9 @@ public final class ReplayBuilder {
                 case Note.Told response -> {
                     int[] flight = {RecordingBuilder.UNSEEN};
                     at(dated.micros(), () -> flight[0] = clients.hears(dated, response));
-                    at(dated.micros() + ClientRequestTracker.FLIGHT_MICROS, () -> builder.land(flight[0]));
+                    at(
+                            dated.micros() + ClientRequestTracker.FLIGHT_MICROS,
+                            () -> builder.land(flight[0]));
                 }
                 case Note.Believes belief ->
                         at(dated.micros(), () -> state.believes(dated.node(), belief));
@@ -205,7 +213,8 @@ public final class ReplayBuilder {
         cues.sort(Comparator.comparingLong(TimedChange::micros));
         long earliest = cues.get(Math.max(0, cues.size() - MAX_CUES)).micros();
         ReplayExcerpt excerpt =
-                ReplayExcerpt.of(chapters, Math.max(fromMicros, earliest), toMicros, choice.requestMicros());
+                ReplayExcerpt.of(
+                        chapters, Math.max(fromMicros, earliest), toMicros, choice.requestMicros());
         cues.addFirst(new TimedChange(excerpt.fromMicros(), builder::showMessages));
         LatestFault fault = LatestFault.of(chapters, toMicros);
         excerpt.all()

@@ -1,8 +1,8 @@
 package dev.minidynamo.teaching.replay;
 
+import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.replay.capture.Note.Wish;
 import dev.minidynamo.teaching.replay.merge.CollectedNotes;
-import dev.minidynamo.teaching.recording.MessageLabel;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,8 @@ sealed interface ReplayEvent {
      * @param answer the answer of the node, or null if there is none
      * @param storedOn where a successful write is stored; otherwise {@link Storage#NOWHERE}
      */
-    record Request(String node, Wish wish, String what, @Nullable MessageLabel answer, Storage storedOn)
+    record Request(
+            String node, Wish wish, String what, @Nullable MessageLabel answer, Storage storedOn)
             implements ReplayEvent {
 
         boolean isSuccessful() {
@@ -65,7 +66,8 @@ sealed interface ReplayEvent {
      * @param needless whether it already had this value or a newer one
      * @param held what it has afterwards; empty if this is unknown
      */
-    record Delivery(DeliveryPath way, String from, String to, String what, boolean needless, String held)
+    record Delivery(
+            DeliveryPath way, String from, String to, String what, boolean needless, String held)
             implements ReplayEvent {}
 
     /** Requests, hints and deliveries that repeat earlier ones, and are told together. */
@@ -79,7 +81,9 @@ sealed interface ReplayEvent {
      *
      * @param before the earlier state of the node, other than starting; null if this is the first
      */
-    record ProcessChange(String node, CollectedNotes.State state, CollectedNotes.@Nullable State before) implements ReplayEvent {}
+    record ProcessChange(
+            String node, CollectedNotes.State state, CollectedNotes.@Nullable State before)
+            implements ReplayEvent {}
 
     /** A node considers others down, and is the first one to do so. */
     record Suspicion(String observer, List<String> nodes) implements ReplayEvent {}

@@ -9,7 +9,8 @@ import java.util.stream.Stream;
  * @param background the beginnings of earlier faults that are still in force at {@code fromMicros}
  * @param chapters what happened from then on
  */
-record ReplayExcerpt(List<ReplayChapter> background, List<ReplayChapter> chapters, long fromMicros) {
+record ReplayExcerpt(
+        List<ReplayChapter> background, List<ReplayChapter> chapters, long fromMicros) {
 
     private static final long LEAD_IN_MICROS = 300_000;
 
@@ -24,7 +25,8 @@ record ReplayExcerpt(List<ReplayChapter> background, List<ReplayChapter> chapter
      *
      * @param requestMicros the last request by this time is not folded
      */
-    static ReplayExcerpt of(List<ReplayChapter> chapters, long fromMicros, long toMicros, long requestMicros) {
+    static ReplayExcerpt of(
+            List<ReplayChapter> chapters, long fromMicros, long toMicros, long requestMicros) {
         boolean calm = EarlierFaults.of(chapters, fromMicros).isEmpty();
         List<ReplayChapter> within =
                 RepetitionCollapser.fold(
@@ -37,7 +39,8 @@ record ReplayExcerpt(List<ReplayChapter> background, List<ReplayChapter> chapter
         int omitted = Math.max(0, within.size() - MAX_CHAPTERS);
         List<ReplayChapter> shown = within.subList(omitted, within.size());
         long limit = omitted == 0 ? fromMicros : shown.getFirst().micros();
-        List<ReplayChapter> background = shown.isEmpty() ? List.of() : EarlierFaults.of(chapters, limit);
+        List<ReplayChapter> background =
+                shown.isEmpty() ? List.of() : EarlierFaults.of(chapters, limit);
         long first = shown.isEmpty() ? toMicros : shown.getFirst().micros();
         return new ReplayExcerpt(background, shown, Math.max(first - LEAD_IN_MICROS, limit));
     }

@@ -5,12 +5,12 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.teaching.recording.RecordedNodeState;
+import dev.minidynamo.teaching.recording.RecordedNodeState.Hint;
+import dev.minidynamo.teaching.recording.RecordedNodeState.PeerView;
+import dev.minidynamo.teaching.recording.VersionTable;
 import dev.minidynamo.teaching.replay.capture.Note;
 import dev.minidynamo.teaching.replay.merge.CollectedNotes;
-import dev.minidynamo.teaching.recording.RecordedNodeState;
-import dev.minidynamo.teaching.recording.RecordedNodeState.PeerView;
-import dev.minidynamo.teaching.recording.RecordedNodeState.Hint;
-import dev.minidynamo.teaching.recording.VersionTable;
 
 import org.jspecify.annotations.Nullable;
 

@@ -63,7 +63,8 @@ record ShownKeys(List<Key> keys, long fromMicros) {
     private record UsedKey(Key key, long completeFrom) {}
 
     private static List<Key> affected(MergedHistory all, ReplayBuilder.Choice choice) {
-        List<ReplayChapter> chapters = EventExtractor.of(all, ProcessEventAligner.corrected(all), new ValueTimeline(all));
+        List<ReplayChapter> chapters =
+                EventExtractor.of(all, ProcessEventAligner.corrected(all), new ValueTimeline(all));
         LatestFault fault = LatestFault.of(chapters, choice.toMicros());
         return fault == null
                 ? List.of()
@@ -82,7 +83,8 @@ record ShownKeys(List<Key> keys, long fromMicros) {
     }
 
     /** Returns those of the first keys about which the nodes have noted everything for a while. */
-    private static List<UsedKey> complete(MergedHistory all, List<Key> keys, ReplayBuilder.Choice choice) {
+    private static List<UsedKey> complete(
+            MergedHistory all, List<Key> keys, ReplayBuilder.Choice choice) {
         return keys.stream()
                 .limit(MAX_EXAMINED)
                 .map(key -> new UsedKey(key, Math.max(choice.fromMicros(), completeFrom(all, key))))

@@ -1,7 +1,7 @@
 package dev.minidynamo.teaching.simulator;
 
-import dev.minidynamo.teaching.simulator.SimNode.End;
 import dev.minidynamo.teaching.simulator.PlanStep.Fault;
+import dev.minidynamo.teaching.simulator.SimNode.End;
 
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -3,7 +3,6 @@ package dev.minidynamo.teaching.simulator;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.ports.NodePorts;
@@ -11,6 +10,7 @@ import dev.minidynamo.store.protocol.BatchAdmission;
 import dev.minidynamo.store.protocol.BatchAnswer;
 import dev.minidynamo.store.protocol.RequestBatch;
 import dev.minidynamo.store.protocol.Transport;
+import dev.minidynamo.store.ring.Ring;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package dev.minidynamo.teaching.simulator;
 
-import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.ports.NodePorts;

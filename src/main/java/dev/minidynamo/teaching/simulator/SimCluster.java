@@ -1,10 +1,10 @@
 package dev.minidynamo.teaching.simulator;
 
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ring.Ring;
 
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -9,8 +9,8 @@ import java.util.function.BooleanSupplier;
  * Virtual time: a queue of tasks, ordered by time and then by arrival.
  *
  * <p>All nodes of a simulation share one loop. Each uses it through the {@link #scheduler} of its
- * own {@link SimProcess}. Tasks run only in {@link #runOne}, on the thread that calls it, so the order
- * is always the same.
+ * own {@link SimProcess}. Tasks run only in {@link #runOne}, on the thread that calls it, so the
+ * order is always the same.
  */
 public final class SimLoop {
 

@@ -331,7 +331,12 @@ public final class SimNetwork {
         private final Consumer<Reply> onReply;
         private boolean answered;
 
-        Call(SimNode from, SimNode to, SimProcess process, Request request, Consumer<Reply> onReply) {
+        Call(
+                SimNode from,
+                SimNode to,
+                SimProcess process,
+                Request request,
+                Consumer<Reply> onReply) {
             this.from = from;
             this.to = to;
             this.process = process;

@@ -1,17 +1,17 @@
 package dev.minidynamo.teaching.simulator;
 
-import dev.minidynamo.store.merkle.AntiEntropyOptions;
+import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.hints.HintOptions;
-import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.SiblingLimits;
-import dev.minidynamo.teaching.simulator.ClusterSpec.Comparison;
 import dev.minidynamo.store.storage.StoreOptions;
 import dev.minidynamo.store.storage.StoreOptions.Maintenance;
 import dev.minidynamo.store.storage.wal.LogOptions;
 import dev.minidynamo.store.storage.wal.SyncMode;
+import dev.minidynamo.teaching.simulator.ClusterSpec.Comparison;
 
 /**
  * The options of simulated nodes. Compared to production, they use seconds instead of days, and
@@ -71,7 +71,8 @@ public final class SimOptions {
      * @param comparison how often replicas are compared; if never, hints and tombstones outlive
      *     every scenario
      */
-    static NodeOptions node(NodeId self, ClusterConfig config, Comparison comparison, ClusterSpec spec) {
+    static NodeOptions node(
+            NodeId self, ClusterConfig config, Comparison comparison, ClusterSpec spec) {
         SyncMode sync = spec.sync();
         boolean tight = spec.sizes() == ClusterSpec.Sizes.TIGHT;
         long timeout = patience(comparison);

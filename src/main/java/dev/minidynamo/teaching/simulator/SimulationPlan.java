@@ -21,7 +21,8 @@ public record SimulationPlan(long seed, ClusterSpec shape, List<PlanStep> steps)
     /** Returns the duration of the phase with faults and requests, including long pauses. */
     public long activeMillis() {
         return steps.stream()
-                .filter(step -> step instanceof PlanStep.Fault f && f.kind() == FaultKind.LONG_PAUSE)
+                .filter(step ->
+                        step instanceof PlanStep.Fault f && f.kind() == FaultKind.LONG_PAUSE)
                 .mapToLong(step -> step.atMillis() + ((PlanStep.Fault) step).millis() + 2_000)
                 .reduce(shape.activeMillis(), Math::max);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.minidynamo.ExternalProgram;
+import dev.minidynamo.MiniDynamoApplication;
 import dev.minidynamo.cli.bench.KeyValueStub;
 import dev.minidynamo.server.config.CommandException;
 
@@ -17,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import dev.minidynamo.MiniDynamoApplication;
 
 class ArgumentDecoderTest {
 
@@ -31,7 +31,8 @@ class ArgumentDecoderTest {
     }
 
     private static String typed(String argument, String locale, String... commandLine) {
-        return ArgumentDecoder.typed(List.of(commandLine), Charset.forName(locale), "put", argument)[1];
+        return ArgumentDecoder.typed(
+                List.of(commandLine), Charset.forName(locale), "put", argument)[1];
     }
 
     @ParameterizedTest

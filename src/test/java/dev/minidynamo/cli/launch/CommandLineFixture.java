@@ -2,6 +2,7 @@ package dev.minidynamo.cli.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.MiniDynamoApplication;
 import dev.minidynamo.server.config.CommandLineFlags;
 
 import org.junit.jupiter.api.AfterEach;
@@ -16,7 +17,6 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import dev.minidynamo.MiniDynamoApplication;
 
 /** Calls the program: arguments in, exit status and words out. */
 abstract class CommandLineFixture {

@@ -2,10 +2,10 @@ package dev.minidynamo.cli.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.server.runtime.FileDisk;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.server.runtime.FileDisk;
 import dev.minidynamo.store.storage.RingFile;
 
 import org.junit.jupiter.api.BeforeEach;

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Starts the packaged jar on a Java that is too old, where this machine has one. What the launcher
- * passes on is seen through a fallback for the newer Java, a shell script.
+ * passes on is seen through a stub for the newer Java, a shell script.
  */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the fake installations are shell scripts")
 class LauncherIT {
@@ -100,7 +100,7 @@ class LauncherIT {
 
     @Test
     void theExitStatusAndTheArgumentsArePassedOn() throws Exception {
-        launch(fallback("printf '<%s>' \"$@\"; exit 7"), "put", "a key", "");
+        launch(stub("printf '<%s>' \"$@\"; exit 7"), "put", "a key", "");
 
         assertThat(output())
                 .startsWith("<-Dgreeting=good day>")
@@ -112,7 +112,7 @@ class LauncherIT {
     void aSignalToTheLauncherEndsTheProgramInItsOwnTime() throws Exception {
         Path ended = folder.resolve("ended");
         launch(
-                fallback(
+                stub(
                         "trap 'sleep 1; touch %s; exit 0' TERM; echo ready; while :; do sleep 0.1; done"
                                 .formatted(ended)));
         assertThat(launcher.inputReader().readLine()).isEqualTo("ready");
@@ -147,7 +147,7 @@ class LauncherIT {
         return launcher.exitValue();
     }
 
-    private Path fallback(String script) throws IOException {
+    private Path stub(String script) throws IOException {
         Path bin = Files.createDirectories(folder.resolve("jdk/bin"));
         Path java = Files.writeString(bin.resolve("java"), "#!/bin/sh\n" + script + "\n");
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));

@@ -3,6 +3,7 @@ package dev.minidynamo.cli.launch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.minidynamo.MiniDynamoApplication;
 import dev.minidynamo.server.config.CommandLineFlags;
 import dev.minidynamo.server.config.NodesFile;
 
@@ -16,7 +17,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import dev.minidynamo.MiniDynamoApplication;
 
 /** The program understands what the manual tells people to type and to write. */
 class ManualTest {
@@ -34,7 +34,8 @@ class ManualTest {
         int commands = 0;
         for (String page : List.of("using.md", "operating.md", "benchmarks.md")) {
             for (MatchResult command : found(COMMAND, page)) {
-                String[] arguments = CommandLineFlags.normalise(command.group(1).strip().split("\\s+"));
+                String[] arguments =
+                        CommandLineFlags.normalise(command.group(1).strip().split("\\s+"));
                 assertThatCode(() ->
                                 MainCommand.commandLine(MiniDynamoApplication.class)
                                         .parseArgs(arguments))

@@ -16,7 +16,8 @@ class NodeCommandLineTest {
     @Test
     void aProgramThatCannotBeUnpackedLeavesTheOneThatRuns(@TempDir Path folder) throws IOException {
         String halfCopied = Files.write(folder.resolve("x.jar"), new byte[100]).toString();
-        assertThat(NodeCommandLine.program(halfCopied, "own.jar")).containsExactly("-jar", "own.jar");
+        assertThat(NodeCommandLine.program(halfCopied, "own.jar"))
+                .containsExactly("-jar", "own.jar");
         assertThat(NodeCommandLine.program(halfCopied, "classes"))
                 .containsExactly("-cp", "classes", ServerLoader.class.getName());
     }
@@ -24,7 +25,8 @@ class NodeCommandLineTest {
     @ParameterizedTest
     @CsvSource({"96m, 32", "2G, 48", "300000k, 48"})
     void newObjectsTakeAtMostAThirdOfTheHeapAnd48Mebibytes(String heap, long mebibytes) {
-        assertThat(NodeCommandLine.jvmFlags(heap, 2)).contains("-XX:MaxNewSize=" + (mebibytes << 20));
+        assertThat(NodeCommandLine.jvmFlags(heap, 2))
+                .contains("-XX:MaxNewSize=" + (mebibytes << 20));
     }
 
     @Test

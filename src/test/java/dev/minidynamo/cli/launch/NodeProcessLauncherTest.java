@@ -6,14 +6,14 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpServer;
 
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.store.model.ClusterConfig;
-import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.dashboard.process.LaunchPlan;
 import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.server.config.CommandLineFlags;
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.server.config.SettingsBinder;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -56,7 +56,9 @@ class NodeProcessLauncherTest {
                         1,
                         1,
                         1);
-        NodeProcessLauncher nodes = new NodeProcessLauncher(new CommandLineFlags(Map.of(), List.of()), settings(), cluster);
+        NodeProcessLauncher nodes =
+                new NodeProcessLauncher(
+                        new CommandLineFlags(Map.of(), List.of()), settings(), cluster);
         nodes.add(new LaunchPlan(N1, address, () -> List.of("sleep", "60")));
         try (ProcessSupervisor supervisor = nodes.start(new NodeClient(null, null, null), null)) {
             await().until(() -> supervisor.views().getFirst().state() == ProcessState.UP);
@@ -81,7 +83,9 @@ class NodeProcessLauncherTest {
                         1,
                         1,
                         1);
-        NodeProcessLauncher nodes = new NodeProcessLauncher(new CommandLineFlags(Map.of(), List.of()), settings(), cluster);
+        NodeProcessLauncher nodes =
+                new NodeProcessLauncher(
+                        new CommandLineFlags(Map.of(), List.of()), settings(), cluster);
         nodes.tellOf("a", "one");
         nodes.tellOf(longName, "two");
         assertThat(output.getOut().lines())

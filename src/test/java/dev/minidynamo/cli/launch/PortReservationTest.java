@@ -3,9 +3,9 @@ package dev.minidynamo.cli.launch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.minidynamo.server.config.HostPort;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.server.config.HostPort;
 
 import org.junit.jupiter.api.Test;
 

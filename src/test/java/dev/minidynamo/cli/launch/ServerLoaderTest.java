@@ -2,10 +2,11 @@ package dev.minidynamo.cli.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.MiniDynamoApplication;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import dev.minidynamo.MiniDynamoApplication;
 
 class ServerLoaderTest {
 

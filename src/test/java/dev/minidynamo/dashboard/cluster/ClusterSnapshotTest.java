@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot.Link;
+import dev.minidynamo.dashboard.live.HealthSentence;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +18,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import dev.minidynamo.dashboard.live.HealthSentence;
 
 /** What a snapshot says of a cluster: the condition of each node, and what the nodes can serve. */
 class ClusterSnapshotTest {
@@ -41,9 +41,12 @@ class ClusterSnapshotTest {
         NodeReport lost = hearing(false, "DOWN", "UP", "UP");
         NodeReport late = hearing(false, "SUSPECT", "UP", "UP");
         assertThat(NodeCondition.of("n1", fine, List.of(fine, fine))).isEqualTo(NodeCondition.UP);
-        assertThat(NodeCondition.of("n1", full, List.of(fine, fine))).isEqualTo(NodeCondition.DISK_FULL);
-        assertThat(NodeCondition.of("n1", full, List.of(lost, lost))).isEqualTo(NodeCondition.CUT_OFF);
-        assertThat(NodeCondition.of("n1", fine, List.of(late, lost))).isEqualTo(NodeCondition.SUSPECT);
+        assertThat(NodeCondition.of("n1", full, List.of(fine, fine)))
+                .isEqualTo(NodeCondition.DISK_FULL);
+        assertThat(NodeCondition.of("n1", full, List.of(lost, lost)))
+                .isEqualTo(NodeCondition.CUT_OFF);
+        assertThat(NodeCondition.of("n1", fine, List.of(late, lost)))
+                .isEqualTo(NodeCondition.SUSPECT);
         assertThat(NodeCondition.of("n1", fine, List.of(fine, lost))).isEqualTo(NodeCondition.UP);
         assertThat(NodeCondition.of("n1", fine, List.of())).isEqualTo(NodeCondition.UP);
     }
@@ -52,7 +55,8 @@ class ClusterSnapshotTest {
     void bothHalvesOfASplitNetworkTakeWrites() {
         NodeReport here = hearing(false, "UP", "UP", "DOWN", "DOWN");
         NodeReport there = hearing(false, "DOWN", "DOWN", "UP", "UP");
-        assertThat(NodeCondition.of("n1", here, List.of(here, there, there))).isEqualTo(NodeCondition.UP);
+        assertThat(NodeCondition.of("n1", here, List.of(here, there, there)))
+                .isEqualTo(NodeCondition.UP);
         ClusterSnapshot split = cut(healthy(4), "n1-n3", "n1-n4", "n2-n3", "n2-n4");
         assertThat(new HealthSentence(split).sentence())
                 .startsWith("4 of 4 nodes up · writes OK (W=2) · 4 links");
@@ -73,7 +77,8 @@ class ClusterSnapshotTest {
 
     @Test
     void aNodeThatHoldsTogetherWhatACutHasPartedIsNotTakenAwayUnasked() {
-        ClusterSnapshot parted = cut(snapshot(NodeCondition.UP, NodeCondition.UP, NodeCondition.UP), "n1-n2");
+        ClusterSnapshot parted =
+                cut(snapshot(NodeCondition.UP, NodeCondition.UP, NodeCondition.UP), "n1-n2");
         assertThat(parted.losesWritesWithout("n3")).isTrue();
         assertThat(parted.losesWritesWithout("n1")).isFalse();
         assertThat(parted.losesWritesWith(List.of(Link.cut("n1", "n3")))).isFalse();
@@ -93,8 +98,10 @@ class ClusterSnapshotTest {
     void aNodeThatIsCutOffIsAskedOnlyIfNoOtherIsThere() {
         ClusterSnapshot all = snapshot(NodeCondition.CUT_OFF, NodeCondition.DOWN, NodeCondition.UP);
         assertThat(all.toAsk()).extracting(NodeSnapshot::id).containsExactly("n3");
-        ClusterSnapshot alone = snapshot(NodeCondition.CUT_OFF, NodeCondition.DOWN, NodeCondition.DOWN);
+        ClusterSnapshot alone =
+                snapshot(NodeCondition.CUT_OFF, NodeCondition.DOWN, NodeCondition.DOWN);
         assertThat(alone.toAsk()).extracting(NodeSnapshot::id).containsExactly("n1");
-        assertThat(snapshot(NodeCondition.DOWN, NodeCondition.DOWN, NodeCondition.DOWN).toAsk()).isEmpty();
+        assertThat(snapshot(NodeCondition.DOWN, NodeCondition.DOWN, NodeCondition.DOWN).toAsk())
+                .isEmpty();
     }
 }

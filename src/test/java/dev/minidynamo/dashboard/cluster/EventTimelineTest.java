@@ -3,10 +3,10 @@ package dev.minidynamo.dashboard.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.dashboard.process.AgentEvent;
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.store.model.NodeId;
 
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +17,9 @@ import java.util.List;
 class EventTimelineTest {
 
     private final EventTimeline timeline =
-            new EventTimeline(ProcessSupervisor.ofAgents(SampleSnapshots.cluster(3), new NodeClient(null, null, null)));
+            new EventTimeline(
+                    ProcessSupervisor.ofAgents(
+                            SampleSnapshots.cluster(3), new NodeClient(null, null, null)));
 
     private void add(long atMillis, String node, ProcessState state, String text) {
         timeline.add(new AgentEvent(atMillis, new NodeId(node), state, text));

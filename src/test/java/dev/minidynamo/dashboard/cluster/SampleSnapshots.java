@@ -1,12 +1,12 @@
 package dev.minidynamo.dashboard.cluster;
 
 import dev.minidynamo.client.NodeReport;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot.LastReport;
-import dev.minidynamo.store.model.ClusterConfig;
-import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ring.Ring;
 
 import java.util.Arrays;
 import java.util.List;
@@ -80,7 +80,8 @@ public final class SampleSnapshots {
     }
 
     /** The same cluster, with another report of one of its nodes. */
-    public static ClusterSnapshot told(ClusterSnapshot all, String id, Map<String, Object> response) {
+    public static ClusterSnapshot told(
+            ClusterSnapshot all, String id, Map<String, Object> response) {
         NodeSnapshot old =
                 all.nodes().stream().filter(n -> n.id().equals(id)).findFirst().orElseThrow();
         NodeReport report = SampleReports.with(response);

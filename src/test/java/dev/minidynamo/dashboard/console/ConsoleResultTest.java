@@ -3,11 +3,16 @@ package dev.minidynamo.dashboard.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.model.ClusterConfig;
-import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.NodeCondition;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.cluster.SampleReports;
+import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ring.Ring;
 
 import org.junit.jupiter.api.Test;
 
@@ -16,11 +21,6 @@ import tools.jackson.databind.json.JsonMapper;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.NodeCondition;
-import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.cluster.SampleReports;
-import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 
 /** What is told of a request: its outcome, what each replica said, and its way step by step. */
 class ConsoleResultTest {
@@ -32,7 +32,15 @@ class ConsoleResultTest {
         NodeSnapshot n2 =
                 new NodeSnapshot(
                         new NodeProcessView(
-                                new NodeId("n2"), "n2:1", ProcessState.UP, 7L, 0, null, 0, "", true),
+                                new NodeId("n2"),
+                                "n2:1",
+                                ProcessState.UP,
+                                7L,
+                                0,
+                                null,
+                                0,
+                                "",
+                                true),
                         NodeCondition.UP,
                         0,
                         new NodeSnapshot.LastReport(SampleReports.with(Map.of()), 0, true));

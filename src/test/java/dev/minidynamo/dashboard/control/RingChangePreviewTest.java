@@ -4,18 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.NodeCondition;
+import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ring.Ring;
 
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.NodeCondition;
-import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 
 /** What is told of a change of the ring before it is made. */
 class RingChangePreviewTest {
@@ -47,7 +47,8 @@ class RingChangePreviewTest {
         ClusterSnapshot three = SampleSnapshots.healthy(3);
         ClusterConfig config = new ClusterConfig("demo", three.config().nodes(), 64, 1, 1, 1);
         ClusterSnapshot oneCopy =
-                new ClusterSnapshot(SampleSnapshots.NOW, new Ring(config), three.nodes(), List.of());
+                new ClusterSnapshot(
+                        SampleSnapshots.NOW, new Ring(config), three.nodes(), List.of());
         assertThat(RingChangePreview.join(oneCopy, N4).warning())
                 .startsWith("Each key stays on 1 node only, because this cluster began with N=1.");
         assertThat(RingChangePreview.join(SampleSnapshots.healthy(3), N4).warning()).isEmpty();
@@ -65,7 +66,9 @@ class RingChangePreviewTest {
     @Test
     void aNodeThatIsDownIsNotSaidToHandOverAnything() {
         NodeCondition up = NodeCondition.UP;
-        RingChangePreview plan = RingChangePreview.leave(SampleSnapshots.snapshot(up, up, up, NodeCondition.DOWN, up), N4);
+        RingChangePreview plan =
+                RingChangePreview.leave(
+                        SampleSnapshots.snapshot(up, up, up, NodeCondition.DOWN, up), N4);
         assertThat(plan.dead()).isTrue();
         assertThat(plan.sentence()).startsWith("n4 is down and cannot hand over its data.");
         assertThat(RingChangePreview.leave(SampleSnapshots.healthy(5), N4).dead()).isFalse();
@@ -74,7 +77,8 @@ class RingChangePreviewTest {
     @Test
     void whereEveryNodeIsNeededNoneCanLeave() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> RingChangePreview.leave(SampleSnapshots.healthy(3), new NodeId("n1")))
+                .isThrownBy(
+                        () -> RingChangePreview.leave(SampleSnapshots.healthy(3), new NodeId("n1")))
                 .withMessageStartingWith("n1 cannot go: each key has 3 replicas");
     }
 }

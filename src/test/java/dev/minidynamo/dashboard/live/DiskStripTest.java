@@ -3,6 +3,8 @@ package dev.minidynamo.dashboard.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.client.CopiesReport;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 import dev.minidynamo.store.storage.StoreStatus;
 import dev.minidynamo.store.storage.wal.LogLayout;
 import dev.minidynamo.store.storage.wal.RecoveryResult;
@@ -12,13 +14,12 @@ import org.junit.jupiter.api.Test;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 
 class DiskStripTest {
 
     private static final NodeSnapshot UP = SampleSnapshots.healthy(3).nodes().getFirst();
-    private static final RecoveryResult CLEAN = new RecoveryResult(12, 0, List.of(), List.of(), List.of());
+    private static final RecoveryResult CLEAN =
+            new RecoveryResult(12, 0, List.of(), List.of(), List.of());
 
     /** A log of 20 slices, half of it dead, with a snapshot in the middle. */
     private static LogLayout log(long records, long slice, long unsynced) {
@@ -35,7 +36,8 @@ class DiskStripTest {
                 Collections.nCopies(20, slice / 2));
     }
 
-    private static DiskStrip strip(NodeSnapshot node, LogLayout log, RecoveryResult found, long slice) {
+    private static DiskStrip strip(
+            NodeSnapshot node, LogLayout log, RecoveryResult found, long slice) {
         StoreStatus.Start start = new StoreStatus.Start(9, 5L, found, List.of());
         return DiskStrip.of(node, new CopiesReport(1, List.of(), true, 0, log, start), slice);
     }
@@ -78,7 +80,8 @@ class DiskStripTest {
                         .nodes()
                         .getFirst();
         RecoveryResult torn =
-                new RecoveryResult(1, 0, List.of(new RecoveryResult.Torn(1, 2, 3, "")), List.of(), List.of());
+                new RecoveryResult(
+                        1, 0, List.of(new RecoveryResult.Torn(1, 2, 3, "")), List.of(), List.of());
 
         assertThat(String.join(" ", strip(node, log(80, 256, 0), torn, 256).problems()))
                 .contains("The disk is full", "records are damaged", "half-written end");

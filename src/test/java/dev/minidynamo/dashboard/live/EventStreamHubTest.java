@@ -6,8 +6,11 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.request;
 
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.dashboard.cluster.EventTimeline;
+import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.store.model.ClusterConfig;
 
 import jakarta.servlet.Filter;
 import jakarta.servlet.ServletOutputStream;
@@ -23,9 +26,6 @@ import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import dev.minidynamo.dashboard.cluster.ClusterPoller;
-import dev.minidynamo.dashboard.cluster.SampleSnapshots;
-import dev.minidynamo.dashboard.cluster.EventTimeline;
 
 /** The event stream of a page that takes what it is sent when the test lets it. */
 class EventStreamHubTest {
@@ -37,12 +37,14 @@ class EventStreamHubTest {
     private final Thread tester = Thread.currentThread();
     private final CountDownLatch reading = new CountDownLatch(1);
     private final ClusterConfig config = SampleSnapshots.cluster(3);
-    private final ProcessSupervisor supervisor = ProcessSupervisor.ofAgents(config, new NodeClient(null, null, null));
+    private final ProcessSupervisor supervisor =
+            ProcessSupervisor.ofAgents(config, new NodeClient(null, null, null));
     private final EventTimeline timeline = new EventTimeline(supervisor);
     private final NodeClient http = new NodeClient(null, null, null);
     private final ClusterPoller poller = new ClusterPoller(config, supervisor, http);
     private final EventStreamHub hub =
-            new EventStreamHub(poller, timeline, supervisor, new TrafficGenerator(poller, http, supervisor));
+            new EventStreamHub(
+                    poller, timeline, supervisor, new TrafficGenerator(poller, http, supervisor));
 
     /** Holds what the stream's own thread writes back until the page reads. */
     private final class Held extends ServletOutputStream {

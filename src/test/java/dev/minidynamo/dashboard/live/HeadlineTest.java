@@ -11,8 +11,9 @@ import static dev.minidynamo.dashboard.cluster.SampleSnapshots.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+
+import org.junit.jupiter.api.Test;
 
 class HeadlineTest {
 

@@ -9,14 +9,14 @@ import static dev.minidynamo.dashboard.cluster.SampleSnapshots.told;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.store.ring.Ring;
 
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.Map;
-import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.NodeCondition;
 
 /** The sentence that sums up the health of a cluster, and the level that colours it. */
 class HealthSentenceTest {
@@ -44,7 +44,10 @@ class HealthSentenceTest {
     @Test
     void theHealthSentenceSaysThroughWhichNodesWritesSucceed() {
         ClusterSnapshot split =
-                cut(snapshot(NodeCondition.CUT_OFF, NodeCondition.UP, NodeCondition.UP), "n1-n2", "n1-n3");
+                cut(
+                        snapshot(NodeCondition.CUT_OFF, NodeCondition.UP, NodeCondition.UP),
+                        "n1-n2",
+                        "n1-n3");
         assertThat(sentence(split))
                 .startsWith(
                         "2 of 3 nodes up · writes only through n2 and n3 (W=2) · n1 cut off 12 s");
@@ -103,7 +106,8 @@ class HealthSentenceTest {
         assertThat(sentence(moving)).endsWith("can lose 1 node until n4 has caught up");
         assertThat(new HealthSentence(moving).level()).isEqualTo("degraded");
 
-        ClusterSnapshot one = snapshot(NodeCondition.UP, NodeCondition.UP, NodeCondition.DOWN, NodeCondition.UP);
+        ClusterSnapshot one =
+                snapshot(NodeCondition.UP, NodeCondition.UP, NodeCondition.DOWN, NodeCondition.UP);
         assertThat(sentence(told(one, "n4", waiting(one, 0, Ring.PARTITIONS - 1))))
                 .endsWith("can lose 0 more nodes until n4 has caught up");
     }

@@ -10,17 +10,17 @@ import static dev.minidynamo.dashboard.cluster.SampleSnapshots.with;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.NodeCondition;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot.LastReport;
-import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.store.model.NodeId;
 
 import org.junit.jupiter.api.Test;
 
 import java.util.Map;
-import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.NodeCondition;
-import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 
 /** The values that keep the page up to date: those of each node, each link and the buttons. */
 class LivePageTextsTest {
@@ -31,7 +31,8 @@ class LivePageTextsTest {
 
     @Test
     void hintsThatWereDeliveredToAnEarlierProcessAreNotCounted() {
-        Map<String, String> live = values(hinted(0, NodeCondition.UP, NodeCondition.UP, NodeCondition.UP));
+        Map<String, String> live =
+                values(hinted(0, NodeCondition.UP, NodeCondition.UP, NodeCondition.UP));
         assertThat(live.get("n2.detail")).doesNotContain("hint");
     }
 
@@ -43,7 +44,8 @@ class LivePageTextsTest {
 
     @Test
     void aSilentNodeKeepsItsLastFiguresWithTheirAge() {
-        Map<String, String> live = values(hinted(37, NodeCondition.UP, NodeCondition.DOWN, NodeCondition.UP));
+        Map<String, String> live =
+                values(hinted(37, NodeCondition.UP, NodeCondition.DOWN, NodeCondition.UP));
         assertThat(live)
                 .containsEntry("n2.keys", "1,204")
                 .containsEntry("n2.asof", "as of 14 s ago")
@@ -59,7 +61,10 @@ class LivePageTextsTest {
         ClusterSnapshot all = snapshot(NodeCondition.UP, NodeCondition.DOWN, NodeCondition.UP);
         NodeSnapshot silent =
                 new NodeSnapshot(
-                        view("n2", ProcessState.STARTING, ""), NodeCondition.STARTING, NOW, LastReport.NOTHING);
+                        view("n2", ProcessState.STARTING, ""),
+                        NodeCondition.STARTING,
+                        NOW,
+                        LastReport.NOTHING);
         assertThat(values(with(all, silent)))
                 .containsEntry("n2.keys", "–")
                 .containsEntry("n2.uptime", "–")
@@ -97,8 +102,10 @@ class LivePageTextsTest {
 
     @Test
     void itAsksFirstOnlyWhereWritesWouldStop() {
-        Map<String, String> whole = values(snapshot(NodeCondition.UP, NodeCondition.UP, NodeCondition.UP));
-        Map<String, String> thin = values(snapshot(NodeCondition.UP, NodeCondition.DOWN, NodeCondition.UP));
+        Map<String, String> whole =
+                values(snapshot(NodeCondition.UP, NodeCondition.UP, NodeCondition.UP));
+        Map<String, String> thin =
+                values(snapshot(NodeCondition.UP, NodeCondition.DOWN, NodeCondition.UP));
         assertThat(whole).containsEntry("n1.confirm", "");
         assertThat(thin).containsEntry("n1.confirm", "true").containsEntry("n2.confirm", "");
         assertThat(whole).containsEntry("link.n1.n3.confirm", "");
@@ -115,7 +122,8 @@ class LivePageTextsTest {
                 .extracting(link -> link.a() + "-" + link.b())
                 .containsExactly("n1-n3", "n1-n4", "n1-n5", "n2-n3", "n2-n4", "n2-n5");
         assertThat(values(healthy(3))).containsEntry("split.confirm", "");
-        assertThat(values(snapshot(up, up, NodeCondition.DOWN))).containsEntry("split.confirm", "true");
+        assertThat(values(snapshot(up, up, NodeCondition.DOWN)))
+                .containsEntry("split.confirm", "true");
     }
 
     @Test
@@ -129,7 +137,10 @@ class LivePageTextsTest {
     @Test
     void aCutLinkIsShownWithTheTimeItHasLeft() {
         Map<String, String> live =
-                values(cut(snapshot(NodeCondition.UP, NodeCondition.UP, NodeCondition.UP), "n3-n1"));
+                values(
+                        cut(
+                                snapshot(NodeCondition.UP, NodeCondition.UP, NodeCondition.UP),
+                                "n3-n1"));
         assertThat(live).containsEntry("link.n1.n3", "cut").containsEntry("link.n1.n2", "ok");
         assertThat(live).containsEntry("link.n1.n3.text", "cut, ends in 21 s");
         assertThat(live).containsEntry("faults", "1").containsEntry("health.level", "degraded");

@@ -3,22 +3,22 @@ package dev.minidynamo.dashboard.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.client.NodeReport;
-import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.model.ClusterConfig;
-import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.dashboard.process.AgentEvent;
-import dev.minidynamo.dashboard.process.NodeProcessView;
-import dev.minidynamo.dashboard.process.ProcessState;
-
-import org.junit.jupiter.api.Test;
-
-import java.util.List;
-import java.util.Map;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.cluster.SampleReports;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;
+import dev.minidynamo.dashboard.process.AgentEvent;
+import dev.minidynamo.dashboard.process.NodeProcessView;
+import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ring.Ring;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Map;
 
 /** The rates and marks of the charts. */
 class RatesTest {
@@ -42,7 +42,10 @@ class RatesTest {
         boolean answers = condition == NodeCondition.UP;
         NodeSnapshot n1 =
                 new NodeSnapshot(
-                        view, condition, 0, new NodeSnapshot.LastReport(report, toldMillis, answers));
+                        view,
+                        condition,
+                        0,
+                        new NodeSnapshot.LastReport(report, toldMillis, answers));
         return samples.take(new ClusterSnapshot(toldMillis + 400, RING, List.of(n1), List.of()));
     }
 

@@ -2,15 +2,15 @@ package dev.minidynamo.dashboard.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ring.Ring;
 
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.stream.Stream;
-import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 
 /** The ring as the page draws it. */
 class RingPictureTest {

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.dashboard.FakeNode;
+import dev.minidynamo.dashboard.FakeNodes;
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,9 +20,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
 import java.util.stream.Collectors;
-import dev.minidynamo.dashboard.FakeNode;
-import dev.minidynamo.dashboard.FakeNodes;
-import dev.minidynamo.dashboard.cluster.ClusterPoller;
 
 /** A run of five turns, which reads and writes each of the five keys once. */
 class TrafficGeneratorTest {

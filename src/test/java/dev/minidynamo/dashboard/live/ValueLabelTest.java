@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.minidynamo.client.CellPreview;
+import dev.minidynamo.dashboard.console.ValueFormat;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
@@ -16,7 +17,6 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.stream.Stream;
-import dev.minidynamo.dashboard.console.ValueFormat;
 
 /** A value is shown as its client meant it. */
 class ValueLabelTest {

@@ -123,25 +123,29 @@ class ControlAccessFilterTest {
     void anAgentWithASecretAnswersNobodyWithoutItHoweverThePathIsWritten(String path)
             throws Exception {
         MockHttpServletRequest request = request("GET", path, "localhost:7001");
-        MockHttpServletResponse refused = answer(ControlAccessFilter.Guarded.AGENT, "hush", request);
+        MockHttpServletResponse refused =
+                answer(ControlAccessFilter.Guarded.AGENT, "hush", request);
         assertThat(refused.getStatus()).isEqualTo(401);
         assertThat(refused.getHeader("WWW-Authenticate")).isEqualTo("Bearer");
         request.addHeader("Authorization", "bearer hush");
-        assertThat(answer(ControlAccessFilter.Guarded.AGENT, "hush", request).getStatus()).isEqualTo(200);
+        assertThat(answer(ControlAccessFilter.Guarded.AGENT, "hush", request).getStatus())
+                .isEqualTo(200);
     }
 
     @Test
     void aBlankBehindTheSecretDoesNotCountBecauseNoHeaderCarriesIt() throws Exception {
         MockHttpServletRequest request = request("GET", "/agent/nodes/n1", "localhost:7001");
         request.addHeader("Authorization", "Bearer hush");
-        assertThat(answer(ControlAccessFilter.Guarded.AGENT, "hush ", request).getStatus()).isEqualTo(200);
+        assertThat(answer(ControlAccessFilter.Guarded.AGENT, "hush ", request).getStatus())
+                .isEqualTo(200);
     }
 
     @Test
     void anAgentTakesNoPassword() throws Exception {
         MockHttpServletRequest request = request("GET", "/agent/nodes/n1", "localhost:7001");
         request.addHeader("Authorization", password("hush"));
-        assertThat(answer(ControlAccessFilter.Guarded.AGENT, "hush", request).getStatus()).isEqualTo(401);
+        assertThat(answer(ControlAccessFilter.Guarded.AGENT, "hush", request).getStatus())
+                .isEqualTo(401);
     }
 
     @Test

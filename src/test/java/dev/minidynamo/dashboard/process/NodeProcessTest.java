@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.minidynamo.ExternalProgram;
-import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.dashboard.process.NodeControl.Action;
+import dev.minidynamo.store.model.NodeId;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -146,8 +146,7 @@ class NodeProcessTest {
     void aNodeThatIsPausedWhileItStartsIsStartingAgainWhenItRunsOn() {
         NodeProcess silent =
                 new NodeProcess(
-                        patient(),
-                        surroundings(system, address -> false, NodeProcess.MAX_PAUSE));
+                        patient(), surroundings(system, address -> false, NodeProcess.MAX_PAUSE));
         silent.start();
         silent.act(Action.PAUSE);
 
@@ -293,8 +292,7 @@ class NodeProcessTest {
                 };
         NodeProcess process =
                 new NodeProcess(
-                        patient(),
-                        surroundings(windows, address -> true, NodeProcess.MAX_PAUSE));
+                        patient(), surroundings(windows, address -> true, NodeProcess.MAX_PAUSE));
         process.start();
         awaitState(process, ProcessState.UP);
         assertThat(process.view().pausable()).isFalse();

@@ -71,7 +71,8 @@ class ProcessSupervisorTest {
     void aNodeThatHasYetToJoinIsKeptAndOneThatLeftIsEnded() {
         List<LaunchPlan> plans = List.of(sleeping(new NodeId("n1")));
         try (ProcessSupervisor supervisor =
-                ProcessSupervisor.ofProcesses(cluster("n1"), plans, HTTP, (node, line) -> {}, PLANNER)) {
+                ProcessSupervisor.ofProcesses(
+                        cluster("n1"), plans, HTTP, (node, line) -> {}, PLANNER)) {
             supervisor.start();
             NodeControl n2 = supervisor.add(cluster("n1"), supervisor.nextName(cluster("n1")));
             assertThat(names(supervisor)).containsExactly("n1", "n2");
@@ -92,7 +93,8 @@ class ProcessSupervisorTest {
         List<LaunchPlan> plans =
                 List.of(new LaunchPlan(new NodeId("n1"), "127.0.0.1:1", () -> crash));
         try (ProcessSupervisor supervisor =
-                ProcessSupervisor.ofProcesses(cluster("n1"), plans, HTTP, (node, line) -> {}, PLANNER)) {
+                ProcessSupervisor.ofProcesses(
+                        cluster("n1"), plans, HTTP, (node, line) -> {}, PLANNER)) {
             AtomicInteger starts = new AtomicInteger();
             supervisor.onEvent(event -> {
                 if (event.text().startsWith("is starting")) {

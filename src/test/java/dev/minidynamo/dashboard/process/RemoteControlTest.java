@@ -19,13 +19,13 @@ import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 import dev.minidynamo.ExternalProgram;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.dashboard.cluster.EventTimeline;
 import dev.minidynamo.dashboard.control.ControlService;
 import dev.minidynamo.dashboard.live.EventStreamHub;
-import dev.minidynamo.dashboard.cluster.EventTimeline;
 import dev.minidynamo.dashboard.live.TrafficGenerator;
+import dev.minidynamo.dashboard.process.NodeControl.Action;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.dashboard.process.NodeControl.Action;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -88,7 +88,12 @@ class RemoteControlTest {
     private ControlService control(ProcessSupervisor supervisor) {
         ClusterPoller poller = new ClusterPoller(cluster(), supervisor, HTTP);
         EventTimeline timeline = new EventTimeline(supervisor);
-        EventStreamHub hub = new EventStreamHub(poller, timeline, supervisor, new TrafficGenerator(poller, HTTP, supervisor));
+        EventStreamHub hub =
+                new EventStreamHub(
+                        poller,
+                        timeline,
+                        supervisor,
+                        new TrafficGenerator(poller, HTTP, supervisor));
         return new ControlService(supervisor, HTTP, hub, poller, timeline);
     }
 
@@ -208,7 +213,8 @@ class RemoteControlTest {
 
         List<LaunchPlan> n2 =
                 List.of(new LaunchPlan(N2, "127.0.0.1:1", () -> List.of("sleep", "60")));
-        try (ProcessSupervisor supervisor = ProcessSupervisor.ofProcesses(cluster(), n2, HTTP, (node, line) -> {}, null)) {
+        try (ProcessSupervisor supervisor =
+                ProcessSupervisor.ofProcesses(cluster(), n2, HTTP, (node, line) -> {}, null)) {
             supervisor.follow(cluster());
             supervisor.start();
 

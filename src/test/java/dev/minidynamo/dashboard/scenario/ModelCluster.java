@@ -2,15 +2,15 @@ package dev.minidynamo.dashboard.scenario;
 
 import dev.minidynamo.client.KeyLookup;
 import dev.minidynamo.client.NodeReport;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.dashboard.cluster.SampleReports;
-import dev.minidynamo.store.model.ClusterConfig;
-import dev.minidynamo.store.model.Key;
-import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.dashboard.process.NodeControl;
 import dev.minidynamo.dashboard.process.NodeControl.Action;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ring.Ring;
 
 import org.jspecify.annotations.Nullable;
 
@@ -348,7 +348,9 @@ final class ModelCluster extends ScenarioDriver {
                                     "antiEntropy",
                                     Map.of(
                                             "totalPulled",
-                                            bug == Bug.PULLS_ALL_THE_SAME ? KeyBatch.OF_ONE_NODE : 0,
+                                            bug == Bug.PULLS_ALL_THE_SAME
+                                                    ? KeyBatch.OF_ONE_NODE
+                                                    : 0,
                                             "peers",
                                             List.of(Map.of("rounds", rounds, "differing", 0))),
                                     "peers",

@@ -54,7 +54,8 @@ class ScenarioCatalogTest {
     @Test
     void theCommandLineKnowsThemAll() {
         assertThat(new ScenarioCommand.Names())
-                .containsExactlyElementsOf(ScenarioCatalog.ALL.stream().map(Scenario::name).toList());
+                .containsExactlyElementsOf(
+                        ScenarioCatalog.ALL.stream().map(Scenario::name).toList());
     }
 
     @ParameterizedTest
@@ -260,7 +261,8 @@ class ScenarioCatalogTest {
     void anUnknownScenarioIsRefusedWithTheNamesThatAreAccepted() {
         assertThatExceptionOfType(NoSuchElementException.class)
                 .isThrownBy(() ->
-                        service(ModelCluster.Bug.NONE, ScenarioCatalog.ALL).start("nonsense", false))
+                        service(ModelCluster.Bug.NONE, ScenarioCatalog.ALL)
+                                .start("nonsense", false))
                 .withMessageContaining("nonsense")
                 .withMessageContaining("handoff");
     }

@@ -20,15 +20,15 @@ import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 import dev.minidynamo.client.JsonMapping;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.dashboard.cluster.EventTimeline;
+import dev.minidynamo.dashboard.cluster.SampleReports;
 import dev.minidynamo.dashboard.control.ControlService;
 import dev.minidynamo.dashboard.live.EventStreamHub;
-import dev.minidynamo.dashboard.cluster.SampleReports;
-import dev.minidynamo.dashboard.cluster.EventTimeline;
 import dev.minidynamo.dashboard.live.TrafficGenerator;
+import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
-import dev.minidynamo.dashboard.process.ProcessState;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -62,11 +62,17 @@ class ScenarioDriverTest {
                 new ClusterConfig("demo", List.of(member("n1", 0), member("n2", 1)), 1, 2, 1, 1);
         supervisor = ProcessSupervisor.ofAgents(config, new NodeClient(null, null, null));
         supervisor.start();
-        await().until(() -> supervisor.views().stream().allMatch(v -> v.state() == ProcessState.UP));
+        await().until(() ->
+                supervisor.views().stream().allMatch(v -> v.state() == ProcessState.UP));
         NodeClient http = new NodeClient(null, null, null);
         ClusterPoller poller = new ClusterPoller(config, supervisor, http);
         EventTimeline timeline = new EventTimeline(supervisor);
-        EventStreamHub hub = new EventStreamHub(poller, timeline, supervisor, new TrafficGenerator(poller, http, supervisor));
+        EventStreamHub hub =
+                new EventStreamHub(
+                        poller,
+                        timeline,
+                        supervisor,
+                        new TrafficGenerator(poller, http, supervisor));
         ControlService control = new ControlService(supervisor, http, hub, poller, timeline);
         cluster = new ScenarioDriver(poller, supervisor, http, control, new Unheard());
     }

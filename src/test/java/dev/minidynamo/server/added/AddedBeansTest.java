@@ -3,8 +3,8 @@ package dev.minidynamo.server.added;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.minidynamo.server.http.RawHttp;
 import dev.minidynamo.cli.launch.NodeApplication;
+import dev.minidynamo.server.http.RawHttp;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

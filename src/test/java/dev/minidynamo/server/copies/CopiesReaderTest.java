@@ -11,6 +11,8 @@ import dev.minidynamo.client.CopiesReport;
 import dev.minidynamo.client.CopiesReport.KeyState;
 import dev.minidynamo.client.HintPage;
 import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.server.http.EventLoopCaller;
+import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
@@ -20,12 +22,10 @@ import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
-import dev.minidynamo.server.http.EventLoopCaller;
+import dev.minidynamo.store.storage.wal.LogLayout;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.simulation.support.SimScript;
-import dev.minidynamo.store.storage.wal.LogLayout;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -84,7 +84,8 @@ class CopiesReaderTest {
     private CopiesReport report(String... keys) {
         CopiesReport report =
                 await(done -> reader.report(Stream.of(keys).map(Key::utf8).toList(), done));
-        return JsonMapping.MAPPER.readValue(JsonMapping.MAPPER.writeValueAsString(report), CopiesReport.class);
+        return JsonMapping.MAPPER.readValue(
+                JsonMapping.MAPPER.writeValueAsString(report), CopiesReport.class);
     }
 
     private static String name(byte[] key) {

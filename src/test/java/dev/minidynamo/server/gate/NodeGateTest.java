@@ -3,9 +3,11 @@ package dev.minidynamo.server.gate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.minidynamo.server.TestNode;
+import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.RawHttp;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.protocol.Reply;
-import dev.minidynamo.server.http.ApiOptions;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -21,8 +23,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Set;
-import dev.minidynamo.server.TestNode;
-import dev.minidynamo.server.http.RawHttp;
 
 /** Who is let in, over a raw socket. */
 class NodeGateTest {

@@ -3,8 +3,10 @@ package dev.minidynamo.server.gate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.server.TestNode;
 import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.RawHttp;
+import dev.minidynamo.store.coordinator.QuorumMode;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -19,8 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import dev.minidynamo.server.TestNode;
-import dev.minidynamo.server.http.RawHttp;
 
 /** What is more than a node takes on is turned away at once (P12), over a raw socket. */
 class OverloadTest {

@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.minidynamo.dashboard.SecurityHeadersFilter;
-
+import dev.minidynamo.dashboard.process.ControlAccessFilter;
 import dev.minidynamo.server.http.RawHttp;
 import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.dashboard.process.ControlAccessFilter;
 
 import jakarta.servlet.http.HttpServletRequest;
 
@@ -66,7 +65,8 @@ class PageGateTest {
 
         @Bean
         static ControlAccessFilter guard() {
-            return new ControlAccessFilter(ControlAccessFilter.Guarded.OPEN_DASHBOARD, List.of(), Set.of());
+            return new ControlAccessFilter(
+                    ControlAccessFilter.Guarded.OPEN_DASHBOARD, List.of(), Set.of());
         }
 
         @RequestMapping({"/kv", "/kv/**"})

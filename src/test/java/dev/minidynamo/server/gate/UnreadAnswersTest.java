@@ -3,8 +3,10 @@ package dev.minidynamo.server.gate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.server.TestNode;
 import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.RawHttp;
+import dev.minidynamo.store.coordinator.QuorumMode;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -13,8 +15,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import dev.minidynamo.server.TestNode;
-import dev.minidynamo.server.http.RawHttp;
 
 /** Clients that ask for long values and do not read them (P12). */
 class UnreadAnswersTest {

@@ -2,6 +2,7 @@ package dev.minidynamo.server.http;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.minidynamo.server.TestNode;
 import dev.minidynamo.server.runtime.SystemClock;
 
 import org.eclipse.jetty.io.Connection;
@@ -15,7 +16,6 @@ import java.lang.reflect.Proxy;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
-import dev.minidynamo.server.TestNode;
 
 /** What is done every second about the connections of a node. */
 class ConnectionLimiterTest {
@@ -23,7 +23,8 @@ class ConnectionLimiterTest {
     /** What a sweep throws ends the node. */
     @Test
     void aConnectionThatAnotherThreadIsClosingDisturbsNoSweep() throws IOException {
-        ConnectionLimiter connections = new ConnectionLimiter(new SystemClock(), 1, TestNode.OPTIONS.times());
+        ConnectionLimiter connections =
+                new ConnectionLimiter(new SystemClock(), 1, TestNode.OPTIONS.times());
         Server server = new Server();
         LoopConnector connector = new LoopConnector(server, new ServerConnector(server), null);
         try (Selector selector = Selector.open();

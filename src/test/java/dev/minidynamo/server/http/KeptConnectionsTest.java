@@ -3,9 +3,9 @@ package dev.minidynamo.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.minidynamo.server.TestNode;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.protocol.Reply;
-
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import dev.minidynamo.server.TestNode;
 
 /** Requests over kept connections. */
 class KeptConnectionsTest {

@@ -2,11 +2,12 @@ package dev.minidynamo.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.server.AbstractOneNodeTest;
+
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.util.Random;
-import dev.minidynamo.server.AbstractOneNodeTest;
 
 /** Connections for which the event loop waits. */
 class LoopConnectorTest extends AbstractOneNodeTest {

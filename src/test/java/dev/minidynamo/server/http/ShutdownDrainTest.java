@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-
+import dev.minidynamo.server.TestNode;
 
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import dev.minidynamo.server.TestNode;
 
 /** What clients notice while a node stops. */
 class ShutdownDrainTest {

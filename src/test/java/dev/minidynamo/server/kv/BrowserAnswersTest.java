@@ -2,6 +2,9 @@ package dev.minidynamo.server.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.server.AbstractOneNodeTest;
+import dev.minidynamo.server.http.RawHttp;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -9,8 +12,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import dev.minidynamo.server.AbstractOneNodeTest;
-import dev.minidynamo.server.http.RawHttp;
 
 /** What a node answers when a person opens one of its addresses in a browser. */
 class BrowserAnswersTest extends AbstractOneNodeTest {

@@ -3,14 +3,15 @@ package dev.minidynamo.server.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.minidynamo.server.AbstractOneNodeTest;
+import dev.minidynamo.server.http.RawHttp;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
-import dev.minidynamo.server.AbstractOneNodeTest;
-import dev.minidynamo.server.http.RawHttp;
 
 /** The conditions of requests for a key, and what caches may do with the answers. */
 class ConditionalRequestsTest extends AbstractOneNodeTest {

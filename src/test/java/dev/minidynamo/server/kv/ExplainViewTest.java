@@ -4,17 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.client.ExplainResponse;
 import dev.minidynamo.client.JsonMapping;
-import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.RoundsReport;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.ring.Ring;
 
 import org.eclipse.jetty.http.HttpFields;
 import org.junit.jupiter.api.Test;
@@ -39,7 +39,8 @@ class ExplainViewTest {
         Version version = new Version(1, new NodeId("n1"), 1);
         Cell.Live value = new Cell.Live(version, new byte[bytes], "text/plain", Cell.NEVER);
         Siblings held = new Siblings(Siblings.NOTHING, List.of(), List.of(value, value));
-        RoundsReport rounds = new RoundsReport(false, RoundsReport.Round.NONE, RoundsReport.Round.NONE);
+        RoundsReport rounds =
+                new RoundsReport(false, RoundsReport.Round.NONE, RoundsReport.Round.NONE);
         KeyRequest request =
                 new KeyRequest(
                         KeyRequest.Kind.GET,

@@ -2,11 +2,13 @@ package dev.minidynamo.server.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.server.AbstractOneNodeTest;
+import dev.minidynamo.server.http.RawHttp;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.ring.Ring;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -21,8 +23,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
-import dev.minidynamo.server.AbstractOneNodeTest;
-import dev.minidynamo.server.http.RawHttp;
 
 /** {@code /kv} over a raw socket: what is sent is what is stored. */
 class KeyValueTest extends AbstractOneNodeTest {

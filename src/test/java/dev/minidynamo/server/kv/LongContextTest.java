@@ -2,6 +2,7 @@ package dev.minidynamo.server.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.server.AbstractOneNodeTest;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
@@ -20,7 +21,6 @@ import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import dev.minidynamo.server.AbstractOneNodeTest;
 
 /** Each write without a read may add an entry to a cart's context until the cart is quiet. */
 class LongContextTest extends AbstractOneNodeTest {

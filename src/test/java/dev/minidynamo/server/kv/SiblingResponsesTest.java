@@ -3,6 +3,7 @@ package dev.minidynamo.server.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
@@ -14,7 +15,6 @@ import org.junit.jupiter.api.Test;
 
 import java.util.Base64;
 import java.util.List;
-import dev.minidynamo.server.http.ProblemException;
 
 class SiblingResponsesTest {
 

@@ -3,6 +3,8 @@ package dev.minidynamo.server.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import dev.minidynamo.server.runtime.EventLoop;
+import dev.minidynamo.server.runtime.WorkerThread;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.protocol.BatchHeader;
 
@@ -17,8 +19,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
-import dev.minidynamo.server.runtime.EventLoop;
-import dev.minidynamo.server.runtime.WorkerThread;
 
 /**
  * What threads hand to one another, with real threads and many times over: nobody sleeps for ever

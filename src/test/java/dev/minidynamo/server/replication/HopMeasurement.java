@@ -2,6 +2,7 @@ package dev.minidynamo.server.replication;
 
 import com.sun.management.OperatingSystemMXBean;
 
+import dev.minidynamo.server.TestNode;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
@@ -15,7 +16,6 @@ import java.lang.management.ManagementFactory;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import dev.minidynamo.server.TestNode;
 
 /**
  * Measures the hop between two nodes: writes of 100 bytes from one to the other over loopback, both

@@ -76,7 +76,8 @@ class HttpTransportFaultTest {
 
     private static ResponseDefinitionBuilder replies(NodeId sender, Reply... replies) {
         BatchHeader header =
-                new BatchHeader(sender, FINGERPRINT, 1, System.currentTimeMillis(), DataWatermark.NONE);
+                new BatchHeader(
+                        sender, FINGERPRINT, 1, System.currentTimeMillis(), DataWatermark.NONE);
         byte[] body = BatchCodec.encode(new BatchAnswer.Replies(header, List.of(replies)), 1 << 20);
         return aResponse().withStatus(200).withHeader("Content-Type", TYPE).withBody(body);
     }

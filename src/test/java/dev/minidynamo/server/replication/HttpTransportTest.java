@@ -125,7 +125,8 @@ class HttpTransportTest {
             replies.add(node.send(N2, new Request.Ping(i), Priority.CLIENT, 10_000));
         }
         for (int i = 0; i < 1_000; i++) {
-            assertThat(first(replies.get(i))).isEqualTo(new Reply.Pong(i, true, -1, DataWatermark.NONE));
+            assertThat(first(replies.get(i)))
+                    .isEqualTo(new Reply.Pong(i, true, -1, DataWatermark.NONE));
         }
     }
 

@@ -3,6 +3,8 @@ package dev.minidynamo.server.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.minidynamo.server.TestNode;
+import dev.minidynamo.server.http.RawHttp;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
@@ -29,8 +31,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
-import dev.minidynamo.server.TestNode;
-import dev.minidynamo.server.http.RawHttp;
 
 /** Two nodes with real web servers: what one posts, the other answers. */
 class ReplicationControllerTest {

@@ -1,14 +1,15 @@
 package dev.minidynamo.server.replication;
 
+import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.BatchHeader;
+import dev.minidynamo.store.protocol.BatchHeaderSource;
 import dev.minidynamo.store.protocol.DataWatermark;
 import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport.Priority;
-import dev.minidynamo.store.protocol.BatchHeaderSource;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import dev.minidynamo.server.runtime.EventLoop;
 
 /** A transport of node n1 on a loop of its own, towards peers that listen on given ports. */
 final class TransportFixture implements AutoCloseable {

@@ -217,8 +217,13 @@ class FileDiskTest {
         // The words are in the system's language. Linux gives them for a write to this device.
         Path full = Path.of("/dev/full");
         assumeTrue(Files.exists(full));
-        assertThatThrownBy(() -> Files.write(full, new byte[1])).hasMessage(DiskFullDetector.words(28));
-        assertThat(List.of(DiskFullDetector.words(28), DiskFullDetector.words(122), DiskFullDetector.words(5)))
+        assertThatThrownBy(() -> Files.write(full, new byte[1]))
+                .hasMessage(DiskFullDetector.words(28));
+        assertThat(
+                        List.of(
+                                DiskFullDetector.words(28),
+                                DiskFullDetector.words(122),
+                                DiskFullDetector.words(5)))
                 .doesNotHaveDuplicates();
     }
 

@@ -2,11 +2,12 @@ package dev.minidynamo.simulation.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.ListOutcome;
-import dev.minidynamo.store.coordinator.QuorumMode;
-import dev.minidynamo.store.coordinator.OperationOptions;
-import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.coordinator.ClientValue;
+import dev.minidynamo.store.coordinator.ListOutcome;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
@@ -23,7 +24,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.charset.StandardCharsets;
-import dev.minidynamo.simulation.support.SimScript;
 
 @DisplayName("P3, P8: clocks that were ahead are right again")
 class ClocksSetBackTest {
@@ -121,7 +121,8 @@ class ClocksSetBackTest {
 
     private static void putFor(SimScript script, Key key, String text, long ttlMillis) {
         WriteOutcome[] outcome = {null};
-        ClientValue value = new ClientValue(text.getBytes(StandardCharsets.UTF_8), "text/plain", ttlMillis);
+        ClientValue value =
+                new ClientValue(text.getBytes(StandardCharsets.UTF_8), "text/plain", ttlMillis);
         OperationOptions options = new OperationOptions(2, QuorumMode.SLOPPY, 1_000);
         script.call(0, coordinator -> coordinator.put(key, value, options, o -> outcome[0] = o));
         assertThat(script.runUntil(() -> outcome[0] != null, 2_000)).isTrue();
@@ -153,7 +154,8 @@ class ClocksSetBackTest {
                         ReadOutcome.Several.class,
                         several -> assertThat(several.alive()).hasSize(2));
         script.run(6_000);
-        assertThat(script.get(1, key, 2, QuorumMode.SLOPPY)).isInstanceOf(ReadOutcome.NotFound.class);
+        assertThat(script.get(1, key, 2, QuorumMode.SLOPPY))
+                .isInstanceOf(ReadOutcome.NotFound.class);
     }
 
     @Test
@@ -222,7 +224,8 @@ class ClocksSetBackTest {
             script.call(
                     node.index,
                     coordinator ->
-                            coordinator.put(ClusterSpec.key(0), value, patient, o -> outcome[0] = o));
+                            coordinator.put(
+                                    ClusterSpec.key(0), value, patient, o -> outcome[0] = o));
             assertThat(script.runUntil(() -> outcome[0] != null, 6_000)).isTrue();
             long now = SimClock.START_MILLIS + script.cluster.loop.nowMillis();
             assertThat(written(outcome[0]).wallMillis()).isLessThan(now + 500);

@@ -2,24 +2,24 @@ package dev.minidynamo.simulation.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
-import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.FaultInjector;
 import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
-import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
-import dev.minidynamo.simulation.support.SimScript;
 
 @DisplayName("A node starts while it reaches none of its peers (P5, P13)")
 class CutOffStartTest {
@@ -38,7 +38,8 @@ class CutOffStartTest {
     }
 
     private void write() {
-        assertThat(script.put(0, KEY, 2, QuorumMode.STRICT)).isInstanceOf(WriteOutcome.Written.class);
+        assertThat(script.put(0, KEY, 2, QuorumMode.STRICT))
+                .isInstanceOf(WriteOutcome.Written.class);
     }
 
     @Test

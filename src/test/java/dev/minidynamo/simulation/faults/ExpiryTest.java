@@ -2,11 +2,12 @@ package dev.minidynamo.simulation.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.ListOutcome;
-import dev.minidynamo.store.coordinator.QuorumMode;
-import dev.minidynamo.store.coordinator.OperationOptions;
-import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.coordinator.ClientValue;
+import dev.minidynamo.store.coordinator.ListOutcome;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
@@ -18,7 +19,6 @@ import dev.minidynamo.teaching.simulator.SimNode;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
-import dev.minidynamo.simulation.support.SimScript;
 
 /** Values expire by the majority's time, at a node whose own clock is wrong too. */
 class ExpiryTest {

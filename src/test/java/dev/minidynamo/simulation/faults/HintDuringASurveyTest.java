@@ -2,6 +2,7 @@ package dev.minidynamo.simulation.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
@@ -15,7 +16,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
-import dev.minidynamo.simulation.support.SimScript;
 
 @DisplayName("P1: a hint that moves while a returned owner asks for it is not taken for a delete")
 class HintDuringASurveyTest {
@@ -45,7 +45,9 @@ class HintDuringASurveyTest {
         assertThat(script.put(owner, ClusterSpec.key(0), 2, QuorumMode.SLOPPY))
                 .isInstanceOf(WriteOutcome.Written.class);
         script.node(owner)
-                .endFor(SimNode.End.KILL, SimOptions.graceMillis(ClusterSpec.Comparison.NEVER) + 5_000);
+                .endFor(
+                        SimNode.End.KILL,
+                        SimOptions.graceMillis(ClusterSpec.Comparison.NEVER) + 5_000);
         script.node(fallback).node().hints().setPaused(true);
         script.cluster.network.links().heal();
 

@@ -2,6 +2,7 @@ package dev.minidynamo.simulation.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
@@ -15,7 +16,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
-import dev.minidynamo.simulation.support.SimScript;
 
 @DisplayName("Nodes are away for longer than the grace")
 class LongAbsenceTest {
@@ -45,7 +45,8 @@ class LongAbsenceTest {
                                 60_000))
                 .isTrue();
         for (int at : order) {
-            assertThat(script.get(at, key, 2, QuorumMode.STRICT)).isInstanceOf(ReadOutcome.Value.class);
+            assertThat(script.get(at, key, 2, QuorumMode.STRICT))
+                    .isInstanceOf(ReadOutcome.Value.class);
         }
     }
 }

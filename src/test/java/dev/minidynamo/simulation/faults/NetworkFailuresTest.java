@@ -2,6 +2,7 @@ package dev.minidynamo.simulation.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.simulation.support.FailingCluster;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
@@ -17,7 +18,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.List;
-import dev.minidynamo.simulation.support.FailingCluster;
 
 /** What {@code docs/failures.md} says that clients see when the network splits or slows down. */
 @DisplayName("What happens when the network fails")
@@ -132,7 +132,8 @@ class NetworkFailuresTest extends FailingCluster {
         slow(0, 1);
         assertThat(millisOfWrite("soup", mode)).isLessThan(10);
         slow(0, 2);
-        assertThat(millisOfWrite("fish", mode)).isBetween(200L, mode == QuorumMode.STRICT ? 410L : 210L);
+        assertThat(millisOfWrite("fish", mode))
+                .isBetween(200L, mode == QuorumMode.STRICT ? 410L : 210L);
         assertThat(comesToHold(1, "fish")).isTrue();
     }
 

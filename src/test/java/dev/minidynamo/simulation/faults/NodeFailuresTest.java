@@ -2,6 +2,7 @@ package dev.minidynamo.simulation.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.simulation.support.FailingCluster;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.teaching.simulator.SimNode;
@@ -17,7 +18,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
-import dev.minidynamo.simulation.support.FailingCluster;
 
 /** What {@code docs/failures.md} says that clients see when nodes, disks or clocks fail. */
 @DisplayName("What happens when a node fails")

@@ -2,18 +2,19 @@ package dev.minidynamo.simulation.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.hints.HintStatus;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.FaultInjector;
 import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
-import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.PlanStep;
-import dev.minidynamo.store.storage.wal.SyncMode;
+import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -21,7 +22,6 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.stream.IntStream;
-import dev.minidynamo.simulation.support.SimScript;
 
 @DisplayName("P7: a node is restored from a backup that is older than the grace")
 class OldBackupTest {
@@ -43,7 +43,8 @@ class OldBackupTest {
     }
 
     private void put(int at, Key key) {
-        assertThat(script.put(at, key, 2, QuorumMode.SLOPPY)).isInstanceOf(WriteOutcome.Written.class);
+        assertThat(script.put(at, key, 2, QuorumMode.SLOPPY))
+                .isInstanceOf(WriteOutcome.Written.class);
     }
 
     private void delete(int at, Key key) {
@@ -51,7 +52,8 @@ class OldBackupTest {
     }
 
     private void isDeleted(int at, Key key) {
-        assertThat(script.get(at, key, 2, QuorumMode.SLOPPY)).isInstanceOf(ReadOutcome.NotFound.class);
+        assertThat(script.get(at, key, 2, QuorumMode.SLOPPY))
+                .isInstanceOf(ReadOutcome.NotFound.class);
     }
 
     private boolean isInStore(int node, Key key) {
@@ -122,7 +124,8 @@ class OldBackupTest {
                 .forEach(spare -> {
                     script.node(spare).bootAsNewcomer();
                     script.run(2_000);
-                    assertThat(script.change(0, now -> now.with(ClusterSpec.member(spare)))).isEmpty();
+                    assertThat(script.change(0, now -> now.with(ClusterSpec.member(spare))))
+                            .isEmpty();
                     assertThat(script.runUntil(() -> script.isSettled(0, 1, 2, 3), 10_000))
                             .isTrue();
                 });

@@ -2,6 +2,7 @@ package dev.minidynamo.simulation.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
@@ -14,7 +15,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
-import dev.minidynamo.simulation.support.SimScript;
 
 /**
  * P1. An owner and a fallback acknowledge a write with W=2 during a split, and are then down for
@@ -37,7 +37,8 @@ class OwnerAndFallbackAwayTest {
         List<Integer> others = order.subList(1, 3);
         others.forEach(o -> List.of(owner, fallback).forEach(i -> script.cut(o, i)));
         script.run(4_000);
-        assertThat(script.put(owner, key, 2, QuorumMode.SLOPPY)).isInstanceOf(WriteOutcome.Written.class);
+        assertThat(script.put(owner, key, 2, QuorumMode.SLOPPY))
+                .isInstanceOf(WriteOutcome.Written.class);
         script.node(fallback).endFor(SimNode.End.KILL, 40_000);
         script.node(owner).endFor(SimNode.End.KILL, 40_000 + laterMillis);
         script.cluster.network.links().heal();

@@ -2,6 +2,9 @@ package dev.minidynamo.simulation.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.simulation.SiblingSimulationTest;
+import dev.minidynamo.simulation.support.SiblingSimulation;
+import dev.minidynamo.simulation.support.Simulation;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.ports.NodePorts;
@@ -19,9 +22,6 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.LongConsumer;
-import dev.minidynamo.simulation.SiblingSimulationTest;
-import dev.minidynamo.simulation.support.SiblingSimulation;
-import dev.minidynamo.simulation.support.Simulation;
 
 /** A simulation can only find mistakes in the handling of answers that nodes get in it. */
 @Execution(ExecutionMode.CONCURRENT)

@@ -2,22 +2,23 @@ package dev.minidynamo.simulation.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.ReplicaAnswer;
 import dev.minidynamo.store.coordinator.WriteOutcome;
-import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
+import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.teaching.simulator.SimNodeTools;
+import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimNodeTools;
 import dev.minidynamo.teaching.simulator.SimOptions;
-import dev.minidynamo.store.storage.wal.SyncMode;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -29,7 +30,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
 import java.util.List;
-import dev.minidynamo.simulation.support.SimScript;
 
 @DisplayName("Stories of several faults, each told step by step")
 @Execution(ExecutionMode.CONCURRENT)
@@ -173,7 +173,8 @@ class ScriptedFaultsTest {
     void aStrictReadNeedsNoMoreThanItsQuorum() {
         SimScript script = new SimScript(3, 3, 2, 2, ClusterSpec.Comparison.NEVER);
         Key key = ClusterSpec.key(0);
-        assertThat(script.put(0, key, 2, QuorumMode.STRICT)).isInstanceOf(WriteOutcome.Written.class);
+        assertThat(script.put(0, key, 2, QuorumMode.STRICT))
+                .isInstanceOf(WriteOutcome.Written.class);
         script.node(2).endFor(SimNode.End.KILL, 100_000);
         script.run(5_000);
         assertThat(script.get(1, key, 2, QuorumMode.STRICT)).isInstanceOf(ReadOutcome.Value.class);
@@ -347,12 +348,14 @@ class ScriptedFaultsTest {
         Key key = ClusterSpec.key(0);
         SimNodeTools.sleep(script.node(1), 60_000);
         script.run(5_000);
-        assertThat(script.put(0, key, 2, QuorumMode.STRICT)).isInstanceOf(WriteOutcome.Written.class);
+        assertThat(script.put(0, key, 2, QuorumMode.STRICT))
+                .isInstanceOf(WriteOutcome.Written.class);
         script.node(2).endFor(SimNode.End.KILL, 100_000);
         script.node(0).endFor(SimNode.End.KILL, 5_000);
         script.node(0).disk().lose();
         script.run(70_000);
-        assertThat(script.get(0, key, 2, QuorumMode.STRICT)).isInstanceOf(ReadOutcome.Unavailable.class);
+        assertThat(script.get(0, key, 2, QuorumMode.STRICT))
+                .isInstanceOf(ReadOutcome.Unavailable.class);
         script.run(60_000);
         assertThat(script.get(0, key, 2, QuorumMode.STRICT)).isInstanceOf(ReadOutcome.Value.class);
     }
@@ -379,7 +382,8 @@ class ScriptedFaultsTest {
         int written = 0;
         for (int i = 0; i < 150; i++) {
             WriteOutcome[] outcome =
-                    script.beginPut(1, ClusterSpec.key(i % 4), 2, QuorumMode.SLOPPY, new byte[4 << 10]);
+                    script.beginPut(
+                            1, ClusterSpec.key(i % 4), 2, QuorumMode.SLOPPY, new byte[4 << 10]);
             script.run(30);
             written += outcome[0] instanceof WriteOutcome.Written ? 1 : 0;
         }

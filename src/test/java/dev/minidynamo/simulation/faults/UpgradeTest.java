@@ -2,6 +2,7 @@ package dev.minidynamo.simulation.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
@@ -12,7 +13,6 @@ import dev.minidynamo.teaching.simulator.ClusterSpec;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import dev.minidynamo.simulation.support.SimScript;
 
 /**
  * Strict requests while some nodes still run the released version, which speaks the same messages

@@ -1,26 +1,26 @@
 package dev.minidynamo.simulation.invariants;
 
-import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.ReplicaAnswer;
 import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
-import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.WriteOutcome;
-import dev.minidynamo.store.Node;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.teaching.simulator.SimClients;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.teaching.simulator.PlanQueries;
+import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.SimClients;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimOptions;
-import dev.minidynamo.teaching.simulator.PlanStep;
 
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -151,13 +151,16 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
                             options,
                             outcome -> wrote(operation, outcome));
             case DELETE ->
-                    coordinator.delete(operation.key, options, outcome -> wrote(operation, outcome));
-            case GET -> coordinator.get(operation.key, options, outcome -> read(operation, outcome));
+                    coordinator.delete(
+                            operation.key, options, outcome -> wrote(operation, outcome));
+            case GET ->
+                    coordinator.get(operation.key, options, outcome -> read(operation, outcome));
         }
     }
 
     private void ended(RecordedOperation operation) {
-        InvariantViolation.check(!operation.hasEnded(), "I11", () -> "answered twice: " + operation);
+        InvariantViolation.check(
+                !operation.hasEnded(), "I11", () -> "answered twice: " + operation);
         operation.ended = ++moment;
         operation.endedNanos = cluster.loop.nowNanos();
         SimNode node = cluster.nodes.get(operation.request.node());
@@ -332,8 +335,8 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
 
     private static boolean fromPrimary(ReadOutcome outcome) {
         return outcome.replicas().stream()
-                .anyMatch((ReplicaAnswer a) ->
-                        a.answer() == Kind.NEWEST && a.fallbackFor() == null);
+                .anyMatch(
+                        (ReplicaAnswer a) -> a.answer() == Kind.NEWEST && a.fallbackFor() == null);
     }
 
     public StrictHistoryChecker strict() {

@@ -34,7 +34,9 @@ final class CommonVersionTracker {
 
     /** The same of any ring. */
     Version heldOnAnyRing(Key key) {
-        return held.stream().map(versions -> versions.get(key)).reduce(null, ClientHistoryChecker::higher);
+        return held.stream()
+                .map(versions -> versions.get(key))
+                .reduce(null, ClientHistoryChecker::higher);
     }
 
     /** The newest delete of a key that all its owners on a ring held at one time, or null. */

@@ -1,17 +1,17 @@
 package dev.minidynamo.simulation.invariants;
 
 import dev.minidynamo.store.Node;
-import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
-import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.store.replica.ReadEligibility;
+import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.store.storage.IndexEntry;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +22,8 @@ import java.util.Objects;
  *
  * <ul>
  *   <li>I1: of each acknowledged version, or a newer one, the owners hold a copy.
- *   <li>I3: all owners hold the same cell, at least as new as what is owed ({@link LostWriteChecker}).
+ *   <li>I3: all owners hold the same cell, at least as new as what is owed ({@link
+ *       LostWriteChecker}).
  *   <li>I4: no hint is left.
  *   <li>I9: no cell is that of a rejected put or delete.
  *   <li>I10: nodes that do not own a key hold nothing for it.

@@ -4,9 +4,9 @@ import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.teaching.simulator.SimNodeTools;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimNodeTools;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -110,7 +110,8 @@ final class DurabilityChecker {
     private boolean wasBeforeDamage(SimNode node, Version version) {
         return shownBeforeDamage.get(node.index).contains(version)
                 || (damaged.get(node.index)
-                        && SimNodeTools.durablyHolds(node.disk(), "kv/snapshot", timestamp(version)));
+                        && SimNodeTools.durablyHolds(
+                                node.disk(), "kv/snapshot", timestamp(version)));
     }
 
     private static byte[] timestamp(Version version) {

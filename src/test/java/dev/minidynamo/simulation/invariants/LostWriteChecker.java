@@ -1,14 +1,14 @@
 package dev.minidynamo.simulation.invariants;
 
-import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.Node;
+import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimOptions;
@@ -195,7 +195,8 @@ public final class LostWriteChecker {
     private boolean isStored(Key key, Version version) {
         for (SimNode node : cluster.nodes) {
             Version held =
-                    ClientHistoryChecker.higher(monitor.heldBy(node, key), monitor.unsynced().left(node, key));
+                    ClientHistoryChecker.higher(
+                            monitor.heldBy(node, key), monitor.unsynced().left(node, key));
             if (held != null && held.compareTo(version) >= 0) {
                 return true;
             }
@@ -220,7 +221,8 @@ public final class LostWriteChecker {
 
     private boolean isForgotten(Key key, Version version) {
         Version everywhere = monitor.heldByAll().heldOnAnyRing(key);
-        return (monitor.anyDestroyed() || (everywhere != null && everywhere.compareTo(version) >= 0))
+        return (monitor.anyDestroyed()
+                        || (everywhere != null && everywhere.compareTo(version) >= 0))
                 && monitor.versions().isDeadSince(key, version, 0);
     }
 

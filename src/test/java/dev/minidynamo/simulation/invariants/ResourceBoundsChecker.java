@@ -1,12 +1,12 @@
 package dev.minidynamo.simulation.invariants;
 
-import dev.minidynamo.store.hints.HintStatus;
 import dev.minidynamo.store.Node;
-import dev.minidynamo.teaching.simulator.SimNodeTools;
-import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.store.hints.HintStatus;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimNodeTools;
 import dev.minidynamo.teaching.simulator.SimOptions;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.util.Set;
 import java.util.TreeSet;

@@ -1,17 +1,17 @@
 package dev.minidynamo.simulation.invariants;
 
-import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.Node;
+import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.SiblingLimits;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.storage.WalStore;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimOptions;
-import dev.minidynamo.store.storage.WalStore;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,24 +1,24 @@
 package dev.minidynamo.simulation.invariants;
 
-import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
-import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.ContextCodec;
-import dev.minidynamo.teaching.simulator.SimulationPlan;
-import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.PlanQueries;
+import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimClock;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimOptions;
-import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -44,7 +44,8 @@ import java.util.stream.Collectors;
  *   <li>S3: every value was written to this key, and was not rejected; a value that one client
  *       wrote is there once, however often it was repeated.
  *   <li>S4: no client is shown a value that has expired by the right time.
- *   <li>S5: no context is longer than its limit; {@link SiblingBoundsChecker} checks the stored copies.
+ *   <li>S5: no context is longer than its limit; {@link SiblingBoundsChecker} checks the stored
+ *       copies.
  * </ul>
  */
 public final class SiblingHistoryChecker {
@@ -170,7 +171,8 @@ public final class SiblingHistoryChecker {
                         outcome -> read(coordinator, request, outcome)));
     }
 
-    private void read(QuorumCoordinator coordinator, PlanStep.Request request, ReadOutcome outcome) {
+    private void read(
+            QuorumCoordinator coordinator, PlanStep.Request request, ReadOutcome outcome) {
         Siblings held = held(outcome);
         if (held == null) {
             return;
@@ -216,7 +218,8 @@ public final class SiblingHistoryChecker {
                 held.values().stream().filter(value -> context.hasSeen(value.version())).toList();
         int owed =
                 Math.min(held.values().size(), SimOptions.siblingLimits(cluster.spec).maxValues());
-        InvariantViolation.check(replaced.size() >= owed, "S2", () -> context + " lacks values of " + held);
+        InvariantViolation.check(
+                replaced.size() >= owed, "S2", () -> context + " lacks values of " + held);
         return new Siblings(held.floor(), held.seen(), replaced);
     }
 
@@ -267,7 +270,8 @@ public final class SiblingHistoryChecker {
         if (write.deletes) {
             coordinator.delete(write.key, options, done);
         } else {
-            ClientValue value = new ClientValue(bytes(write.value), Cell.DEFAULT_CONTENT_TYPE, write.ttlMillis);
+            ClientValue value =
+                    new ClientValue(bytes(write.value), Cell.DEFAULT_CONTENT_TYPE, write.ttlMillis);
             coordinator.put(write.key, value, options, done);
         }
     }
@@ -343,7 +347,9 @@ public final class SiblingHistoryChecker {
     }
 
     private static Set<Integer> numbers(Siblings held) {
-        return held.values().stream().map(SiblingHistoryChecker::number).collect(Collectors.toSet());
+        return held.values().stream()
+                .map(SiblingHistoryChecker::number)
+                .collect(Collectors.toSet());
     }
 
     private static Set<Version> versions(Siblings held) {

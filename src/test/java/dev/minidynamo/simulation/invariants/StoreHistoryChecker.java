@@ -3,12 +3,12 @@ package dev.minidynamo.simulation.invariants;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.teaching.simulator.SimNodeTools;
+import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimNodeTools;
 import dev.minidynamo.teaching.simulator.SimOptions;
-import dev.minidynamo.store.storage.IndexEntry;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -28,8 +28,8 @@ import java.util.TreeMap;
  * </ul>
  *
  * A store whose disk was destroyed is exempt from I5 and I7 from then on. With {@code
- * sync=interval(T)} a power loss takes a store back to what it had synced ({@link UnsyncedDataTracker}), and
- * all owners hold a delete when all have synced it.
+ * sync=interval(T)} a power loss takes a store back to what it had synced ({@link
+ * UnsyncedDataTracker}), and all owners hold a delete when all have synced it.
  */
 final class StoreHistoryChecker {
 
@@ -48,7 +48,8 @@ final class StoreHistoryChecker {
     private final BitSet destroyed = new BitSet();
     private final List<Change> changes = new ArrayList<>();
 
-    StoreHistoryChecker(SimCluster cluster, InvariantMonitor monitor, DurabilityChecker durability) {
+    StoreHistoryChecker(
+            SimCluster cluster, InvariantMonitor monitor, DurabilityChecker durability) {
         this.cluster = cluster;
         this.monitor = monitor;
         this.durability = durability;

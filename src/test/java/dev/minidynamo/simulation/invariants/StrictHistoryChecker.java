@@ -5,8 +5,8 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.teaching.simulator.LinearizabilityChecker;
-import dev.minidynamo.teaching.simulator.SimOptions;
 import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.SimOptions;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -6,11 +6,11 @@ import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
-import dev.minidynamo.teaching.simulator.SimNodeTools;
+import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.store.storage.wal.SyncMode;
+import dev.minidynamo.teaching.simulator.SimNodeTools;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -71,7 +71,8 @@ final class UnsyncedDataTracker {
     private final BitSet withoutPower = new BitSet();
     private long lastLossNanos = -1;
 
-    UnsyncedDataTracker(SimCluster cluster, InvariantMonitor monitor, DurabilityChecker durability) {
+    UnsyncedDataTracker(
+            SimCluster cluster, InvariantMonitor monitor, DurabilityChecker durability) {
         this.cluster = cluster;
         this.monitor = monitor;
         this.durability = durability;
@@ -126,7 +127,9 @@ final class UnsyncedDataTracker {
 
     private Version left(Place place) {
         Contents contents = places.get(place);
-        return contents == null ? null : ClientHistoryChecker.higher(contents.synced, contents.left);
+        return contents == null
+                ? null
+                : ClientHistoryChecker.higher(contents.synced, contents.left);
     }
 
     private Version synced(Place place) {

@@ -4,11 +4,11 @@ import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.storage.EntryDigest;
+import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.teaching.simulator.SimClock;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.store.storage.EntryDigest;
-import dev.minidynamo.store.storage.IndexEntry;
 
 import java.util.List;
 import java.util.Map;

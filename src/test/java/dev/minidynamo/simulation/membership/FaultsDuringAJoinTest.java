@@ -2,20 +2,21 @@ package dev.minidynamo.simulation.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
-import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.FaultInjector;
-import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
-import dev.minidynamo.teaching.simulator.SimDisk;
-import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.store.storage.RingFile;
 import dev.minidynamo.store.storage.wal.SyncMode;
+import dev.minidynamo.teaching.simulator.ClusterObserver;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.FaultInjector;
+import dev.minidynamo.teaching.simulator.FaultKind;
+import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.SimDisk;
+import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import dev.minidynamo.simulation.support.SimScript;
 
 @DisplayName("P5, P7, P9, P13: disks and links fail while n4 takes the place of n3")
 class FaultsDuringAJoinTest {
@@ -66,7 +66,8 @@ class FaultsDuringAJoinTest {
     private void writeThatN1MissesThenJoin() {
         script.cut(0, 2);
         WriteOutcome[] put =
-                script.beginPut(2, key, 2, QuorumMode.STRICT, "new".getBytes(StandardCharsets.UTF_8));
+                script.beginPut(
+                        2, key, 2, QuorumMode.STRICT, "new".getBytes(StandardCharsets.UTF_8));
         script.runUntil(() -> put[0] != null, 1_000);
         assertThat(put[0]).isInstanceOf(WriteOutcome.Written.class);
         script.join(0, 2);
@@ -162,7 +163,9 @@ class FaultsDuringAJoinTest {
                 _ ->
                         leader.rings()
                                 .changes()
-                                .change(leader.ring().members().with(ClusterSpec.member(3)), _ -> {}));
+                                .change(
+                                        leader.ring().members().with(ClusterSpec.member(3)),
+                                        _ -> {}));
         assertThat(
                         script.runUntil(
                                 () ->
@@ -176,7 +179,8 @@ class FaultsDuringAJoinTest {
         script.cut(0, 1);
         script.cut(0, 3);
         WriteOutcome[] put =
-                script.beginPut(1, key, 2, QuorumMode.STRICT, "new".getBytes(StandardCharsets.UTF_8));
+                script.beginPut(
+                        1, key, 2, QuorumMode.STRICT, "new".getBytes(StandardCharsets.UTF_8));
         script.runUntil(() -> put[0] != null, 1_000);
         assertThat(put[0]).isInstanceOf(WriteOutcome.Written.class);
         script.node(1).endFor(SimNode.End.KILL, 100_000);

@@ -2,13 +2,14 @@ package dev.minidynamo.simulation.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.store.storage.wal.SyncMode;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,6 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.util.List;
-import dev.minidynamo.simulation.support.SimScript;
 
 @DisplayName("P3: a node joins while another one dies")
 @Execution(ExecutionMode.CONCURRENT)
@@ -33,7 +33,8 @@ class JoinWhileAnotherDiesTest {
             int at = 1 + key % 2;
             boolean written =
                     script.put(at, ClusterSpec.key(key), 2, mode) instanceof WriteOutcome.Written;
-            boolean read = script.get(at, ClusterSpec.key(key), 2, mode) instanceof ReadOutcome.Value;
+            boolean read =
+                    script.get(at, ClusterSpec.key(key), 2, mode) instanceof ReadOutcome.Value;
             failed += written && read ? 0 : 1;
         }
         return failed;

@@ -2,21 +2,23 @@ package dev.minidynamo.simulation.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.QuorumMode;
-import dev.minidynamo.store.coordinator.OperationOptions;
-import dev.minidynamo.store.coordinator.ReadOutcome;
-import dev.minidynamo.store.coordinator.ClientValue;
-import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.simulation.invariants.ClientHistoryChecker;
+import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.Node;
-import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.coordinator.ClientValue;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimRandom;
-import dev.minidynamo.store.storage.wal.SyncMode;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -29,8 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
-import dev.minidynamo.simulation.invariants.ClientHistoryChecker;
-import dev.minidynamo.simulation.support.SimScript;
 
 /**
  * A node joins a cluster without any fault, while strict clients write and read. Disks take 1 to 30
@@ -129,7 +129,9 @@ class JoinsTest {
                             asked.rings()
                                     .changes()
                                     .change(
-                                            asked.ring().members().with(ClusterSpec.member(NEWCOMER)),
+                                            asked.ring()
+                                                    .members()
+                                                    .with(ClusterSpec.member(NEWCOMER)),
                                             objection -> {}));
         }
 
@@ -162,7 +164,9 @@ class JoinsTest {
                                     outcome -> {
                                         if (outcome instanceof WriteOutcome.Written written) {
                                             acknowledged.merge(
-                                                    key, written.version(), ClientHistoryChecker::higher);
+                                                    key,
+                                                    written.version(),
+                                                    ClientHistoryChecker::higher);
                                         }
                                     }));
         }

@@ -2,23 +2,23 @@ package dev.minidynamo.simulation.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
-import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.PlanStep;
-import dev.minidynamo.store.storage.wal.SyncMode;
+import dev.minidynamo.teaching.simulator.SimCluster;
 
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import dev.minidynamo.simulation.support.SimScript;
 
 /**
  * P5, P3, without any fault. nodes.json adds n4 and n5. While these still copy, the next nodes.json

@@ -2,22 +2,22 @@ package dev.minidynamo.simulation.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
-import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.PlanStep;
-import dev.minidynamo.store.storage.wal.SyncMode;
+import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
-import dev.minidynamo.simulation.support.SimScript;
 
 @DisplayName("Nodes restart with another nodes.json")
 class OtherNodesFileTest {
@@ -45,7 +45,8 @@ class OtherNodesFileTest {
             found = 0;
             for (int key = 0; key < KEYS; key++) {
                 if (script.node(key % 3).node() != null) {
-                    ReadOutcome read = script.get(key % 3, ClusterSpec.key(key), 2, QuorumMode.STRICT);
+                    ReadOutcome read =
+                            script.get(key % 3, ClusterSpec.key(key), 2, QuorumMode.STRICT);
                     missing += read instanceof ReadOutcome.NotFound ? 1 : 0;
                     found += read instanceof ReadOutcome.Value ? 1 : 0;
                 }
@@ -59,7 +60,8 @@ class OtherNodesFileTest {
     @Test
     @DisplayName("P5: three nodes become seven, and no key is missing meanwhile")
     void moreNodesHideNoKey() {
-        SimScript seven = new SimScript(7, 4, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
+        SimScript seven =
+                new SimScript(7, 4, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
         seven.cluster.observe(new ClusterObserver() {});
         assertThat(mostMissing(seven, 0b1111111)).isZero();
     }

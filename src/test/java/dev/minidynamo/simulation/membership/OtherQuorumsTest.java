@@ -2,16 +2,17 @@ package dev.minidynamo.simulation.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.simulation.support.SimScript;
+import dev.minidynamo.store.Node;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
-import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.store.storage.wal.SyncMode;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
-import dev.minidynamo.simulation.support.SimScript;
 
 @DisplayName("P5: nodes.json changes from r=2, w=2 to r=1, w=3")
 @Execution(ExecutionMode.CONCURRENT)
@@ -97,7 +97,8 @@ class OtherQuorumsTest {
     @DisplayName(
             "A member that joined without a file follows the quorums on which the others agree")
     void aMemberWithoutAFileFollowsTheOthers() {
-        SimScript four = new SimScript(4, 1, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
+        SimScript four =
+                new SimScript(4, 1, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
         four.node(3).bootAsNewcomer();
         four.run(2_000);
         assertThat(four.change(0, now -> now.with(ClusterSpec.member(3)))).isEmpty();

@@ -2,18 +2,19 @@ package dev.minidynamo.simulation.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.simulation.support.SimScript;
+import dev.minidynamo.store.Node;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
-import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.teaching.simulator.SimNodeTools;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
-import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.store.storage.wal.SyncMode;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimNodeTools;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
-import dev.minidynamo.simulation.support.SimScript;
 
 @DisplayName("The ring changes while the cluster runs")
 @Execution(ExecutionMode.CONCURRENT)
@@ -211,7 +211,8 @@ class RingChangeTest {
     @DisplayName(
             "A file replaces a dead member although the change before it waits for that member")
     void aFileReplacesADeadMemberDuringAChange() {
-        SimScript five = new SimScript(5, 2, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
+        SimScript five =
+                new SimScript(5, 2, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
         five.cluster.restartWith(new PlanStep.NewRing(0, 0b01111, 0));
         assertThat(
                         five.runUntil(
@@ -257,7 +258,9 @@ class RingChangeTest {
                 () ->
                         asked.rings()
                                 .changes()
-                                .change(asked.ring().members().with(ClusterSpec.member(3)), a -> {}));
+                                .change(
+                                        asked.ring().members().with(ClusterSpec.member(3)),
+                                        a -> {}));
         assertThat(script.runUntil(() -> anyIsOn(1), 5_000)).isTrue();
         script.node(crashing - 1).endFor(SimNode.End.POWER_LOSS, 2_000);
         script.run(3_000);
@@ -320,7 +323,8 @@ class RingChangeTest {
     void noRequestFailsBecauseAMemberComesOrGoes(QuorumMode mode) {
         script.node(3).bootAsNewcomer();
         script.run(2_000);
-        serveDuring(mode, now -> now.with(ClusterSpec.member(3)), () -> script.isSettled(0, 1, 2, 3));
+        serveDuring(
+                mode, now -> now.with(ClusterSpec.member(3)), () -> script.isSettled(0, 1, 2, 3));
         boolean[] left = {false};
         script.node(3).node().rings().onLeft(() -> left[0] = true);
         serveDuring(mode, now -> now.leaving(ClusterSpec.id(3)), () -> left[0]);
@@ -329,7 +333,8 @@ class RingChangeTest {
     /**
      * Begins a put at each of three nodes every millisecond, and lets the ring change meanwhile.
      */
-    private void serveDuring(QuorumMode mode, UnaryOperator<Membership> change, BooleanSupplier over) {
+    private void serveDuring(
+            QuorumMode mode, UnaryOperator<Membership> change, BooleanSupplier over) {
         List<WriteOutcome[]> puts = new ArrayList<>();
         for (int i = 0; i < 10_000 && (i < 2_000 || !over.getAsBoolean()); i++) {
             if (i == 100) {

@@ -2,20 +2,20 @@ package dev.minidynamo.simulation.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimCluster;
-import dev.minidynamo.store.storage.wal.SyncMode;
 
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.stream.IntStream;
-import dev.minidynamo.simulation.support.SimScript;
 
 /** P12. A newcomer does not wait for the slow n1, because n2 and n3 suffice. */
 class SlowPeerDuringAJoinTest {

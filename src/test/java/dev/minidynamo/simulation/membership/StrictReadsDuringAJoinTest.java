@@ -2,22 +2,22 @@ package dev.minidynamo.simulation.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.simulation.support.SimScript;
+import dev.minidynamo.store.Node;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
-import dev.minidynamo.store.Node;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimCluster;
-import dev.minidynamo.store.storage.wal.SyncMode;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 import java.util.stream.IntStream;
-import dev.minidynamo.simulation.support.SimScript;
 
 /** One order of events in which a join went wrong; {@link JoinsTest} draws many. */
 @DisplayName("P5: a replica acknowledges no write that it accepted on the ring before")
@@ -57,7 +57,9 @@ class StrictReadsDuringAJoinTest {
                 () ->
                         leader.rings()
                                 .changes()
-                                .change(leader.ring().members().with(ClusterSpec.member(3)), _ -> {}));
+                                .change(
+                                        leader.ring().members().with(ClusterSpec.member(3)),
+                                        _ -> {}));
         assertThat(script.runUntil(() -> hasNewRing(0), 5_000)).isTrue();
         script.run(1);
         WriteOutcome[] put = script.beginPut(1, key, 2, QuorumMode.STRICT, new byte[2]);

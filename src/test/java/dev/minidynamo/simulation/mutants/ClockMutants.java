@@ -6,14 +6,15 @@ import static dev.minidynamo.simulation.mutants.MutantSeams.options;
 import static dev.minidynamo.simulation.mutants.MutantSeams.replies;
 import static dev.minidynamo.simulation.mutants.MutantSeams.sending;
 
+import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.NodeAssembly;
+import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.RoundsReport;
-import dev.minidynamo.store.Node;
-import dev.minidynamo.store.NodeAssembly;
-import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
@@ -23,11 +24,10 @@ import dev.minidynamo.store.protocol.BatchAnswer;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.RequestBatch;
-import dev.minidynamo.store.version.HybridLogicalClock;
-import dev.minidynamo.teaching.simulator.NodeFactory;
-import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.version.HybridLogicalClock;
+import dev.minidynamo.teaching.simulator.FaultKind;
+import dev.minidynamo.teaching.simulator.NodeFactory;
 
 import java.util.List;
 import java.util.Map;
@@ -131,9 +131,11 @@ final class ClockMutants {
         private ReadOutcome judged(ReadOutcome outcome) {
             long now = parts.ports().clock().wallMillis();
             return switch (outcome) {
-                case ReadOutcome.Value(Cell.Live cell, RoundsReport rounds) when cell.isDeadAt(now) ->
+                case ReadOutcome.Value(Cell.Live cell, RoundsReport rounds)
+                        when cell.isDeadAt(now) ->
                         new ReadOutcome.NotFound(cell, rounds);
-                case ReadOutcome.NotFound(Cell.Live cell, RoundsReport rounds) when !cell.isDeadAt(now) ->
+                case ReadOutcome.NotFound(Cell.Live cell, RoundsReport rounds)
+                        when !cell.isDeadAt(now) ->
                         new ReadOutcome.Value(cell, rounds);
                 default -> outcome;
             };

@@ -3,13 +3,13 @@ package dev.minidynamo.simulation.mutants;
 import static dev.minidynamo.simulation.mutants.MutantSeams.disk;
 import static dev.minidynamo.simulation.mutants.MutantSeams.files;
 
+import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
 import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.DiskFile;
 import dev.minidynamo.store.ports.DiskFullException;
 import dev.minidynamo.store.ports.ForwardingDisk;
 import dev.minidynamo.store.ports.ForwardingFile;
 import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,14 +1,14 @@
 package dev.minidynamo.simulation.mutants;
 
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.CoordinatorPorts;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
-import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.WriteOutcome;
-import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ring.Ring;
 
 import java.util.function.Consumer;
 
@@ -38,7 +38,8 @@ class ForwardingCoordinator extends QuorumCoordinator {
     }
 
     @Override
-    public void put(Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
+    public void put(
+            Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
         real.put(key, value, options, done);
     }
 

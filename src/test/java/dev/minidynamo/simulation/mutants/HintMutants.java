@@ -1,29 +1,29 @@
 package dev.minidynamo.simulation.mutants;
 
+import static dev.minidynamo.simulation.mutants.MutantCatalog.onReplySoon;
 import static dev.minidynamo.simulation.mutants.MutantSeams.assembly;
 import static dev.minidynamo.simulation.mutants.MutantSeams.disk;
 import static dev.minidynamo.simulation.mutants.MutantSeams.replica;
 import static dev.minidynamo.simulation.mutants.MutantSeams.replies;
 import static dev.minidynamo.simulation.mutants.MutantSeams.sending;
 import static dev.minidynamo.simulation.mutants.MutantSeams.withDisk;
-import static dev.minidynamo.simulation.mutants.MutantCatalog.onReplySoon;
 
-import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
-import dev.minidynamo.store.merkle.RepairContext;
-import dev.minidynamo.store.hints.HintManager;
+import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
 import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
+import dev.minidynamo.store.hints.HintManager;
+import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Disk;
-import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.ports.ForwardingDisk;
+import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
-import dev.minidynamo.teaching.simulator.NodeFactory;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.teaching.simulator.FaultKind;
+import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.SimCluster;
-import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
 
 import java.io.IOException;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.minidynamo.simulation.mutants;
 
+import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
-import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
@@ -21,7 +21,8 @@ final class LeakyCoordinator extends ForwardingCoordinator {
     }
 
     @Override
-    public void put(Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
+    public void put(
+            Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
         real.put(
                 key,
                 value,

@@ -1,27 +1,27 @@
 package dev.minidynamo.simulation.mutants;
 
-import dev.minidynamo.store.merkle.AntiEntropyOptions;
+import dev.minidynamo.store.NodeAssembly;
+import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.coordinator.CoordinatorPorts;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.hints.HintManager;
-import dev.minidynamo.store.NodeAssembly;
-import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.DiskFile;
-import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.ports.ForwardingDisk;
+import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.protocol.DataWatermark;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.protocol.Transport;
-import dev.minidynamo.teaching.simulator.NodeFactory;
-import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.StoreOptions;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.teaching.simulator.NodeFactory;
+import dev.minidynamo.teaching.simulator.SimCluster;
 
 import java.io.IOException;
 import java.util.function.Consumer;

@@ -2,9 +2,9 @@ package dev.minidynamo.simulation.mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.teaching.simulator.SimulationPlan;
-import dev.minidynamo.simulation.support.Simulation;
 import dev.minidynamo.simulation.invariants.InvariantViolation;
+import dev.minidynamo.simulation.support.Simulation;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
 import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
 
 import org.junit.jupiter.api.Tag;
@@ -52,7 +52,9 @@ class MutantTest {
                     "an old backup passes for the last data");
 
     static List<MutantCatalog.Mutant> mutants() {
-        return MutantCatalog.all().stream().filter(mutant -> !RARE.contains(mutant.name())).toList();
+        return MutantCatalog.all().stream()
+                .filter(mutant -> !RARE.contains(mutant.name()))
+                .toList();
     }
 
     static List<MutantCatalog.Mutant> rareMutants() {
@@ -76,7 +78,8 @@ class MutantTest {
     /** Tries the seed that caught the mutant last. If it does not any more, tries all others. */
     private static Catch find(MutantCatalog.Mutant mutant) {
         Long before = lastCaughtBy().get(mutant.name());
-        InvariantViolation again = before == null ? null : violation(mutant, PlanGenerator.of(before));
+        InvariantViolation again =
+                before == null ? null : violation(mutant, PlanGenerator.of(before));
         if (again != null) {
             return new Catch(before, again);
         }
@@ -114,7 +117,8 @@ class MutantTest {
     }
 
     /** What breaks with the planted bug, and not without it; null if nothing does. */
-    private static InvariantViolation violation(MutantCatalog.Mutant mutant, SimulationPlan scenario) {
+    private static InvariantViolation violation(
+            MutantCatalog.Mutant mutant, SimulationPlan scenario) {
         InvariantViolation found = Simulation.run(scenario, mutant.blueprint(), false).violation();
         return found != null && Simulation.run(scenario).violation() == null ? found : null;
     }

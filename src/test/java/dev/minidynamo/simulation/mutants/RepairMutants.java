@@ -1,19 +1,19 @@
 package dev.minidynamo.simulation.mutants;
 
+import static dev.minidynamo.simulation.mutants.MutantCatalog.onReplySoon;
 import static dev.minidynamo.simulation.mutants.MutantSeams.assembly;
 import static dev.minidynamo.simulation.mutants.MutantSeams.options;
 import static dev.minidynamo.simulation.mutants.MutantSeams.replies;
 import static dev.minidynamo.simulation.mutants.MutantSeams.requests;
 import static dev.minidynamo.simulation.mutants.MutantSeams.sending;
-import static dev.minidynamo.simulation.mutants.MutantCatalog.onReplySoon;
 
-import dev.minidynamo.store.merkle.AntiEntropyOptions;
-import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
-import dev.minidynamo.store.merkle.RepairContext;
-import dev.minidynamo.store.hints.HintManager;
+import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.replica.ReadEligibility;
+import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
+import dev.minidynamo.store.hints.HintManager;
+import dev.minidynamo.store.merkle.AntiEntropyOptions;
+import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
@@ -24,10 +24,10 @@ import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
 import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.protocol.Transport;
+import dev.minidynamo.store.replica.ReadEligibility;
+import dev.minidynamo.store.storage.WalStore;
 import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.SimCluster;
-import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
-import dev.minidynamo.store.storage.WalStore;
 
 import java.util.ArrayList;
 import java.util.List;

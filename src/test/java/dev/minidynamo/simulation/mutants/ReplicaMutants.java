@@ -1,10 +1,11 @@
 package dev.minidynamo.simulation.mutants;
 
+import static dev.minidynamo.simulation.mutants.MutantCatalog.isClientWrite;
 import static dev.minidynamo.simulation.mutants.MutantSeams.coordinatedBy;
 import static dev.minidynamo.simulation.mutants.MutantSeams.options;
 import static dev.minidynamo.simulation.mutants.MutantSeams.replica;
-import static dev.minidynamo.simulation.mutants.MutantCatalog.isClientWrite;
 
+import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.model.Cell;
@@ -13,9 +14,8 @@ import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
-import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
+import dev.minidynamo.teaching.simulator.NodeFactory;
 
 import java.util.List;
 import java.util.Map;

@@ -1,18 +1,18 @@
 package dev.minidynamo.simulation.mutants;
 
+import static dev.minidynamo.simulation.mutants.MutantCatalog.onReplySoon;
 import static dev.minidynamo.simulation.mutants.MutantSeams.assembly;
 import static dev.minidynamo.simulation.mutants.MutantSeams.coordinatedBy;
 import static dev.minidynamo.simulation.mutants.MutantSeams.sending;
-import static dev.minidynamo.simulation.mutants.MutantCatalog.onReplySoon;
 
-import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
-import dev.minidynamo.store.coordinator.OperationOptions;
-import dev.minidynamo.store.coordinator.QuorumCoordinator;
-import dev.minidynamo.store.coordinator.ClientValue;
-import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.replica.ReadEligibility;
+import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
+import dev.minidynamo.store.coordinator.ClientValue;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
@@ -21,12 +21,12 @@ import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport.Priority;
-import dev.minidynamo.teaching.simulator.NodeFactory;
-import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.teaching.simulator.SimulationPlan;
-import dev.minidynamo.teaching.simulator.PlanQueries;
-import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
+import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.storage.RingFile;
+import dev.minidynamo.teaching.simulator.FaultKind;
+import dev.minidynamo.teaching.simulator.NodeFactory;
+import dev.minidynamo.teaching.simulator.PlanQueries;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -117,9 +117,14 @@ final class RestartMutants {
         }
 
         @Override
-        public void put(Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
+        public void put(
+                Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
             boolean strict = WriteMutants.isStrict(options, parts.options().cluster());
-            real.put(key, value, options, outcome -> done.accept(WriteMutants.called(strict, outcome)));
+            real.put(
+                    key,
+                    value,
+                    options,
+                    outcome -> done.accept(WriteMutants.called(strict, outcome)));
         }
     }
 

@@ -1,8 +1,8 @@
 package dev.minidynamo.simulation.mutants;
 
+import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
-import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
@@ -105,7 +105,8 @@ public final class SiblingMutants {
         }
 
         @Override
-        public void put(Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
+        public void put(
+                Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
             Siblings seen = options.context() == null ? Siblings.NONE : options.context();
             real.put(
                     key,

@@ -1,13 +1,14 @@
 package dev.minidynamo.simulation.mutants;
 
+import dev.minidynamo.simulation.mutants.SiblingMutants.Mutant;
+import dev.minidynamo.store.NodeAssembly;
+import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
-import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.coordinator.CoordinatorPorts;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.hints.HintManager;
-import dev.minidynamo.store.NodeAssembly;
-import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
@@ -21,7 +22,6 @@ import dev.minidynamo.store.protocol.Transport.Priority;
 import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimOptions;
-import dev.minidynamo.simulation.mutants.SiblingMutants.Mutant;
 
 import java.util.List;
 import java.util.function.Consumer;

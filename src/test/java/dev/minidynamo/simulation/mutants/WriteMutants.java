@@ -1,23 +1,24 @@
 package dev.minidynamo.simulation.mutants;
 
+import static dev.minidynamo.simulation.mutants.MutantCatalog.isClientWrite;
+import static dev.minidynamo.simulation.mutants.MutantCatalog.onReplySoon;
 import static dev.minidynamo.simulation.mutants.MutantSeams.acknowledgingAtOnce;
 import static dev.minidynamo.simulation.mutants.MutantSeams.coordinatedBy;
 import static dev.minidynamo.simulation.mutants.MutantSeams.options;
 import static dev.minidynamo.simulation.mutants.MutantSeams.replies;
 import static dev.minidynamo.simulation.mutants.MutantSeams.requests;
 import static dev.minidynamo.simulation.mutants.MutantSeams.sending;
-import static dev.minidynamo.simulation.mutants.MutantCatalog.isClientWrite;
-import static dev.minidynamo.simulation.mutants.MutantCatalog.onReplySoon;
 
+import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
-import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
 import dev.minidynamo.store.coordinator.RoundsReport;
-import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.WriteOutcome;
-import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
@@ -25,11 +26,10 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
 import dev.minidynamo.store.protocol.Transport;
+import dev.minidynamo.store.storage.wal.LogOptions;
 import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimCluster;
-import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
-import dev.minidynamo.store.storage.wal.LogOptions;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -137,12 +137,14 @@ final class WriteMutants {
         }
 
         @Override
-        public void put(Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
+        public void put(
+                Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
             if (isStrict(options, parts.options().cluster())) {
                 real.put(
                         key,
                         value,
-                        new OperationOptions(options.quorum(), QuorumMode.SLOPPY, options.timeoutMillis()),
+                        new OperationOptions(
+                                options.quorum(), QuorumMode.SLOPPY, options.timeoutMillis()),
                         outcome -> done.accept(called(true, outcome)));
             } else {
                 real.put(key, value, options, done);
@@ -159,7 +161,8 @@ final class WriteMutants {
 
     /** The same outcome, said to be that of a strict write or of another one. */
     static WriteOutcome called(boolean strict, WriteOutcome outcome) {
-        RoundsReport rounds = new RoundsReport(strict, outcome.rounds().asked(), outcome.rounds().stored());
+        RoundsReport rounds =
+                new RoundsReport(strict, outcome.rounds().asked(), outcome.rounds().stored());
         return switch (outcome) {
             case WriteOutcome.Written o -> new WriteOutcome.Written(o.version(), rounds);
             case WriteOutcome.Rejected o ->
@@ -183,7 +186,8 @@ final class WriteMutants {
         }
 
         @Override
-        public void put(Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
+        public void put(
+                Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
             real.put(
                     key,
                     value,
@@ -196,7 +200,8 @@ final class WriteMutants {
                             real.put(
                                     key,
                                     value,
-                                    new OperationOptions(options.quorum(), options.mode(), AGAIN_MILLIS),
+                                    new OperationOptions(
+                                            options.quorum(), options.mode(), AGAIN_MILLIS),
                                     done);
                         } else {
                             done.accept(outcome);

@@ -2,6 +2,7 @@ package dev.minidynamo.simulation.siblings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
@@ -19,7 +20,6 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.stream.IntStream;
-import dev.minidynamo.simulation.support.SimScript;
 
 /**
  * One client reads and replaces a cart that never rests. Between two of its writes, the coordinator
@@ -49,7 +49,8 @@ class CartContextOutgrowsItsLimitTest {
                     .isInstanceOf(WriteOutcome.Written.class);
             script.call(0, coordinator -> others.forEach(coordinator::answer));
             script.run(PERIOD_MILLIS);
-            Siblings held = ((ReadOutcome.Several) script.get(0, cart, 2, QuorumMode.SLOPPY)).held();
+            Siblings held =
+                    ((ReadOutcome.Several) script.get(0, cart, 2, QuorumMode.SLOPPY)).held();
             assertThat(held.values()).hasSize(1);
             String text = ContextCodec.DEFAULT.ofRead(cart, held);
             assertThat(text).hasSizeLessThanOrEqualTo(3_000);

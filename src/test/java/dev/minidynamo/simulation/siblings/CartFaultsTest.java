@@ -2,21 +2,22 @@ package dev.minidynamo.simulation.siblings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.QuorumMode;
-import dev.minidynamo.store.coordinator.OperationOptions;
-import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.coordinator.ClientValue;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimFile;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.store.storage.wal.SyncMode;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -30,7 +31,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
-import dev.minidynamo.simulation.support.SimScript;
 
 @DisplayName("Shopping carts on full or damaged disks, and while nodes join (P2, P11, P12, P14)")
 @Execution(ExecutionMode.CONCURRENT)
@@ -42,7 +42,9 @@ class CartFaultsTest {
     private SimScript script;
 
     private void cluster(int nodes, int spares) {
-        script = new SimScript(nodes, spares, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
+        script =
+                new SimScript(
+                        nodes, spares, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
         script.cluster.observe(new ClusterObserver() {}); // Watch knows no siblings
     }
 
@@ -204,7 +206,9 @@ class CartFaultsTest {
                 _ ->
                         leader.rings()
                                 .changes()
-                                .change(leader.ring().members().with(ClusterSpec.member(4)), a -> {}));
+                                .change(
+                                        leader.ring().members().with(ClusterSpec.member(4)),
+                                        a -> {}));
         script.run(50);
         WriteOutcome[] put = script.beginPut(0, cart, 2, QuorumMode.SLOPPY, "milk".getBytes());
         assertThat(script.runUntil(() -> put[0] != null, 3_000)).isTrue();

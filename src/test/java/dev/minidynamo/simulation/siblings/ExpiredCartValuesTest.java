@@ -2,7 +2,7 @@ package dev.minidynamo.simulation.siblings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.replica.Replica;
+import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
@@ -11,6 +11,7 @@ import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.replica.Replica;
 import dev.minidynamo.store.version.ExactVersionSource;
 import dev.minidynamo.store.version.VersionSource;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
@@ -19,7 +20,6 @@ import dev.minidynamo.teaching.simulator.ClusterSpec;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import dev.minidynamo.simulation.support.SimScript;
 
 @DisplayName("An owner removes expired values from a cart only if it knows the time (P14)")
 class ExpiredCartValuesTest {

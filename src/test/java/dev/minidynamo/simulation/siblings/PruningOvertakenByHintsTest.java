@@ -2,6 +2,7 @@ package dev.minidynamo.simulation.siblings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
@@ -17,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import dev.minidynamo.simulation.support.SimScript;
 
 /**
  * P14. Two fallbacks have acknowledged "milk" during a split. After the heal, the first owner asks
@@ -32,7 +32,8 @@ class PruningOvertakenByHintsTest {
 
     @Test
     void anAcknowledgedValueSurvivesPruning() {
-        List<Integer> order = ClusterSpec.order(SimCluster.ring(script.cluster.spec.config()), cart);
+        List<Integer> order =
+                ClusterSpec.order(SimCluster.ring(script.cluster.spec.config()), cart);
         List<Integer> owners = order.subList(0, 3);
         List<Integer> fallbacks = order.subList(3, 5);
         int first = owners.getFirst();
@@ -66,7 +67,8 @@ class PruningOvertakenByHintsTest {
         fallbacks.forEach(f -> script.node(f).node().hints().setPaused(false));
         script.run(20_000);
 
-        ReadOutcome.Several read = (ReadOutcome.Several) script.get(first, cart, 3, QuorumMode.SLOPPY);
+        ReadOutcome.Several read =
+                (ReadOutcome.Several) script.get(first, cart, 3, QuorumMode.SLOPPY);
         assertThat(read.alive().stream().map(v -> new String(v.value(), StandardCharsets.UTF_8)))
                 .containsExactlyInAnyOrder("milk", "bread");
     }

@@ -2,16 +2,17 @@ package dev.minidynamo.simulation.siblings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimOptions;
-import dev.minidynamo.store.storage.wal.SyncMode;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import dev.minidynamo.simulation.support.SimScript;
 
 /** Shopping carts and what may befall them, step by step (P14). */
 @DisplayName("Keys that keep siblings")
@@ -197,7 +197,8 @@ class SiblingFaultsTest {
         script.cluster.observe(new ClusterObserver() {});
         script.cluster.nodes.forEach(node -> node.node().hints().setPaused(true));
         List.of(0, 1).forEach(other -> script.cut(2, other));
-        assertThat(script.put(2, cart, 1, QuorumMode.SLOPPY)).isInstanceOf(WriteOutcome.Written.class);
+        assertThat(script.put(2, cart, 1, QuorumMode.SLOPPY))
+                .isInstanceOf(WriteOutcome.Written.class);
         script.run(10);
         isWritten(0, "bread", null);
         List.of(0, 1).forEach(other -> script.join(2, other));

@@ -2,6 +2,7 @@ package dev.minidynamo.simulation.siblings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
@@ -21,7 +22,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import dev.minidynamo.simulation.support.SimScript;
 
 @DisplayName("P14: hints do not carry writes into a full cart")
 class SlowOwnersBypassTheCartLimitTest {
@@ -48,7 +48,8 @@ class SlowOwnersBypassTheCartLimitTest {
         script.run(5_000);
         assertThat(script.cluster.nodes)
                 .allMatch(node -> node.node().hints().status().count() == 0);
-        return ((ReadOutcome.Several) script.get(order.getFirst(), cart, 2, QuorumMode.SLOPPY)).held();
+        return ((ReadOutcome.Several) script.get(order.getFirst(), cart, 2, QuorumMode.SLOPPY))
+                .held();
     }
 
     /** The owners' refusals take longer than a coordinator waits before it asks fallbacks. */

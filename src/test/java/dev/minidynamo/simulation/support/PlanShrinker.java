@@ -1,12 +1,12 @@
 package dev.minidynamo.simulation.support;
 
-import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.simulation.invariants.InvariantViolation;
 import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import dev.minidynamo.simulation.invariants.InvariantViolation;
 
 /**
  * Makes a failing scenario small: it leaves out steps for as long as the same invariant still
@@ -18,7 +18,8 @@ public final class PlanShrinker {
     private final String invariant;
     private int runsLeft;
 
-    private PlanShrinker(Function<SimulationPlan, InvariantViolation> run, String invariant, int mostRuns) {
+    private PlanShrinker(
+            Function<SimulationPlan, InvariantViolation> run, String invariant, int mostRuns) {
         this.run = run;
         this.invariant = invariant;
         this.runsLeft = mostRuns;

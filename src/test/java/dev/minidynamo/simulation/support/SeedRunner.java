@@ -1,8 +1,8 @@
 package dev.minidynamo.simulation.support;
 
 import dev.minidynamo.teaching.simulator.NodeFactory;
-import dev.minidynamo.teaching.simulator.SimulationPlan;
 import dev.minidynamo.teaching.simulator.PlanQueries;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,7 +71,8 @@ public final class SeedRunner {
 
     private final Set<Long> running = ConcurrentHashMap.newKeySet();
 
-    public SeedRunner(LongFunction<SimulationPlan> scenarios, NodeFactory nodeFactory, int mostFailures) {
+    public SeedRunner(
+            LongFunction<SimulationPlan> scenarios, NodeFactory nodeFactory, int mostFailures) {
         this.scenarios = scenarios;
         this.nodeFactory = nodeFactory;
         this.mostFailures = mostFailures;

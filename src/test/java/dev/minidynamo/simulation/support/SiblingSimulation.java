@@ -1,27 +1,27 @@
 package dev.minidynamo.simulation.support;
 
+import dev.minidynamo.simulation.invariants.InvariantViolation;
+import dev.minidynamo.simulation.invariants.ResourceBoundsChecker;
+import dev.minidynamo.simulation.invariants.SiblingBoundsChecker;
+import dev.minidynamo.simulation.invariants.SiblingHistoryChecker;
 import dev.minidynamo.store.Node;
-import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.protocol.Reply;
-import dev.minidynamo.teaching.simulator.NodeFactory;
+import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.teaching.simulator.FaultInjector;
-import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.PlanQueries;
+import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimCrash;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimOptions;
-import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.util.ArrayList;
 import java.util.List;
-import dev.minidynamo.simulation.invariants.SiblingBoundsChecker;
-import dev.minidynamo.simulation.invariants.SiblingHistoryChecker;
-import dev.minidynamo.simulation.invariants.ResourceBoundsChecker;
-import dev.minidynamo.simulation.invariants.InvariantViolation;
 
 /** One run of one scenario in which clients use keys that keep siblings. */
 public final class SiblingSimulation {
@@ -76,7 +76,9 @@ public final class SiblingSimulation {
             violation = found;
         } catch (RuntimeException | SimCrash thrown) {
             StackTraceElement[] at = thrown.getStackTrace();
-            violation = new InvariantViolation("exception", thrown + (at.length > 0 ? " at " + at[0] : ""));
+            violation =
+                    new InvariantViolation(
+                            "exception", thrown + (at.length > 0 ? " at " + at[0] : ""));
         }
         return new Verdict(
                 scenario, violation, history.acknowledged(), history.siblings(), trace.lines());

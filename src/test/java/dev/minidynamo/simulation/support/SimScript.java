@@ -2,16 +2,16 @@ package dev.minidynamo.simulation.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.QuorumMode;
-import dev.minidynamo.store.coordinator.OperationOptions;
-import dev.minidynamo.store.coordinator.QuorumCoordinator;
-import dev.minidynamo.store.coordinator.ReadOutcome;
-import dev.minidynamo.store.coordinator.ClientValue;
-import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.simulation.invariants.InvariantMonitor;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.replica.ReadEligibility;
+import dev.minidynamo.store.coordinator.ClientValue;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
@@ -23,16 +23,17 @@ import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
-import dev.minidynamo.teaching.simulator.NodeFactory;
-import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.teaching.simulator.SimulationPlan;
-import dev.minidynamo.teaching.simulator.PlanQueries;
+import dev.minidynamo.store.replica.ReadEligibility;
+import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.FaultKind;
+import dev.minidynamo.teaching.simulator.NodeFactory;
+import dev.minidynamo.teaching.simulator.PlanQueries;
+import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNetwork;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.teaching.simulator.PlanStep;
-import dev.minidynamo.store.storage.wal.SyncMode;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -40,7 +41,6 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import dev.minidynamo.simulation.invariants.InvariantMonitor;
 
 /** A simulated cluster that a test takes through one story, step by step. */
 public final class SimScript {
@@ -101,7 +101,8 @@ public final class SimScript {
         this(nodes, n, r, w, comparison, SyncMode.ALWAYS);
     }
 
-    public SimScript(int nodes, int n, int r, int w, ClusterSpec.Comparison comparison, SyncMode sync) {
+    public SimScript(
+            int nodes, int n, int r, int w, ClusterSpec.Comparison comparison, SyncMode sync) {
         this(nodes, 0, n, r, w, comparison, sync);
     }
 
@@ -156,7 +157,8 @@ public final class SimScript {
         }
         SimScript script =
                 new SimScript(
-                        shape(nodes, 0, n, r, w, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS), faults);
+                        shape(nodes, 0, n, r, w, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS),
+                        faults);
         script.cluster.nodes.forEach(node -> node.clock.jump(millis));
         return script;
     }

@@ -1,24 +1,24 @@
 package dev.minidynamo.simulation.support;
 
-import dev.minidynamo.teaching.simulator.NodeFactory;
+import dev.minidynamo.simulation.invariants.ClientHistoryChecker;
+import dev.minidynamo.simulation.invariants.ConvergenceChecker;
+import dev.minidynamo.simulation.invariants.InvariantMonitor;
+import dev.minidynamo.simulation.invariants.InvariantViolation;
+import dev.minidynamo.simulation.invariants.ResourceBoundsChecker;
+import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.FaultInjector;
 import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.PlanQueries;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimClock;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimCrash;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimOptions;
-import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.util.List;
-import dev.minidynamo.simulation.invariants.ConvergenceChecker;
-import dev.minidynamo.simulation.invariants.ClientHistoryChecker;
-import dev.minidynamo.simulation.invariants.ResourceBoundsChecker;
-import dev.minidynamo.simulation.invariants.InvariantViolation;
-import dev.minidynamo.simulation.invariants.InvariantMonitor;
 
 /**
  * One run of one scenario: the active phase with faults and requests, then healing, then the wait

@@ -1,23 +1,23 @@
 package dev.minidynamo.store.antientropy;
 
-import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.merkle.AntiEntropyOptions;
+import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Transport.Priority;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.storage.EntryDigest;
 import dev.minidynamo.teaching.simulator.SimLoop;
 import dev.minidynamo.teaching.simulator.SimRandom;
-import dev.minidynamo.store.storage.EntryDigest;
 
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import dev.minidynamo.store.merkle.AntiEntropyOptions;
-import dev.minidynamo.store.merkle.MerkleTree;
 
 /** Replicas with nothing but their stores, failure detectors and anti-entropy, in virtual time. */
 public final class ReplicaClusterFixture {

@@ -1,7 +1,8 @@
 package dev.minidynamo.store.antientropy;
 
 import dev.minidynamo.store.heartbeat.FailureDetector;
-import dev.minidynamo.store.replica.ReadEligibility;
+import dev.minidynamo.store.merkle.MerkleTree;
+import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
@@ -18,12 +19,14 @@ import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.RequestBatch;
 import dev.minidynamo.store.protocol.Transport;
-import dev.minidynamo.teaching.simulator.SimDisk;
-import dev.minidynamo.teaching.simulator.SimProcess;
-import dev.minidynamo.teaching.simulator.SimPorts;
-import dev.minidynamo.store.storage.StoreOptions;
+import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.storage.IndexEntry;
+import dev.minidynamo.store.storage.StoreOptions;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.tombstones.TombstoneReaper;
+import dev.minidynamo.teaching.simulator.SimDisk;
+import dev.minidynamo.teaching.simulator.SimPorts;
+import dev.minidynamo.teaching.simulator.SimProcess;
 
 import org.jspecify.annotations.Nullable;
 
@@ -36,11 +39,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.RepairContext;
-import dev.minidynamo.store.tombstones.TombstoneReaper;
 
-/** One replica of a {@link ReplicaClusterFixture}; it can be killed, and its disk changed while it is down. */
+/**
+ * One replica of a {@link ReplicaClusterFixture}; it can be killed, and its disk changed while it
+ * is down.
+ */
 public final class ReplicaNode implements Transport {
 
     final ReplicaClusterFixture net;

@@ -2,9 +2,9 @@ package dev.minidynamo.store.antientropy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.teaching.simulator.SimDisk;
 
 import org.junit.jupiter.api.DisplayName;
@@ -235,7 +235,8 @@ class SynchronisationTest {
         assertThat(net.node(2).antiEntropy.status().partitionsToSynchronise()).isEqualTo(1);
         assertThat(net.node(2).antiEntropy.mayAnswer(Key.utf8("key-17")))
                 .isNotEqualTo(ReadEligibility.YES);
-        assertThat(net.node(2).antiEntropy.mayAnswer(Key.utf8("key-18"))).isEqualTo(ReadEligibility.YES);
+        assertThat(net.node(2).antiEntropy.mayAnswer(Key.utf8("key-18")))
+                .isEqualTo(ReadEligibility.YES);
         net.node(3).startAndWait();
         assertThat(
                         net.loop.runUntil(

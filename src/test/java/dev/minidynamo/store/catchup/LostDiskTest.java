@@ -2,9 +2,11 @@ package dev.minidynamo.store.catchup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.antientropy.ReplicaClusterFixture;
+import dev.minidynamo.store.antientropy.ReplicaNode;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ring.Ring;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -15,8 +17,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
-import dev.minidynamo.store.antientropy.ReplicaClusterFixture;
-import dev.minidynamo.store.antientropy.ReplicaNode;
 
 @DisplayName("A node without data synchronises before it serves, but for a first start (P3, P13)")
 @Execution(ExecutionMode.CONCURRENT)

@@ -2,6 +2,8 @@ package dev.minidynamo.store.catchup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.store.antientropy.ReplicaClusterFixture;
+import dev.minidynamo.store.antientropy.ReplicaNode;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 
@@ -9,8 +11,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
-import dev.minidynamo.store.antientropy.ReplicaClusterFixture;
-import dev.minidynamo.store.antientropy.ReplicaNode;
 
 @DisplayName("Copies on nodes that do not own them leave once the owners have them (P4)")
 class OwnershipHandoffTest {
@@ -60,7 +60,9 @@ class OwnershipHandoffTest {
         List<ReplicaNode> owners =
                 net.ring.preferenceList(key).primaries().stream().map(net.nodes::get).toList();
         ReplicaNode stranger = net.nodes.get(net.ring.preferenceList(key).fallbacks().getFirst());
-        stranger.put("only", net.live(20 * ReplicaClusterFixture.DAY, 30)); // from before a change of the ring
+        stranger.put(
+                "only",
+                net.live(20 * ReplicaClusterFixture.DAY, 30)); // from before a change of the ring
         net.loop.runFor(20_000);
         assertThat(stranger.cell("only")).isNull();
         for (ReplicaNode owner : owners) {

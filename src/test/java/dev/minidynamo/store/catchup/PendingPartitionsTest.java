@@ -2,10 +2,12 @@ package dev.minidynamo.store.catchup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.replica.ReadEligibility;
-import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.antientropy.ReplicaClusterFixture;
+import dev.minidynamo.store.antientropy.ReplicaNode;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.replica.ReadEligibility;
+import dev.minidynamo.store.ring.Ring;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -14,8 +16,6 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.util.stream.IntStream;
-import dev.minidynamo.store.antientropy.ReplicaClusterFixture;
-import dev.minidynamo.store.antientropy.ReplicaNode;
 
 @DisplayName(
         "What a node owns since a change of the ring counts once it has been compared (P1, P5)")

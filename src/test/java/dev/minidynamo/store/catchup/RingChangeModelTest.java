@@ -20,8 +20,8 @@ import java.util.function.Consumer;
  *
  * <p>Messages take any time, and may arrive several times or never. So a node may be silent for
  * ever, and a coordinator may keep an old ring as long as it wants. Hints, repairs and late
- * requests may bring the written value to any node at any time. {@link TransferProgress} decides who may
- * answer.
+ * requests may bring the written value to any node at any time. {@link TransferProgress} decides
+ * who may answer.
  *
  * <p>Sets of nodes are bits; bit 0 is n1. The value 0 was there before, and 1 is the written one.
  */

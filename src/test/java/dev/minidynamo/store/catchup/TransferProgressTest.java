@@ -35,6 +35,8 @@ class TransferProgressTest {
             int spare,
             boolean answers,
             String why) {
-        assertThat(new TransferProgress(n, w, kept, whole, others).suffice(spare)).as(why).isEqualTo(answers);
+        assertThat(new TransferProgress(n, w, kept, whole, others).suffice(spare))
+                .as(why)
+                .isEqualTo(answers);
     }
 }

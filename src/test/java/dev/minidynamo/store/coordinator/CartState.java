@@ -3,7 +3,6 @@ package dev.minidynamo.store.coordinator;
 import dev.minidynamo.store.coordinator.CartCheck.Copy;
 import dev.minidynamo.store.model.Version;
 
-
 import java.util.ArrayList;
 import java.util.List;
 

@@ -8,7 +8,6 @@ import dev.minidynamo.store.model.SiblingLimits;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 
-
 import org.junit.jupiter.api.Test;
 
 import java.util.Random;

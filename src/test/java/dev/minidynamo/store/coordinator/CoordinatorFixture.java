@@ -3,8 +3,6 @@ package dev.minidynamo.store.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.store.heartbeat.FailureDetector;
-import dev.minidynamo.store.ring.PreferenceList;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
@@ -15,6 +13,8 @@ import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
+import dev.minidynamo.store.ring.PreferenceList;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.version.ExactVersionSource;
 import dev.minidynamo.store.version.VersionSource;
 

@@ -35,7 +35,11 @@ class FailureDetectorTest {
         return net;
     }
 
-    private static long millisUntil(HeartbeatFixture net, HeartbeatFixture.Node who, HeartbeatFixture.Node of, Liveness is) {
+    private static long millisUntil(
+            HeartbeatFixture net,
+            HeartbeatFixture.Node who,
+            HeartbeatFixture.Node of,
+            Liveness is) {
         long from = net.loop.nowMillis();
         assertThat(net.loop.runUntil(() -> who.sees(of) == is, 60_000)).isTrue();
         return net.loop.nowMillis() - from;

@@ -8,8 +8,8 @@ import dev.minidynamo.store.protocol.DataWatermark;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
-import dev.minidynamo.teaching.simulator.SimProcess;
 import dev.minidynamo.teaching.simulator.SimLoop;
+import dev.minidynamo.teaching.simulator.SimProcess;
 import dev.minidynamo.teaching.simulator.SimRandom;
 
 import java.util.ArrayList;

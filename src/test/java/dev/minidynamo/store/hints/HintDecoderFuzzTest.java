@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 
-import dev.minidynamo.teaching.simulator.SimRandom;
 import dev.minidynamo.store.storage.HintRecord;
+import dev.minidynamo.teaching.simulator.SimRandom;
 
 import org.junit.jupiter.api.Test;
 

@@ -2,8 +2,8 @@ package dev.minidynamo.store.hints;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.hints.HintManager.Loss;
 import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.hints.HintManager.Loss;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
@@ -16,16 +16,16 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Failure;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
-import dev.minidynamo.teaching.simulator.SimDisk;
-import dev.minidynamo.teaching.simulator.SimProcess;
-import dev.minidynamo.teaching.simulator.SimLoop;
-import dev.minidynamo.teaching.simulator.SimPorts;
-import dev.minidynamo.teaching.simulator.SimRandom;
 import dev.minidynamo.store.storage.CellLog;
 import dev.minidynamo.store.storage.IndexMemory;
 import dev.minidynamo.store.storage.wal.LogOptions;
 import dev.minidynamo.store.storage.wal.SpaceReserve;
 import dev.minidynamo.store.storage.wal.SyncMode;
+import dev.minidynamo.teaching.simulator.SimDisk;
+import dev.minidynamo.teaching.simulator.SimLoop;
+import dev.minidynamo.teaching.simulator.SimPorts;
+import dev.minidynamo.teaching.simulator.SimProcess;
+import dev.minidynamo.teaching.simulator.SimRandom;
 
 import org.jspecify.annotations.Nullable;
 
@@ -216,7 +216,9 @@ final class HintFixture implements Clock, Transport {
         manager = null;
         refusedToStart = null;
         failureDetector = new FailureDetector(SELF, ring, this, loop.scheduler(process), this);
-        ports = SimPorts.of(loop, process, disk, this, new SimRandom(1), fatal::add, progress -> {});
+        ports =
+                SimPorts.of(
+                        loop, process, disk, this, new SimRandom(1), fatal::add, progress -> {});
         memory = new IndexMemory(memoryBytes);
         space = new SpaceReserve(ports, LogOptions.defaults("", 1).withReserve(reserveBytes));
         loop.at(

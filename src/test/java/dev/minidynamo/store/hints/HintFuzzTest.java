@@ -129,7 +129,8 @@ class HintFuzzTest {
         survivors(fixture, "a flipped bit, second start");
         assertThat(fixture.status(N2).damaged()).isZero();
         fixture.target(N2).alive = true;
-        assertThat(fixture.loop.runUntil(() -> fixture.hints().status().count() == 0, 5_000)).isTrue();
+        assertThat(fixture.loop.runUntil(() -> fixture.hints().status().count() == 0, 5_000))
+                .isTrue();
     }
 
     @Test
@@ -138,7 +139,8 @@ class HintFuzzTest {
         assertThat(survivors(fixture, "nothing")).isEqualTo(HINTS);
         fixture.disk.file(FIRST).flipBit(60 * 8);
         fixture.target(N2).alive = true;
-        assertThat(fixture.loop.runUntil(() -> fixture.hints().status().count() == 0, 5_000)).isTrue();
+        assertThat(fixture.loop.runUntil(() -> fixture.hints().status().count() == 0, 5_000))
+                .isTrue();
         assertThat(fixture.target(N2).held).hasSize(HINTS - 1);
         assertThat(fixture.status(N2).damaged()).isEqualTo(1);
         assertThat(fixture.lost(Loss.DAMAGED)).isEqualTo(1);

@@ -11,8 +11,8 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.ports.DiskFullException;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
-import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.store.storage.wal.SyncMode;
+import dev.minidynamo.teaching.simulator.SimDisk;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -45,7 +45,8 @@ class HintSpaceTest {
         assertThat(status.bytes()).isLessThanOrEqualTo(3_000);
         assertThat(fixture.lost(Loss.OVERFLOWED)).isEqualTo(100 - kept);
         // A newer version of a key that is held takes the place of the older one.
-        assertThat(fixture.store(N2, "key0", fixture.cell("w".repeat(50)))).matches(Reply::isStored);
+        assertThat(fixture.store(N2, "key0", fixture.cell("w".repeat(50))))
+                .matches(Reply::isStored);
         assertThat(fixture.store(N3, "key0", fixture.cell("w"))).matches(Reply::isStored);
     }
 

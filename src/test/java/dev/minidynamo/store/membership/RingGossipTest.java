@@ -2,11 +2,11 @@ package dev.minidynamo.store.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimDisk;
-import dev.minidynamo.simulation.support.SimScript;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

@@ -2,13 +2,14 @@ package dev.minidynamo.store.merkle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.store.antientropy.ReplicaClusterFixture;
 import dev.minidynamo.store.merkle.MerkleWalk.Differences;
-import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.teaching.simulator.SimRandom;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.EntryDigest;
+import dev.minidynamo.teaching.simulator.SimRandom;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import dev.minidynamo.store.antientropy.ReplicaClusterFixture;
 
 @DisplayName("The way down two hash trees (P4)")
 class MerkleWalkTest {

@@ -20,7 +20,7 @@ import javax.tools.ToolProvider;
 /** The class for browsers does what that of the JVM does. */
 class BytesTest {
 
-    private static final String SOURCES = "src/browser/java/dev/minidynamo/model/";
+    private static final String SOURCES = "src/browser/java/dev/minidynamo/store/model/";
 
     @TempDir private static Path folder;
     private static Class<?> plain;

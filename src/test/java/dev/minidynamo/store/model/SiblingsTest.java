@@ -3,11 +3,8 @@ package dev.minidynamo.store.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-
-
-
-
 import dev.minidynamo.store.protocol.SiblingsCodec;
+import dev.minidynamo.store.version.CellMerge;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -18,7 +15,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
-import dev.minidynamo.store.version.CellMerge;
 
 /** Dynamo §4.4: both of two concurrent writes are kept, and each goes once a write has seen it. */
 @Execution(ExecutionMode.CONCURRENT)

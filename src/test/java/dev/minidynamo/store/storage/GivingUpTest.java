@@ -58,7 +58,8 @@ class GivingUpTest {
             }
             List<Boolean> outcomes = new ArrayList<>();
             own.store().giveUp(key("a"), version(1), outcomes::add);
-            own.loop.runUntil(() -> !outcomes.isEmpty() && !compacted.isEmpty(), StoreFixture.MINUTE);
+            own.loop.runUntil(
+                    () -> !outcomes.isEmpty() && !compacted.isEmpty(), StoreFixture.MINUTE);
             assertThat(outcomes).containsExactly(true);
             own.killProcess();
             own.disk.remove("kv/snapshot");

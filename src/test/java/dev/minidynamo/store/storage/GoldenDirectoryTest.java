@@ -38,7 +38,8 @@ class GoldenDirectoryTest {
 
     private static StoreFixture rig(SimDisk disk) {
         StoreFixture fixture = new StoreFixture(disk, 1);
-        fixture.options = fixture.options.withLog(fixture.options.log().withSegments(8192, 0).withReserve(0));
+        fixture.options =
+                fixture.options.withLog(fixture.options.log().withSegments(8192, 0).withReserve(0));
         return fixture;
     }
 
@@ -48,7 +49,9 @@ class GoldenDirectoryTest {
         fixture.loop.runNextUntil(754_000); // A log's identity is drawn from the time.
         fixture.open();
         fixture.apply("cat", live(1, "meow"));
-        fixture.apply("dog", new Cell.Live(StoreFixture.version(2), new byte[] {0, -1}, "text/plain", 99));
+        fixture.apply(
+                "dog",
+                new Cell.Live(StoreFixture.version(2), new byte[] {0, -1}, "text/plain", 99));
         fixture.snapshot();
         fixture.apply("cow", tombstone(70_000));
         fixture.store().persistClock(5, 6, () -> {});

@@ -35,8 +35,10 @@ class IndexMemoryTest {
                             assertThat(full.detail()).contains("the setting heap");
                         });
         assertThat(fixture.read("k0")).isEqualTo("value of k0");
-        assertThat(fixture.apply("k0", StoreFixture.live(1_000, "next"))).isInstanceOf(Reply.Written.class);
-        assertThat(fixture.apply("k1", StoreFixture.tombstone(1_000))).isInstanceOf(Reply.Written.class);
+        assertThat(fixture.apply("k0", StoreFixture.live(1_000, "next")))
+                .isInstanceOf(Reply.Written.class);
+        assertThat(fixture.apply("k1", StoreFixture.tombstone(1_000)))
+                .isInstanceOf(Reply.Written.class);
         assertThat(fixture.snapshot()).startsWith("Wrote");
         assertThat(fixture.compact()).startsWith("Compacted");
         fixture.killProcess();
@@ -61,6 +63,7 @@ class IndexMemoryTest {
         for (int i = 0; i < 5; i++) {
             fixture.giveUp("k" + i, StoreFixture.version(1 + i));
         }
-        assertThat(fixture.apply("new", StoreFixture.live(1_000, "v"))).isInstanceOf(Reply.Written.class);
+        assertThat(fixture.apply("new", StoreFixture.live(1_000, "v")))
+                .isInstanceOf(Reply.Written.class);
     }
 }

@@ -50,7 +50,8 @@ class MergedSiblingsTest {
 
     @Test
     void aValueThatArrivesWhileADeleteIsForgottenStaysAlsoAfterARestart() {
-        Siblings deleted = new Siblings(Siblings.NOTHING, List.of(StoreFixture.version(9)), List.of());
+        Siblings deleted =
+                new Siblings(Siblings.NOTHING, List.of(StoreFixture.version(9)), List.of());
         fixture.apply("cart", deleted);
         List<Boolean> gone = new ArrayList<>();
         fixture.store().giveUp(StoreFixture.key("cart"), deleted.version(), gone::add);

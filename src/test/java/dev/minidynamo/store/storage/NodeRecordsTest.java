@@ -42,7 +42,8 @@ class NodeRecordsTest {
     @Test
     void theDirectoryOfAnotherNodeIsRefused() {
         fixture.killProcess();
-        fixture.options = StoreOptions.defaults("test", new NodeId("n2")).withLog(fixture.options.log());
+        fixture.options =
+                StoreOptions.defaults("test", new NodeId("n2")).withLog(fixture.options.log());
         fixture.open();
         assertThat(fixture.refused)
                 .isInstanceOf(ForeignDirectoryException.class)

@@ -239,7 +239,8 @@ class RealDiskIT {
             Files.delete(filler);
             KeyCell later = WriterProcess.cell(600_000);
             Awaitility.await()
-                    .until(() -> apply(fixture, later.key(), later.cell()) instanceof Reply.Written);
+                    .until(() ->
+                            apply(fixture, later.key(), later.cell()) instanceof Reply.Written);
         }
         try (RealStoreFixture fixture = open()) {
             assertHeld(fixture, 8, 8);

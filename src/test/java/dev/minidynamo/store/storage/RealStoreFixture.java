@@ -1,5 +1,9 @@
 package dev.minidynamo.store.storage;
 
+import dev.minidynamo.server.runtime.EventLoop;
+import dev.minidynamo.server.runtime.FileDisk;
+import dev.minidynamo.server.runtime.SystemClock;
+import dev.minidynamo.server.runtime.WorkerThread;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
@@ -7,10 +11,6 @@ import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
-import dev.minidynamo.server.runtime.EventLoop;
-import dev.minidynamo.server.runtime.FileDisk;
-import dev.minidynamo.server.runtime.SystemClock;
-import dev.minidynamo.server.runtime.WorkerThread;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +41,8 @@ final class RealStoreFixture implements AutoCloseable {
     private final WorkerThread reads;
 
     /** Opens the store of a directory; a bug or a failed sync goes to {@code fatal}. */
-    RealStoreFixture(Path directory, StoreOptions options, Consumer<String> fatal) throws IOException {
+    RealStoreFixture(Path directory, StoreOptions options, Consumer<String> fatal)
+            throws IOException {
         files = FileDisk.open(directory);
         disk = new HangingDisk(files);
         Consumer<Throwable> bug = thrown -> fatal.accept(String.valueOf(thrown));

@@ -28,7 +28,9 @@ class SlowDiskGuardTest {
         return fixture.await((Consumer<String> answer) ->
                 fixture.store.onceReadable(
                         RealStoreFixture.key(key).token(),
-                        () -> answer.accept(fixture.store.read(RealStoreFixture.key(key)).toString()),
+                        () ->
+                                answer.accept(
+                                        fixture.store.read(RealStoreFixture.key(key)).toString()),
                         () -> answer.accept("given up")));
     }
 

@@ -31,7 +31,9 @@ class StoreCompactionTest {
     @Test
     @DisplayName("a log that is small is not compacted, however much of it is dead")
     void aSmallLogIsLeftAlone() {
-        for (long round = 0; fixture.store().status().log().bytes() < COMPACT_FROM - 16_000; round++) {
+        for (long round = 0;
+                fixture.store().status().log().bytes() < COMPACT_FROM - 16_000;
+                round++) {
             fixture.fill(100, round * 100);
             fixture.loop.runFor(20);
         }
@@ -66,9 +68,11 @@ class StoreCompactionTest {
         }
         assertThat(last).matches(r -> r.isRefusal(Reason.DISK_FULL));
         assertThat(fixture.store().status().log().bytes()).isLessThan(COMPACT_FROM);
-        fixture.loop.runUntil(() -> fixture.store().status().compaction().segments() > 0, StoreFixture.MINUTE);
+        fixture.loop.runUntil(
+                () -> fixture.store().status().compaction().segments() > 0, StoreFixture.MINUTE);
         fixture.loop.runFor(3000);
-        assertThat(fixture.apply("k1", StoreFixture.live(10_000, "x"))).isEqualTo(new Reply.Written());
+        assertThat(fixture.apply("k1", StoreFixture.live(10_000, "x")))
+                .isEqualTo(new Reply.Written());
         assertThat(fixture.fatal).isEmpty();
     }
 

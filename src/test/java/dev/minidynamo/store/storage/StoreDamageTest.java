@@ -10,8 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
-import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.store.storage.StoreOptions.Maintenance;
+import dev.minidynamo.teaching.simulator.SimDisk;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -50,7 +50,8 @@ class StoreDamageTest {
         assertThat(fixture.read("a")).isEqualTo("damaged");
         assertThat(fixture.store().damagedLeaves().get(leafOf("a"))).isTrue();
         assertThat(fixture.store().leaf(leafOf("a"))).isEmpty();
-        assertThat(fixture.apply("a", live(4, "older"))).isEqualTo(new Reply.Superseded(version(5)));
+        assertThat(fixture.apply("a", live(4, "older")))
+                .isEqualTo(new Reply.Superseded(version(5)));
         assertThat(fixture.read("a")).isEqualTo("damaged");
         assertThat(fixture.apply("a", live(5, "precious"))).isEqualTo(new Reply.Written());
         assertThat(fixture.read("a")).isEqualTo("precious");
@@ -208,11 +209,13 @@ class StoreDamageTest {
         fixture.loop.runUntil(() -> !put.isEmpty(), StoreFixture.MINUTE);
         assertThat(put.getFirst()).matches(r -> r.isRefusal(Reason.DISK_FULL));
         fixture.store().apply(key("k"), tombstone(5), olderDelete::add);
-        fixture.loop.runUntil(() -> !delete.isEmpty() && !olderDelete.isEmpty(), StoreFixture.MINUTE);
+        fixture.loop.runUntil(
+                () -> !delete.isEmpty() && !olderDelete.isEmpty(), StoreFixture.MINUTE);
         assertThat(fixture.store().version(key("k"))).isEqualTo(version(10));
         fixture.disk.setCapacityBytes(Long.MAX_VALUE);
         fixture.loop.runFor(5000);
-        assertThat(fixture.apply("k", live(7, "late"))).isEqualTo(new Reply.Superseded(version(10)));
+        assertThat(fixture.apply("k", live(7, "late")))
+                .isEqualTo(new Reply.Superseded(version(10)));
         fixture.compact();
         fixture.losePower();
         fixture.open();

@@ -6,10 +6,10 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
-import dev.minidynamo.teaching.simulator.SimDisk;
-import dev.minidynamo.teaching.simulator.SimRandom;
 import dev.minidynamo.store.storage.wal.ChecksummedFile.DamagedException;
 import dev.minidynamo.store.storage.wal.LogPosition;
+import dev.minidynamo.teaching.simulator.SimDisk;
+import dev.minidynamo.teaching.simulator.SimRandom;
 
 import org.junit.jupiter.api.Test;
 

@@ -8,8 +8,8 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.storage.StoreOptions.Maintenance;
-import dev.minidynamo.store.storage.wal.LogPosition;
 import dev.minidynamo.store.storage.wal.LogOptions;
+import dev.minidynamo.store.storage.wal.LogPosition;
 import dev.minidynamo.store.storage.wal.SyncMode;
 
 import org.junit.jupiter.api.DisplayName;
@@ -166,7 +166,11 @@ class StoreFiguresTest {
                 int count = 200_000;
                 fixture.write(count, 64, i -> RealStoreFixture.cell(i % 100_000, NOW + i));
                 long syncs = fixture.ask(WalStore::status).log().syncs();
-                long nanos = fixture.write(count, 64, i -> RealStoreFixture.cell(i % 100_000, NOW + count + i));
+                long nanos =
+                        fixture.write(
+                                count,
+                                64,
+                                i -> RealStoreFixture.cell(i % 100_000, NOW + count + i));
                 StoreStatus status = fixture.ask(WalStore::status);
                 report(
                         "64 waiting, grown by %d: %.0f appends/s, %.3f syncs a record, sync p50"
@@ -190,7 +194,8 @@ class StoreFiguresTest {
                 long begin = System.nanoTime();
                 fixture.await((Consumer<Reply.Page> done) ->
                         fixture.store.scan(
-                                new Request.Scan(new byte[] {'u'}, RealStoreFixture.key(500_000), 100),
+                                new Request.Scan(
+                                        new byte[] {'u'}, RealStoreFixture.key(500_000), 100),
                                 done));
                 report(
                         "scan of 1 million keys in steps: %.1f ms",

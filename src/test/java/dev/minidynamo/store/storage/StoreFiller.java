@@ -42,7 +42,8 @@ public final class StoreFiller {
                     keys,
                     WAITING,
                     number -> {
-                        Version version = new Version(LONG_AGO + number, RealStoreFixture.NODE, 0x12345678);
+                        Version version =
+                                new Version(LONG_AGO + number, RealStoreFixture.NODE, 0x12345678);
                         return new KeyCell(
                                 Key.utf8("user" + String.format("%020d", number)),
                                 new Cell.Live(

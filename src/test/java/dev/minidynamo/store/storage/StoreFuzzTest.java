@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.storage.StoreOptions.Maintenance;
 import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.teaching.simulator.SimRandom;
-import dev.minidynamo.store.storage.StoreOptions.Maintenance;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -113,7 +113,8 @@ class StoreFuzzTest {
                                 results.add(result);
                             });
         }
-        fixture.loop.runUntil(() -> results.size() == 5 || fixture.process.ended(), StoreFixture.MINUTE);
+        fixture.loop.runUntil(
+                () -> results.size() == 5 || fixture.process.ended(), StoreFixture.MINUTE);
     }
 
     private static void act(StoreFixture fixture, Model model, int action) {

@@ -84,7 +84,8 @@ class StoreQueriesTest {
     void aListenerHearsOfEveryEntryAndEveryChange() {
         fixture.fill(50, 1);
         Map<Integer, Long> sums = new HashMap<>();
-        fixture.store().onChange((leaf, before, after) -> sums.merge(leaf, after - before, Long::sum));
+        fixture.store()
+                .onChange((leaf, before, after) -> sums.merge(leaf, after - before, Long::sum));
         fixture.fill(80, 1000);
         fixture.apply("k3", tombstone(5000));
         fixture.giveUp("k3", version(5000));

@@ -12,8 +12,8 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
-import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.store.storage.wal.SyncMode;
+import dev.minidynamo.teaching.simulator.SimDisk;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -174,7 +174,8 @@ class WalStoreTest {
     void compactionTakesASegmentInManyParts() {
         int keys = 30_000;
         fixture.losePower();
-        fixture.options = fixture.options.withLog(fixture.options.log().withSegments(8 << 20, 64 << 10));
+        fixture.options =
+                fixture.options.withLog(fixture.options.log().withSegments(8 << 20, 64 << 10));
         fixture.open();
         fixture.fill(keys, 0);
         fixture.fill(keys / 4, keys);

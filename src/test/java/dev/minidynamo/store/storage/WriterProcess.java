@@ -57,6 +57,7 @@ final class WriterProcess {
                         });
         int first = Integer.parseInt(args[1]);
         out.println("open");
-        fixture.write(Integer.MAX_VALUE, WAITING, i -> cell(first + i), i -> out.println(first + i));
+        fixture.write(
+                Integer.MAX_VALUE, WAITING, i -> cell(first + i), i -> out.println(first + i));
     }
 }

@@ -62,7 +62,8 @@ class WriterTableTest {
         BitSet used = new BitSet();
         used.set(0, WriterTable.MAX_WRITERS - 2);
         table.reuseAllBut(used);
-        assertThat(table.numberOf(N1, WriterTable.MAX_WRITERS - 2)).isEqualTo(WriterTable.MAX_WRITERS - 2);
+        assertThat(table.numberOf(N1, WriterTable.MAX_WRITERS - 2))
+                .isEqualTo(WriterTable.MAX_WRITERS - 2);
         assertThat(table.numberOf(N1, -1)).isEqualTo(WriterTable.MAX_WRITERS - 1);
         assertThat(table.version(WriterTable.MAX_WRITERS - 1, 7)).isEqualTo(new Version(7, N1, -1));
     }

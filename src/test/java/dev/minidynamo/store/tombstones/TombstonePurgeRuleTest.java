@@ -2,8 +2,8 @@ package dev.minidynamo.store.tombstones;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.tombstones.TombstonePurgeRule.TombstoneReply;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.tombstones.TombstonePurgeRule.TombstoneReply;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,7 +20,8 @@ class TombstonePurgeRuleTest {
         "AGREES, SILENT, false",
         "SILENT, SILENT, false"
     })
-    void aTombstoneIsForgottenOnceEveryNodeAgrees(TombstoneReply first, TombstoneReply second, boolean safe) {
+    void aTombstoneIsForgottenOnceEveryNodeAgrees(
+            TombstoneReply first, TombstoneReply second, boolean safe) {
         var answers = Map.of(new NodeId("n1"), first, new NodeId("n2"), second);
         assertThat(TombstonePurgeRule.isSafe(answers)).isEqualTo(safe);
     }

@@ -2,7 +2,10 @@ package dev.minidynamo.store.tombstones;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.store.antientropy.ReplicaClusterFixture;
+import dev.minidynamo.store.antientropy.ReplicaNode;
 import dev.minidynamo.store.hints.HintOptions;
+import dev.minidynamo.store.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
@@ -17,9 +20,6 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import dev.minidynamo.store.antientropy.ReplicaClusterFixture;
-import dev.minidynamo.store.antientropy.ReplicaNode;
-import dev.minidynamo.store.merkle.AntiEntropyOptions;
 
 @DisplayName("A tombstone is reaped only when nothing it hides can return (P7)")
 @Execution(ExecutionMode.CONCURRENT)
@@ -74,7 +74,10 @@ class TombstoneReaperTest {
         long expired = net.now() - 11 * ReplicaClusterFixture.DAY;
         putOnOwners(
                 new Cell.Live(
-                        net.version(12 * ReplicaClusterFixture.DAY), new byte[9], "text/plain", expired));
+                        net.version(12 * ReplicaClusterFixture.DAY),
+                        new byte[9],
+                        "text/plain",
+                        expired));
         net.loop.runFor(PASSES);
         assertThat(isGone()).isTrue();
     }

@@ -71,7 +71,9 @@ class CellMergeTest {
                     assertThat(LastWriteWinsRule.of(a, b)).isEqualTo(order > 0 ? a : b);
                 }
                 if (!a.equals(b) && LastWriteWinsRule.of(a, b).equals(a)) {
-                    assertThat(LastWriteWinsRule.mayReplace(a.version().timestamp(), b.version().timestamp()))
+                    assertThat(
+                                    LastWriteWinsRule.mayReplace(
+                                            a.version().timestamp(), b.version().timestamp()))
                             .isTrue();
                 }
             }

@@ -5,7 +5,8 @@ import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.Clock;
 
 /** Versions of a node whose clock is always right. */
-public record ExactVersionSource(NodeId self, Clock clock, HybridLogicalClock hlc, boolean knowsMajority)
+public record ExactVersionSource(
+        NodeId self, Clock clock, HybridLogicalClock hlc, boolean knowsMajority)
         implements VersionSource {
 
     public ExactVersionSource(NodeId self, Clock clock) {

@@ -90,7 +90,11 @@ class HttpRoutesFuzzIT {
 
     @Test
     void ofANode() throws Exception {
-        List<Route> routes = routes("node", "/actuator/health/**", "/actuator/metrics/**");
+        List<Route> routes =
+                routes(
+                        List.of("server", "teaching.node"),
+                        "/actuator/health/**",
+                        "/actuator/metrics/**");
         assertThat(routes).hasSizeGreaterThan(30);
         assertThat(fuzz(nodePort, routes))
                 .filteredOn(answer ->
@@ -102,13 +106,18 @@ class HttpRoutesFuzzIT {
 
     @Test
     void ofAnAgent() throws Exception {
-        fuzz(agentPort, routes("processes", "/actuator/metrics/**"));
+        fuzz(agentPort, routes(List.of("cli.launch"), "/actuator/metrics/**"));
         assertClean("agent.log");
     }
 
     @Test
     void ofADashboard() throws Exception {
-        List<Route> routes = routes("dashboard", "/actuator/metrics/**", "/js/**", "/css/main.css");
+        List<Route> routes =
+                routes(
+                        List.of("dashboard", "teaching.web"),
+                        "/actuator/metrics/**",
+                        "/js/**",
+                        "/css/main.css");
         assertThat(routes).hasSizeGreaterThan(30);
         fuzz(dashboardPort, routes);
         assertClean("console.log");
@@ -163,12 +172,19 @@ class HttpRoutesFuzzIT {
         }
     }
 
-    /** Returns the routes of the controllers in a package, and some that Spring Boot serves. */
-    private static List<Route> routes(String part, String... others) throws ClassNotFoundException {
+    /**
+     * Returns the routes of the controllers in these packages, and some that Spring Boot serves.
+     */
+    private static List<Route> routes(List<String> packages, String... others)
+            throws ClassNotFoundException {
         var scanner = new ClassPathScanningCandidateComponentProvider(false);
         scanner.addIncludeFilter(new AnnotationTypeFilter(Controller.class));
         List<Route> routes = new ArrayList<>();
-        for (BeanDefinition bean : scanner.findCandidateComponents("dev.minidynamo." + part)) {
+        List<BeanDefinition> beans = new ArrayList<>();
+        packages.forEach(
+                name -> beans.addAll(scanner.findCandidateComponents("dev.minidynamo." + name)));
+        assertThat(beans).isNotEmpty();
+        for (BeanDefinition bean : beans) {
             Class<?> controller = Class.forName(bean.getBeanClassName());
             RequestMapping shared = controller.getAnnotation(RequestMapping.class);
             for (Method method : controller.getDeclaredMethods()) {

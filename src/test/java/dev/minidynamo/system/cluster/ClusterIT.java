@@ -2,6 +2,10 @@ package dev.minidynamo.system.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.system.support.KeysWrittenOnce;
+import dev.minidynamo.system.support.ParallelClients;
+import dev.minidynamo.system.support.RealCluster;
+
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -19,9 +23,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
-import dev.minidynamo.system.support.ParallelClients;
-import dev.minidynamo.system.support.KeysWrittenOnce;
-import dev.minidynamo.system.support.RealCluster;
 
 /** Three real processes that serve keys, while they are killed. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

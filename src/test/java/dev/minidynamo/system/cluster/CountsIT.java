@@ -2,6 +2,8 @@ package dev.minidynamo.system.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.system.support.RealCluster;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -21,7 +23,6 @@ import java.util.concurrent.Future;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import dev.minidynamo.system.support.RealCluster;
 
 /**
  * What an operation costs in things that do not depend on the speed of the machine: syncs of the

@@ -3,6 +3,8 @@ package dev.minidynamo.system.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.ExternalProgram;
+import dev.minidynamo.system.support.RealCluster;
+import dev.minidynamo.system.support.RealProcess;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -20,8 +22,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import dev.minidynamo.system.support.RealCluster;
-import dev.minidynamo.system.support.RealProcess;
 
 /** Runs what the documentation shows against a real cluster. */
 class ExamplesIT {

@@ -3,6 +3,9 @@ package dev.minidynamo.system.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.server.http.RawHttp;
+import dev.minidynamo.system.support.ClusterPlan;
+import dev.minidynamo.system.support.ParallelClients;
+import dev.minidynamo.system.support.RealCluster;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,9 +20,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
-import dev.minidynamo.system.support.ParallelClients;
-import dev.minidynamo.system.support.ClusterPlan;
-import dev.minidynamo.system.support.RealCluster;
 
 /** P9 and P12: what a node does when its heap has no room for more. */
 @Tag("thorough")

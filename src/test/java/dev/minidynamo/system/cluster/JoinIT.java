@@ -2,12 +2,13 @@ package dev.minidynamo.system.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.system.support.RealCluster;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import dev.minidynamo.system.support.RealCluster;
 
 /** Nodes come and go while the cluster runs, as a user lets them. */
 @Tag("thorough")

@@ -2,6 +2,8 @@ package dev.minidynamo.system.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.system.support.RealCluster;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +17,6 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import dev.minidynamo.system.support.RealCluster;
 
 /** The promises under failure, shown on real processes. */
 class PromisesIT {

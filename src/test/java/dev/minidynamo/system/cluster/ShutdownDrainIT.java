@@ -2,10 +2,11 @@ package dev.minidynamo.system.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.system.support.RealCluster;
+
 import org.junit.jupiter.api.Test;
 
 import java.net.http.HttpResponse;
-import dev.minidynamo.system.support.RealCluster;
 
 /** A node that is asked to stop reports that it is not ready, and still serves requests. */
 class ShutdownDrainIT {

@@ -9,6 +9,12 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 
+import dev.minidynamo.system.support.Chromium;
+import dev.minidynamo.system.support.ClusterPlan;
+import dev.minidynamo.system.support.RealCluster;
+import dev.minidynamo.system.support.RealFolder;
+import dev.minidynamo.system.support.RealProcess;
+
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -16,11 +22,6 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.Map;
-import dev.minidynamo.system.support.Chromium;
-import dev.minidynamo.system.support.ClusterPlan;
-import dev.minidynamo.system.support.RealCluster;
-import dev.minidynamo.system.support.RealFolder;
-import dev.minidynamo.system.support.RealProcess;
 
 /** A dashboard of its own over nodes that it does not own: read-only, and gone for a while. */
 @Tag("thorough")

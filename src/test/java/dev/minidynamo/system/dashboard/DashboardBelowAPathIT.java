@@ -6,6 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 
+import dev.minidynamo.system.support.ClusterPlan;
+import dev.minidynamo.system.support.PathProxy;
+import dev.minidynamo.system.support.RealFolder;
+import dev.minidynamo.system.support.RealProcess;
+
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -14,10 +19,6 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import dev.minidynamo.system.support.ClusterPlan;
-import dev.minidynamo.system.support.PathProxy;
-import dev.minidynamo.system.support.RealFolder;
-import dev.minidynamo.system.support.RealProcess;
 
 /** The dashboard below a path: that of a proxy, or one of its own. */
 @Tag("thorough")

@@ -1,9 +1,9 @@
 package dev.minidynamo.system.dashboard;
 
-import static dev.minidynamo.system.support.Chromium.seen;
-import static dev.minidynamo.system.support.Chromium.violations;
 import static dev.minidynamo.system.dashboard.DashboardFixture.chromium;
 import static dev.minidynamo.system.dashboard.DashboardFixture.cluster;
+import static dev.minidynamo.system.support.Chromium.seen;
+import static dev.minidynamo.system.support.Chromium.violations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

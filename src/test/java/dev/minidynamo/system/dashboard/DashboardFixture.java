@@ -4,14 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 
+import dev.minidynamo.system.support.Chromium;
+import dev.minidynamo.system.support.RealCluster;
+
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 
 import java.net.http.HttpResponse;
-import dev.minidynamo.system.support.Chromium;
-import dev.minidynamo.system.support.RealCluster;
 
 /** Three real nodes with their dashboard and a browser, whole again before each test. */
 abstract class DashboardFixture {

@@ -5,6 +5,7 @@ import static dev.minidynamo.system.support.Chromium.seen;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+
 import dev.minidynamo.system.support.Chromium;
 
 /** The dashboard as a person uses it, in one page of a browser. */

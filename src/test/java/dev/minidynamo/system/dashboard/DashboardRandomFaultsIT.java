@@ -3,6 +3,9 @@ package dev.minidynamo.system.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.minidynamo.system.support.Chromium;
+import dev.minidynamo.system.support.RealCluster;
+
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,8 +24,6 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
-import dev.minidynamo.system.support.Chromium;
-import dev.minidynamo.system.support.RealCluster;
 
 /**
  * Runs random faults and writes on four real nodes. After each, compares the page with what the

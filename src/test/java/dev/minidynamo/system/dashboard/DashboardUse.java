@@ -1,10 +1,10 @@
 package dev.minidynamo.system.dashboard;
 
-import static dev.minidynamo.system.support.Chromium.seen;
 import static dev.minidynamo.system.dashboard.DashboardFixture.cluster;
 import static dev.minidynamo.system.dashboard.DashboardFixture.live;
 import static dev.minidynamo.system.dashboard.DashboardFixture.post;
 import static dev.minidynamo.system.dashboard.DashboardFixture.state;
+import static dev.minidynamo.system.support.Chromium.seen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -375,8 +375,7 @@ abstract class DashboardUse {
 
     @Test
     void theLongestValueIsTakenInHexAndReadingItSaysWhyItIsNotShown() {
-        String form =
-                "operation=put&key=long&format=hex&value=" + "00+".repeat(MAX_VALUE_BYTES);
+        String form = "operation=put&key=long&format=hex&value=" + "00+".repeat(MAX_VALUE_BYTES);
         String url = cluster.dashboardUrl();
         String type = "application/x-www-form-urlencoded";
 

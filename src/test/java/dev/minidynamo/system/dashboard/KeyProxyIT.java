@@ -3,6 +3,7 @@ package dev.minidynamo.system.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.server.http.RawHttp;
+import dev.minidynamo.system.support.RealCluster;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -15,7 +16,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import dev.minidynamo.system.support.RealCluster;
 
 /** The dashboard's port answers requests for keys as a node does. */
 class KeyProxyIT {

@@ -2,6 +2,11 @@ package dev.minidynamo.system.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.system.support.ClusterPlan;
+import dev.minidynamo.system.support.RealCluster;
+import dev.minidynamo.system.support.RealProcess;
+import dev.minidynamo.system.support.ReplayReader;
+
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -15,10 +20,6 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import dev.minidynamo.system.support.ClusterPlan;
-import dev.minidynamo.system.support.RealCluster;
-import dev.minidynamo.system.support.RealProcess;
-import dev.minidynamo.system.support.ReplayReader;
 
 /**
  * Replays of five nodes as they run on several machines: their clocks differ, and the dashboard has

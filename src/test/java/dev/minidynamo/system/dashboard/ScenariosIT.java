@@ -10,6 +10,11 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.BoundingBox;
 
+import dev.minidynamo.system.support.Chromium;
+import dev.minidynamo.system.support.ClusterPlan;
+import dev.minidynamo.system.support.RealCluster;
+import dev.minidynamo.system.support.RealProcess;
+
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -27,10 +32,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import dev.minidynamo.system.support.Chromium;
-import dev.minidynamo.system.support.ClusterPlan;
-import dev.minidynamo.system.support.RealCluster;
-import dev.minidynamo.system.support.RealProcess;
 
 /** The scenarios on three real nodes, each of which must pass and leave the cluster whole. */
 @Tag("thorough")

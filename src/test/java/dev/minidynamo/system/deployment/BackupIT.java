@@ -3,6 +3,11 @@ package dev.minidynamo.system.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.minidynamo.system.support.KeysWrittenOnce;
+import dev.minidynamo.system.support.ManualCommands;
+import dev.minidynamo.system.support.ParallelClients;
+import dev.minidynamo.system.support.RealCluster;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -15,10 +20,6 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import dev.minidynamo.system.support.ParallelClients;
-import dev.minidynamo.system.support.KeysWrittenOnce;
-import dev.minidynamo.system.support.ManualCommands;
-import dev.minidynamo.system.support.RealCluster;
 
 /** A cluster is copied while clients write, and set back to the copies, as the manual says. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the manual's commands are a shell's")
@@ -41,7 +42,8 @@ class BackupIT {
                     CompletableFuture.runAsync(() -> write(meanwhile, () -> copied));
             cluster.await("clients write", () -> meanwhile.acknowledged() > 0);
             for (String node : cluster.ids()) {
-                ManualCommands.type(cluster.folder(), ManualCommands.block("sh backup").replace("n1", node));
+                ManualCommands.type(
+                        cluster.folder(), ManualCommands.block("sh backup").replace("n1", node));
             }
             copied = true;
             load.join();

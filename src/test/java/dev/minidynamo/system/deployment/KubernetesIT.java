@@ -3,6 +3,10 @@ package dev.minidynamo.system.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.minidynamo.system.support.RealFolder;
+import dev.minidynamo.system.support.RealProcess;
+import dev.minidynamo.system.support.TestRequests;
+
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -18,9 +22,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
-import dev.minidynamo.system.support.RealFolder;
-import dev.minidynamo.system.support.RealProcess;
-import dev.minidynamo.system.support.TestRequests;
 
 /**
  * The life of a cluster on Kubernetes, whose part this test plays. Processes get what {@code
@@ -43,7 +44,8 @@ class KubernetesIT {
 
     private final List<SimulatedPod> nodes = new ArrayList<>();
     private final SimulatedPod dashboard =
-            new SimulatedPod("dashboard", KubernetesFiles.pod("Deployment"), this::here, folder.path());
+            new SimulatedPod(
+                    "dashboard", KubernetesFiles.pod("Deployment"), this::here, folder.path());
     private final TestRequests requests = new TestRequests("the secret");
     private final TestRequests probes = new TestRequests(null);
 

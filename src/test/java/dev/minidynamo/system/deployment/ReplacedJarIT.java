@@ -2,6 +2,9 @@ package dev.minidynamo.system.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.system.support.RealCluster;
+import dev.minidynamo.system.support.RealProcess;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -9,8 +12,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import dev.minidynamo.system.support.RealCluster;
-import dev.minidynamo.system.support.RealProcess;
 
 /** A jar that is overwritten while a cluster runs from it, as {@code cp} does it. */
 class ReplacedJarIT {

@@ -2,13 +2,14 @@ package dev.minidynamo.system.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.system.support.ClusterPlan;
+import dev.minidynamo.system.support.RealCluster;
+import dev.minidynamo.system.support.RealProcess;
+
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.Map;
-import dev.minidynamo.system.support.ClusterPlan;
-import dev.minidynamo.system.support.RealCluster;
-import dev.minidynamo.system.support.RealProcess;
 
 /** What a real dashboard and its agent tell of their secrets: nothing, to whomever they answer. */
 class SecretsIT {

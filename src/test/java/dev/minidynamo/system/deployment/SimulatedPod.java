@@ -1,5 +1,9 @@
 package dev.minidynamo.system.deployment;
 
+import dev.minidynamo.system.support.ClusterPlan;
+import dev.minidynamo.system.support.RealProcess;
+import dev.minidynamo.system.support.TestRequests;
+
 import tools.jackson.databind.JsonNode;
 
 import java.io.UncheckedIOException;
@@ -11,9 +15,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import dev.minidynamo.system.support.ClusterPlan;
-import dev.minidynamo.system.support.RealProcess;
-import dev.minidynamo.system.support.TestRequests;
 
 /**
  * A pod whose part a process of this machine plays: with the variables, arguments, probes and

@@ -3,6 +3,10 @@ package dev.minidynamo.system.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.minidynamo.system.support.ClusterPlan;
+import dev.minidynamo.system.support.RealFolder;
+import dev.minidynamo.system.support.RealProcess;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -15,9 +19,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import dev.minidynamo.system.support.ClusterPlan;
-import dev.minidynamo.system.support.RealFolder;
-import dev.minidynamo.system.support.RealProcess;
 
 /**
  * Measures how soon a node answers, from the jar and as in the container. It prints its figures;

@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.minidynamo.system.support.ClusterPlan;
+import dev.minidynamo.system.support.ManualCommands;
+import dev.minidynamo.system.support.RealFolder;
+import dev.minidynamo.system.support.RealProcess;
+
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -28,10 +33,6 @@ import java.util.TreeMap;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
-import dev.minidynamo.system.support.ClusterPlan;
-import dev.minidynamo.system.support.ManualCommands;
-import dev.minidynamo.system.support.RealFolder;
-import dev.minidynamo.system.support.RealProcess;
 
 /**
  * A whole cluster with mutual TLS, set up by the very commands and settings of docs/operating.md.
@@ -55,7 +56,8 @@ class TlsIT {
         shell(ManualCommands.block("sh tls"));
         folder.write(
                 "application.yaml",
-                ManualCommands.block("yaml tls").replace("file:tls", "file:" + tls.toAbsolutePath()));
+                ManualCommands.block("yaml tls")
+                        .replace("file:tls", "file:" + tls.toAbsolutePath()));
         ports = RealFolder.freePorts(4);
         folder.write(
                 "nodes.json",

@@ -2,6 +2,13 @@ package dev.minidynamo.system.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.system.support.ClusterPlan;
+import dev.minidynamo.system.support.KeysWrittenOnce;
+import dev.minidynamo.system.support.ParallelClients;
+import dev.minidynamo.system.support.RealCluster;
+import dev.minidynamo.system.support.RealProcess;
+import dev.minidynamo.system.support.ReleasedJar;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -19,12 +26,6 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
-import dev.minidynamo.system.support.ParallelClients;
-import dev.minidynamo.system.support.ClusterPlan;
-import dev.minidynamo.system.support.KeysWrittenOnce;
-import dev.minidynamo.system.support.RealCluster;
-import dev.minidynamo.system.support.RealProcess;
-import dev.minidynamo.system.support.ReleasedJar;
 
 /** Nodes of each released version are replaced by today's one by one, while clients write. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the released version is built by a shell")

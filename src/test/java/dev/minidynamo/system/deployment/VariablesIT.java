@@ -2,12 +2,13 @@ package dev.minidynamo.system.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.system.support.RealCluster;
+import dev.minidynamo.system.support.RealFolder;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
-import dev.minidynamo.system.support.RealCluster;
-import dev.minidynamo.system.support.RealFolder;
 
 /** A cluster on a machine where environment variables are set for other programs. */
 @Tag("thorough")

@@ -8,6 +8,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Page;
 
+import dev.minidynamo.system.support.Chromium;
+import dev.minidynamo.system.support.ClusterPlan;
+import dev.minidynamo.system.support.RealFolder;
+import dev.minidynamo.system.support.RealProcess;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,10 +24,6 @@ import java.util.List;
 import java.util.Map;
 
 import javax.tools.ToolProvider;
-import dev.minidynamo.system.support.Chromium;
-import dev.minidynamo.system.support.ClusterPlan;
-import dev.minidynamo.system.support.RealFolder;
-import dev.minidynamo.system.support.RealProcess;
 
 /** The course as a student uses it: the command, and the link that it prints. */
 class CourseIT {

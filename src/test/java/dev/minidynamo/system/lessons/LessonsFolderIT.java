@@ -12,8 +12,9 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.SimpleFileServer;
 
 import dev.minidynamo.ExternalProgram;
-import dev.minidynamo.teaching.lessons.LessonCatalog;
+import dev.minidynamo.system.support.Chromium;
 import dev.minidynamo.teaching.RecordingFactory;
+import dev.minidynamo.teaching.lessons.LessonCatalog;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -45,7 +46,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
-import dev.minidynamo.system.support.Chromium;
 
 /** The lessons as a folder, which a plain file server gives to browsers. */
 class LessonsFolderIT {

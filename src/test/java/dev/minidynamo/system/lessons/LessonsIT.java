@@ -13,11 +13,15 @@ import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.BoundingBox;
 import com.microsoft.playwright.options.ReducedMotion;
 
-import dev.minidynamo.teaching.simulator.Feature;
-import dev.minidynamo.teaching.lessons.Lesson;
-import dev.minidynamo.teaching.lessons.LessonCatalog;
+import dev.minidynamo.system.support.Chromium;
+import dev.minidynamo.system.support.ClusterPlan;
+import dev.minidynamo.system.support.RealFolder;
+import dev.minidynamo.system.support.RealProcess;
 import dev.minidynamo.teaching.exercises.PuzzleCatalog;
 import dev.minidynamo.teaching.lessons.ClientViewTest;
+import dev.minidynamo.teaching.lessons.Lesson;
+import dev.minidynamo.teaching.lessons.LessonCatalog;
+import dev.minidynamo.teaching.simulator.Feature;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -35,10 +39,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import dev.minidynamo.system.support.Chromium;
-import dev.minidynamo.system.support.ClusterPlan;
-import dev.minidynamo.system.support.RealFolder;
-import dev.minidynamo.system.support.RealProcess;
 
 /** The time machine as a teacher uses it, on the screen of a projector. */
 @Tag("thorough")
@@ -162,7 +162,10 @@ class LessonsIT {
 
     @Test
     void aBrokenPromiseIsNamed() {
-        Page page = open("?lesson=own&without=TOMBSTONES&do=" + ClientViewTest.DELETED_WHILE_ONE_IS_DOWN);
+        Page page =
+                open(
+                        "?lesson=own&without=TOMBSTONES&do="
+                                + ClientViewTest.DELETED_WHILE_ONE_IS_DOWN);
         page.locator("#told button").last().click();
         seen(page.locator("#verdict[data-level=broken]")).containsText("breaks promise P5");
         assertThat(violations(page)).isEmpty();

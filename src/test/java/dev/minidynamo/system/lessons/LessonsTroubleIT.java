@@ -11,6 +11,8 @@ import com.microsoft.playwright.options.Media;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.SimpleFileServer;
 
+import dev.minidynamo.system.support.Chromium;
+
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -22,7 +24,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.function.Consumer;
-import dev.minidynamo.system.support.Chromium;
 
 /** The folder of lessons where a browser or a server cannot do what they need. */
 @Tag("thorough")

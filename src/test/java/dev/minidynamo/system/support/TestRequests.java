@@ -30,7 +30,8 @@ public final class TestRequests implements AutoCloseable {
         this.secret = secret;
     }
 
-    public HttpResponse<String> send(String method, String url, @Nullable String body, String... headers) {
+    public HttpResponse<String> send(
+            String method, String url, @Nullable String body, String... headers) {
         HttpRequest.BodyPublisher publisher =
                 body == null
                         ? HttpRequest.BodyPublishers.noBody()

@@ -2,10 +2,10 @@ package dev.minidynamo.teaching.course;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.teaching.replay.Replay;
-import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.lessons.Lesson;
 import dev.minidynamo.teaching.lessons.LessonCatalog;
+import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.replay.Replay;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

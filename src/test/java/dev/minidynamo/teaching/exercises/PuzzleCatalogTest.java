@@ -3,8 +3,11 @@ package dev.minidynamo.teaching.exercises;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.minidynamo.teaching.recording.RunVerdict;
+import dev.minidynamo.teaching.RecordingFactory;
+import dev.minidynamo.teaching.lessons.Lesson;
+import dev.minidynamo.teaching.lessons.LessonCatalog;
 import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.recording.RunVerdict;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -15,9 +18,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.List;
 import java.util.Map;
-import dev.minidynamo.teaching.RecordingFactory;
-import dev.minidynamo.teaching.lessons.Lesson;
-import dev.minidynamo.teaching.lessons.LessonCatalog;
 
 /** Each puzzle can be solved with the acts that it allows. */
 @Execution(ExecutionMode.CONCURRENT)

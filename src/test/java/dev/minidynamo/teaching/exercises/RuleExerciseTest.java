@@ -2,6 +2,7 @@ package dev.minidynamo.teaching.exercises;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.teaching.lessons.RunOverrides;
 import dev.minidynamo.teaching.recording.RunVerdict;
 
 import org.junit.jupiter.api.Tag;
@@ -11,7 +12,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.stream.IntStream;
-import dev.minidynamo.teaching.lessons.RunOverrides;
 
 /** The store's own rules keep every promise in the runs that judge the rules of visitors. */
 @Execution(ExecutionMode.CONCURRENT)

@@ -2,8 +2,9 @@ package dev.minidynamo.teaching.lessons;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.RecordingFactory;
 import dev.minidynamo.teaching.recording.ClientView;
+import dev.minidynamo.teaching.recording.Recording;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -12,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import dev.minidynamo.teaching.RecordingFactory;
 
 /** What the page says of the answers that clients got. */
 public class ClientViewTest {
@@ -79,7 +79,8 @@ public class ClientViewTest {
                         Stream.iterate(0, seed -> seed + 1)
                                 .limit(15)
                                 .map(seed ->
-                                        RecordingFactory.recording(Map.of("seed", List.of("" + seed))))
+                                        RecordingFactory.recording(
+                                                Map.of("seed", List.of("" + seed))))
                                 .flatMap(recording -> recording.told().contradictions().stream()))
                 .isNotEmpty()
                 .noneMatch(ClientView.Contradiction::broken);

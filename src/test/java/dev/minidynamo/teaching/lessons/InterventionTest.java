@@ -3,8 +3,9 @@ package dev.minidynamo.teaching.lessons;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.RecordingFactory;
 import dev.minidynamo.teaching.lessons.Lesson.Trial;
+import dev.minidynamo.teaching.recording.Recording;
 
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -15,7 +16,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 import java.util.Map;
-import dev.minidynamo.teaching.RecordingFactory;
 
 /** A visitor changes something, and sees what would have happened. */
 @Execution(ExecutionMode.CONCURRENT)

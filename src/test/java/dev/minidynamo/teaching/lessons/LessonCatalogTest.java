@@ -3,6 +3,7 @@ package dev.minidynamo.teaching.lessons;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.minidynamo.teaching.RecordingFactory;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.simulator.FaultGroup;
 import dev.minidynamo.teaching.simulator.FaultKind;
@@ -23,7 +24,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import dev.minidynamo.teaching.RecordingFactory;
 
 /** Every lesson can be told, and the same way each time. */
 @Execution(ExecutionMode.CONCURRENT)

@@ -5,9 +5,9 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.storage.CellLog;
 import dev.minidynamo.teaching.replay.capture.Note;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.store.storage.CellLog;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

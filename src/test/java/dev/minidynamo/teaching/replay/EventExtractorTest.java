@@ -11,9 +11,9 @@ import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
 import dev.minidynamo.teaching.replay.ReplayEvent.DeliveryPath;
 import dev.minidynamo.teaching.replay.capture.Note;
-import dev.minidynamo.teaching.replay.merge.MessageExchange;
 import dev.minidynamo.teaching.replay.merge.MergedHistory;
 import dev.minidynamo.teaching.replay.merge.MergedHistory.TimedNote;
+import dev.minidynamo.teaching.replay.merge.MessageExchange;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -52,7 +52,8 @@ class EventExtractorTest {
 
     static List<Arguments> writes() {
         return List.of(
-                Arguments.of(Cause.HINT, SOUP, List.of(delivery(DeliveryPath.HINT, false, "pizza"))),
+                Arguments.of(
+                        Cause.HINT, SOUP, List.of(delivery(DeliveryPath.HINT, false, "pizza"))),
                 Arguments.of(
                         Cause.HINT,
                         PIZZA, // anti-entropy was faster
@@ -64,7 +65,9 @@ class EventExtractorTest {
                         List.of(delivery(DeliveryPath.READ_REPAIR, false, "pizza"))),
                 Arguments.of(Cause.READ_REPAIR, PIZZA, List.of()),
                 Arguments.of(
-                        Cause.ANTI_ENTROPY, SOUP, List.of(delivery(DeliveryPath.HANDOVER, false, "pizza"))),
+                        Cause.ANTI_ENTROPY,
+                        SOUP,
+                        List.of(delivery(DeliveryPath.HANDOVER, false, "pizza"))),
                 Arguments.of(Cause.CLIENT, SOUP, List.of()));
     }
 
@@ -76,8 +79,11 @@ class EventExtractorTest {
         MessageExchange exchange =
                 new MessageExchange(N1, N2, LUNCH, write, 100, 110, new Reply.Written(), 120, 130);
         TimedNote held = new TimedNote(50, N2, 0, new Note.Holds(LUNCH, before, List.of()));
-        MergedHistory history = new MergedHistory(List.of(exchange), List.of(held), List.of(), List.of());
-        assertThat(story(history)).extracting(ReplayChapter::what).containsExactlyElementsOf(expected);
+        MergedHistory history =
+                new MergedHistory(List.of(exchange), List.of(held), List.of(), List.of());
+        assertThat(story(history))
+                .extracting(ReplayChapter::what)
+                .containsExactlyElementsOf(expected);
     }
 
     @Test

@@ -2,13 +2,13 @@ package dev.minidynamo.teaching.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.replay.ReplayEvent.Change;
+import dev.minidynamo.teaching.replay.ReplayEvent.DeliveryPath;
 import dev.minidynamo.teaching.replay.ReplayEvent.Link;
 import dev.minidynamo.teaching.replay.ReplayEvent.Storage;
-import dev.minidynamo.teaching.replay.ReplayEvent.DeliveryPath;
 import dev.minidynamo.teaching.replay.capture.Note.Wish;
 import dev.minidynamo.teaching.replay.merge.CollectedNotes.State;
-import dev.minidynamo.teaching.recording.MessageLabel;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -18,9 +18,12 @@ import java.util.List;
 
 class NarratorTest {
 
-    private static final MessageLabel DONE = new MessageLabel(MessageLabel.YES, "done", "it is written");
-    private static final MessageLabel NO = new MessageLabel(MessageLabel.NO, "no", "too few replicas answer");
-    private static final MessageLabel FOUND = new MessageLabel(MessageLabel.YES, "pizza", "lunch is pizza");
+    private static final MessageLabel DONE =
+            new MessageLabel(MessageLabel.YES, "done", "it is written");
+    private static final MessageLabel NO =
+            new MessageLabel(MessageLabel.NO, "no", "too few replicas answer");
+    private static final MessageLabel FOUND =
+            new MessageLabel(MessageLabel.YES, "pizza", "lunch is pizza");
 
     private static Arguments says(ReplayEvent event, String sentence) {
         return Arguments.of(event, sentence);
@@ -65,8 +68,12 @@ class NarratorTest {
                                 + " and keeps it: lunch = pizza."),
                 says(new ReplayEvent.ProcessChange("n4", State.STARTING, null), "n4 starts."),
                 says(new ReplayEvent.ProcessChange("n4", State.UP, null), "n4 is up."),
-                says(new ReplayEvent.ProcessChange("n2", State.STARTING, State.KILLED), "n2 starts again."),
-                says(new ReplayEvent.ProcessChange("n2", State.UP, State.KILLED), "n2 is up again."),
+                says(
+                        new ReplayEvent.ProcessChange("n2", State.STARTING, State.KILLED),
+                        "n2 starts again."),
+                says(
+                        new ReplayEvent.ProcessChange("n2", State.UP, State.KILLED),
+                        "n2 is up again."),
                 says(new ReplayEvent.ProcessChange("n2", State.UP, State.PAUSED), "n2 is resumed."),
                 says(
                         new ReplayEvent.Suspicion("n1", List.of("n2", "n3")),

@@ -1,32 +1,30 @@
 package dev.minidynamo.teaching.replay;
 
-import dev.minidynamo.store.coordinator.QuorumMode;
-import dev.minidynamo.store.coordinator.OperationOptions;
-import dev.minidynamo.store.coordinator.ReadOutcome;
-import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.coordinator.ClientValue;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.ports.NodePorts;
-
-
+import dev.minidynamo.store.storage.wal.SyncMode;
+import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.replay.capture.Note;
 import dev.minidynamo.teaching.replay.capture.NoteBuffer;
 import dev.minidynamo.teaching.replay.capture.NoteTakingAssembly;
-import dev.minidynamo.teaching.replay.merge.NoteArchive;
 import dev.minidynamo.teaching.replay.merge.CollectedNotes;
-import dev.minidynamo.teaching.recording.Recording;
-import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.teaching.replay.merge.NoteArchive;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimClock;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNetwork;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.store.storage.wal.SyncMode;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import org.jspecify.annotations.Nullable;
 
@@ -107,7 +105,10 @@ final class NotedCluster {
                 NoteArchive.Mark mark = archive.mark(node.id);
                 var page = notebooks.get(node.id).page(mark.process(), mark.sequence());
                 long now = nowMicros();
-                archive.add(node.id, page, new CollectedNotes.Reading(now - 300, page.nowMicros(), now));
+                archive.add(
+                        node.id,
+                        page,
+                        new CollectedNotes.Reading(now - 300, page.nowMicros(), now));
             }
         }
     }
@@ -249,7 +250,8 @@ final class NotedCluster {
         return put(
                 node,
                 key,
-                new ClientValue(value.getBytes(StandardCharsets.UTF_8), Cell.DEFAULT_CONTENT_TYPE, 0));
+                new ClientValue(
+                        value.getBytes(StandardCharsets.UTF_8), Cell.DEFAULT_CONTENT_TYPE, 0));
     }
 
     NotedCluster put(int node, String key, ClientValue what) {

@@ -2,8 +2,8 @@ package dev.minidynamo.teaching.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.teaching.replay.merge.CollectedNotes;
 import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.replay.merge.CollectedNotes;
 
 import org.junit.jupiter.api.Test;
 

@@ -3,17 +3,16 @@ package dev.minidynamo.teaching.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.minidynamo.store.coordinator.QuorumMode;
-import dev.minidynamo.store.coordinator.OperationOptions;
-import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.ClientValue;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
-import dev.minidynamo.teaching.replay.ClusterTruth.ClientRequest;
-
 import dev.minidynamo.teaching.recording.RecordedNodeState;
 import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.replay.ClusterTruth.ClientRequest;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
@@ -59,7 +58,11 @@ class RandomFaultsTest {
         count = 3 + seed % 3;
         nodes =
                 new NotedCluster(
-                        count, 0, seed % 2 == 0 ? ClusterSpec.Comparison.NEVER : ClusterSpec.Comparison.ALWAYS);
+                        count,
+                        0,
+                        seed % 2 == 0
+                                ? ClusterSpec.Comparison.NEVER
+                                : ClusterSpec.Comparison.ALWAYS);
         truth = new ClusterTruth(nodes, KEYS);
         nodes.run(1_000);
         for (int act = 1; act <= ACTS; act++) {
@@ -147,7 +150,8 @@ class RandomFaultsTest {
             case "delete" -> coordinator.delete(Key.utf8(key), options, written);
             default -> {
                 request.value = "v" + truth.requests.size();
-                ClientValue value = new ClientValue(request.value.getBytes(StandardCharsets.UTF_8), "", 0);
+                ClientValue value =
+                        new ClientValue(request.value.getBytes(StandardCharsets.UTF_8), "", 0);
                 coordinator.put(Key.utf8(key), value, options, written);
             }
         }
@@ -245,7 +249,8 @@ class RandomFaultsTest {
     }
 
     /** Returns what the picture of a node shows, as facts of {@link ClusterTruth}. */
-    private static Map<String, String> shown(Recording recording, RecordedNodeState state, String node) {
+    private static Map<String, String> shown(
+            Recording recording, RecordedNodeState state, String node) {
         Map<String, String> facts = new LinkedHashMap<>();
         List<String> names = recording.nodes();
         facts.put(node + " process", state.condition().replace("starting", "up"));

@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
-
-
-import dev.minidynamo.teaching.replay.capture.Note;
-import dev.minidynamo.teaching.replay.capture.NotePage;
-import dev.minidynamo.teaching.replay.merge.CollectedNotes;
 import dev.minidynamo.teaching.recording.RecordedNodeState;
 import dev.minidynamo.teaching.recording.RecordedNodeState.PeerView;
 import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.replay.capture.Note;
+import dev.minidynamo.teaching.replay.capture.NotePage;
+import dev.minidynamo.teaching.replay.merge.CollectedNotes;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
 
 import org.junit.jupiter.api.Test;
@@ -232,8 +230,10 @@ class ReplayTest {
         NodeId n1 = new NodeId("n1");
         Note asked = new Note.Asked(1, Key.utf8("lunch"), Note.Wish.WRITE, "pizza");
         CollectedNotes.Notes notes =
-                new CollectedNotes.Notes(n1, 1, List.of(new NotePage.Entry(1, 2_000_000, asked)), List.of());
-        CollectedNotes.Event seen = new CollectedNotes.Event(1_900_000, new NodeId("n2"), CollectedNotes.State.KILLED);
+                new CollectedNotes.Notes(
+                        n1, 1, List.of(new NotePage.Entry(1, 2_000_000, asked)), List.of());
+        CollectedNotes.Event seen =
+                new CollectedNotes.Event(1_900_000, new NodeId("n2"), CollectedNotes.State.KILLED);
         Replay replay =
                 ReplayBuilder.of(
                         new CollectedNotes(List.of(notes), List.of(seen)),

@@ -3,9 +3,9 @@ package dev.minidynamo.teaching.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.store.coordinator.ClientValue;
-import dev.minidynamo.teaching.replay.merge.NoteArchive;
-import dev.minidynamo.teaching.replay.merge.CollectedNotes;
 import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.replay.merge.CollectedNotes;
+import dev.minidynamo.teaching.replay.merge.NoteArchive;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -33,7 +33,8 @@ class ReplayValuesTest {
     @Test
     void theAnswerForACartHasNoValueThatHasExpired() {
         NotedCluster nodes = NotedCluster.of(3).put(1, "cart/ann", "tea");
-        nodes.put(2, "cart/ann", new ClientValue("milk".getBytes(StandardCharsets.UTF_8), "", 1_000));
+        nodes.put(
+                2, "cart/ann", new ClientValue("milk".getBytes(StandardCharsets.UTF_8), "", 1_000));
         assertThat(nodes.run(2_000).get(3, "cart/ann").steps(null))
                 .last()
                 .asString()

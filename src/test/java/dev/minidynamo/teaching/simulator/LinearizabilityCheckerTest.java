@@ -54,13 +54,15 @@ class LinearizabilityCheckerTest {
         assertThat(copy.contradictions()).isEmpty();
         Asked late = new Asked(7, 8);
         copy.readNothing("lunch", late);
-        assertThat(copy.contradictions()).containsExactly(new LinearizabilityChecker.Contradiction(fish, late));
+        assertThat(copy.contradictions())
+                .containsExactly(new LinearizabilityChecker.Contradiction(fish, late));
     }
 
     @Test
     void nobodyReadsWhatIsWrittenLater() {
         Asked early = new Asked(1, 2);
         copy.ended("lunch", early, "fish", fish);
-        assertThat(copy.contradictions()).containsExactly(new LinearizabilityChecker.Contradiction(fish, early));
+        assertThat(copy.contradictions())
+                .containsExactly(new LinearizabilityChecker.Contradiction(fish, early));
     }
 }

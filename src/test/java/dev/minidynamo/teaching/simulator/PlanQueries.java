@@ -1,7 +1,7 @@
 package dev.minidynamo.teaching.simulator;
 
-import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.model.SiblingLimits;
 
 import java.util.Objects;

@@ -74,9 +74,7 @@ final class BatchQueue {
             long next = queue.getFirst().upperBytes();
             taken += next;
             boolean fits =
-                    batch.isEmpty()
-                            ? taken <= room || offset == SegmentHeader.BYTES
-                            : taken <= max;
+                    batch.isEmpty() ? taken <= room || offset == SegmentHeader.BYTES : taken <= max;
             if (!fits) {
                 break;
             }

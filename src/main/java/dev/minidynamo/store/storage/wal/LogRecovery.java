@@ -3,9 +3,9 @@ package dev.minidynamo.store.storage.wal;
 import dev.minidynamo.store.ports.DiskFile;
 import dev.minidynamo.store.ports.DiskFullException;
 import dev.minidynamo.store.ports.NodePorts;
-import dev.minidynamo.store.storage.wal.SegmentManifest.Segment;
 import dev.minidynamo.store.storage.wal.RecoveryResult.Damage;
 import dev.minidynamo.store.storage.wal.RecoveryResult.Torn;
+import dev.minidynamo.store.storage.wal.SegmentManifest.Segment;
 
 import org.jspecify.annotations.Nullable;
 
@@ -158,7 +158,8 @@ final class LogRecovery {
      * Reports a segment whose file is missing. If it is the last segment of the log, creates an
      * empty one in its place and returns true.
      */
-    private boolean replaceLost(Segment segment, @Nullable LogPosition sealedEnd) throws IOException {
+    private boolean replaceLost(Segment segment, @Nullable LogPosition sealedEnd)
+            throws IOException {
         boolean known =
                 manifest.gaps().stream()
                         .anyMatch(g -> g.segment() == segment.id() && g.fromOffset() == 0);

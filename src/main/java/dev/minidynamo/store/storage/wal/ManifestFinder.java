@@ -3,8 +3,8 @@ package dev.minidynamo.store.storage.wal;
 import dev.minidynamo.store.ports.DiskFile;
 import dev.minidynamo.store.ports.DiskFullException;
 import dev.minidynamo.store.ports.NodePorts;
-import dev.minidynamo.store.storage.wal.SegmentManifest.Segment;
 import dev.minidynamo.store.storage.wal.RecoveryResult.Damage;
+import dev.minidynamo.store.storage.wal.SegmentManifest.Segment;
 
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +35,8 @@ final class ManifestFinder {
     }
 
     static ChecksummedFile file(NodePorts ports, LogOptions options) {
-        return new ChecksummedFile(ports.disk(), options.directory(), "manifest", SegmentManifest.MAGIC);
+        return new ChecksummedFile(
+                ports.disk(), options.directory(), "manifest", SegmentManifest.MAGIC);
     }
 
     SegmentManifest find() throws IOException {

@@ -1,11 +1,11 @@
 package dev.minidynamo.store.storage.wal;
 
 import dev.minidynamo.store.ports.DiskFullException;
+import dev.minidynamo.store.ports.DiskWorker;
 import dev.minidynamo.store.ports.Invariants;
 import dev.minidynamo.store.ports.LatencyWindow;
 import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.ports.Scheduler;
-import dev.minidynamo.store.ports.DiskWorker;
 import dev.minidynamo.store.storage.wal.BatchQueue.Waiting;
 
 import org.jspecify.annotations.Nullable;
@@ -218,8 +218,8 @@ public final class SegmentedLog {
     }
 
     /**
-     * Handles a failed sync. If the disk is full, no record is lost ({@link UnsyncedTail}): deletes the
-     * {@link SpaceReserve} to make room, and runs {@code full}.
+     * Handles a failed sync. If the disk is full, no record is lost ({@link UnsyncedTail}): deletes
+     * the {@link SpaceReserve} to make room, and runs {@code full}.
      */
     private void syncFailed(IOException failure, Runnable full) {
         if (failure instanceof DiskFullException) {

@@ -3,8 +3,8 @@ package dev.minidynamo.store.storage.wal;
 import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.DiskFile;
 import dev.minidynamo.store.ports.DiskFullException;
-import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.ports.DiskWorker;
+import dev.minidynamo.store.ports.NodePorts;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -91,7 +91,10 @@ public final class SpaceReserve {
 
     /** Runs a job that writes. If the disk is full, deletes the reserve and runs the job again. */
     public <T> void writeUrgently(
-            DiskWorker worker, DiskWorker.Job<T> job, Consumer<T> written, Consumer<IOException> failed) {
+            DiskWorker worker,
+            DiskWorker.Job<T> job,
+            Consumer<T> written,
+            Consumer<IOException> failed) {
         worker.submit(
                 job,
                 written,

@@ -6,11 +6,11 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.store.version.CellMerge;
 import dev.minidynamo.store.storage.CellLog;
 import dev.minidynamo.store.storage.EntryPage;
 import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.version.CellMerge;
 
 import org.jspecify.annotations.Nullable;
 

@@ -83,7 +83,8 @@ record MessageNoteTaker(NoteBuffer notebook) {
                 boolean few = cells.cells().size() <= FEW_COPIES;
                 for (Reply.KeyCell one : cells.cells()) {
                     if ((few || copies.isKnown(one.key())) && notebook.isNoted(one.key())) {
-                        notebook.add(new Note.Copied(one.key(), peer, ValueTruncator.of(one.cell())));
+                        notebook.add(
+                                new Note.Copied(one.key(), peer, ValueTruncator.of(one.cell())));
                     }
                 }
             }

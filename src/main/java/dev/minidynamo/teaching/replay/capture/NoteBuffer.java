@@ -18,7 +18,9 @@ public final class NoteBuffer {
 
     static final int MAX_NOTES = 8_192;
 
-    /** The limit of the total {@link ValueTruncator#weight} of all notes, which is about their size. */
+    /**
+     * The limit of the total {@link ValueTruncator#weight} of all notes, which is about their size.
+     */
     private static final long MAX_BYTES = 8 << 20;
 
     /** The number of notes in a second from which on the node notes fewer keys. */

@@ -1,15 +1,15 @@
 package dev.minidynamo.teaching.replay.capture;
 
+import dev.minidynamo.store.NodeAssembly;
+import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
-import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.coordinator.CoordinatorPorts;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.hints.HintManager;
-import dev.minidynamo.store.NodeAssembly;
-import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.protocol.RequestHandler;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.WalStore;
 
 import org.jspecify.annotations.Nullable;
@@ -69,7 +69,8 @@ public final class NoteTakingAssembly extends NodeAssembly {
 
     @Override
     protected QuorumCoordinator coordinator(QuorumCoordinator real, CoordinatorPorts ports) {
-        return new NoteTakingCoordinator(own, ports, options.coordinator(), buffer, this::lookAround);
+        return new NoteTakingCoordinator(
+                own, ports, options.coordinator(), buffer, this::lookAround);
     }
 
     @Override

@@ -1,17 +1,17 @@
 package dev.minidynamo.teaching.replay.capture;
 
-import dev.minidynamo.store.merkle.RepairContext;
+import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.coordinator.CoordinatorPorts;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.ReadOutcome;
-import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.merkle.RepairContext;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.teaching.replay.capture.Note.Wish;
 import dev.minidynamo.teaching.recording.ClientResult;
+import dev.minidynamo.teaching.replay.capture.Note.Wish;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -37,7 +37,8 @@ final class NoteTakingCoordinator extends QuorumCoordinator {
     }
 
     @Override
-    public void put(Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
+    public void put(
+            Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
         if (buffer.isNoted(key)) {
             String text = ValueTruncator.text(value.bytes(), value.contentType());
             super.put(key, value, options, noted(key, Wish.WRITE, text, ClientResult::of, done));

@@ -48,12 +48,16 @@ final class CallMatcher {
     }
 
     private static void add(
-            Map<Long, NotedCall> calls, int process, CollectedNotes.Notes by, NotePage.Entry entry) {
+            Map<Long, NotedCall> calls,
+            int process,
+            CollectedNotes.Notes by,
+            NotePage.Entry entry) {
         long at = entry.micros();
         switch (entry.note()) {
             case Note.Sent(var call, var key, var to, var request) ->
                     calls.put(
-                            call, new NotedCall(process, by.node(), to, key, request, at, null, NEVER));
+                            call,
+                            new NotedCall(process, by.node(), to, key, request, at, null, NEVER));
             case Note.Received(var call, var key, var from, var request) ->
                     calls.put(
                             call,
@@ -79,10 +83,13 @@ final class CallMatcher {
             if (calls.size() == 1 && others.size() == 1) {
                 NotedCall from = calls.getFirst();
                 NotedCall to = others.getFirst();
-                flights.add(new MessageTimes(from.process(), from.began(), to.process(), to.began()));
+                flights.add(
+                        new MessageTimes(from.process(), from.began(), to.process(), to.began()));
                 boolean heard = from.reply() != null && !(from.reply() instanceof Reply.Failed);
                 if (heard && to.ended() != NEVER) {
-                    flights.add(new MessageTimes(to.process(), to.ended(), from.process(), from.ended()));
+                    flights.add(
+                            new MessageTimes(
+                                    to.process(), to.ended(), from.process(), from.ended()));
                 }
             }
         });

@@ -20,7 +20,10 @@ import java.util.function.Predicate;
  * @param runs the time of the first and the last note of each process, in the order of their starts
  */
 public record MergedHistory(
-        List<MessageExchange> exchanges, List<TimedNote> notes, List<Run> runs, List<CollectedNotes.Event> events) {
+        List<MessageExchange> exchanges,
+        List<TimedNote> notes,
+        List<Run> runs,
+        List<CollectedNotes.Event> events) {
 
     /** A note, and the process that took it. */
     public record TimedNote(long micros, NodeId node, int process, Note note) {}
@@ -47,7 +50,8 @@ public record MergedHistory(
             long correction = corrections[i + 1];
             for (NotePage.Entry entry : of.entries()) {
                 Note note = entry.note();
-                if (!CallMatcher.isMessage(note) && (note.key() == null || isShown.test(note.key()))) {
+                if (!CallMatcher.isMessage(note)
+                        && (note.key() == null || isShown.test(note.key()))) {
                     notes.add(new TimedNote(entry.micros() + correction, of.node(), i, note));
                 }
             }

@@ -91,7 +91,8 @@ public final class NoteArchive {
             processNotes.trim();
         }
         long oldest = reading.answeredMicros() - KEPT_MICROS;
-        byProcess.removeIf(old -> old != processNotes && old.readings.getLast().answeredMicros() < oldest);
+        byProcess.removeIf(
+                old -> old != processNotes && old.readings.getLast().answeredMicros() < oldest);
     }
 
     public synchronized void add(Event event) {

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param process the number of the process that took the notes
  * @param began when the request was sent or arrived
- * @param ended when the reply arrived or was sent; {@link MessageExchange#NEVER} if the process ended
- *     before
+ * @param ended when the reply arrived or was sent; {@link MessageExchange#NEVER} if the process
+ *     ended before
  */
 record NotedCall(
         int process,

@@ -1,14 +1,15 @@
 package dev.minidynamo.teaching.simulator.generator;
 
-import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
-import dev.minidynamo.teaching.simulator.SimRandom;
+import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.SimRandom;
 
 import java.util.List;
 
 /** Adds steps that restart all nodes with another {@code nodes.json}. */
-record NodesFileStepGenerator(SimRandom random, ClusterSpec shape, List<PlanStep> steps, RequestGenerator workload) {
+record NodesFileStepGenerator(
+        SimRandom random, ClusterSpec shape, List<PlanStep> steps, RequestGenerator workload) {
 
     /**
      * Changes the {@code nodes.json} of all nodes once or twice, and sometimes adds all spare nodes

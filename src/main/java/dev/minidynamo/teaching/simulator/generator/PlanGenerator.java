@@ -3,16 +3,16 @@ package dev.minidynamo.teaching.simulator.generator;
 import static dev.minidynamo.teaching.simulator.FaultKind.*;
 import static dev.minidynamo.teaching.simulator.generator.PlanTheme.*;
 
-import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.ClusterSpec.Comparison;
 import dev.minidynamo.teaching.simulator.ClusterSpec.Traffic;
+import dev.minidynamo.teaching.simulator.FaultKind;
+import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimNetwork;
 import dev.minidynamo.teaching.simulator.SimOptions;
 import dev.minidynamo.teaching.simulator.SimRandom;
-import dev.minidynamo.teaching.simulator.PlanStep;
-import dev.minidynamo.store.storage.wal.SyncMode;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -162,7 +162,8 @@ public final class PlanGenerator {
      */
     private void losePower(ClusterSpec spec) {
         boolean backup =
-                steps.stream().anyMatch(s -> s instanceof PlanStep.Fault f && f.kind() == OLD_BACKUP);
+                steps.stream()
+                        .anyMatch(s -> s instanceof PlanStep.Fault f && f.kind() == OLD_BACKUP);
         if (spec.sync() instanceof SyncMode.Interval interval && !backup) {
             new ThemeFaults(late, spec, steps, workload).losePower(interval);
         }

@@ -3,11 +3,11 @@ package dev.minidynamo.teaching.simulator.generator;
 import static dev.minidynamo.teaching.simulator.PlanStep.Verb.*;
 import static dev.minidynamo.teaching.simulator.generator.PlanTheme.*;
 
-import dev.minidynamo.teaching.simulator.SimulationPlan;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
-import dev.minidynamo.teaching.simulator.SimRandom;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.PlanStep.Verb;
+import dev.minidynamo.teaching.simulator.SimRandom;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.util.List;
 
@@ -110,7 +110,8 @@ final class RequestGenerator {
             long at = atMillis + random.nextInt(millis);
             int node = any();
             int bytes = SimulationPlan.LARGE_BYTES;
-            steps.add(new PlanStep.Request(at, nextId++, verb, node, key, strict(), 0, bytes, 0, 0));
+            steps.add(
+                    new PlanStep.Request(at, nextId++, verb, node, key, strict(), 0, bytes, 0, 0));
         }
     }
 
@@ -131,7 +132,8 @@ final class RequestGenerator {
         int bytes = random.nextInt(10) == 0 ? SimulationPlan.LARGE_BYTES : 12 + random.nextInt(60);
         long ttl = verb == PUT ? ttlMillis : 0;
         steps.add(
-                new PlanStep.Request(atMillis, id, verb, node, key, strict, quorum, bytes, ttl, after));
+                new PlanStep.Request(
+                        atMillis, id, verb, node, key, strict, quorum, bytes, ttl, after));
     }
 
     private int spanMillis() {

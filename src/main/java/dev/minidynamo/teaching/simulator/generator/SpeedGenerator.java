@@ -2,10 +2,10 @@ package dev.minidynamo.teaching.simulator.generator;
 
 import static dev.minidynamo.teaching.simulator.FaultKind.*;
 
-import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
-import dev.minidynamo.teaching.simulator.SimRandom;
+import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.SimRandom;
 
 import java.util.List;
 

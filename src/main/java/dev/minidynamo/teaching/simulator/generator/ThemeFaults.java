@@ -3,12 +3,12 @@ package dev.minidynamo.teaching.simulator.generator;
 import static dev.minidynamo.teaching.simulator.FaultKind.*;
 import static dev.minidynamo.teaching.simulator.generator.PlanTheme.*;
 
-import dev.minidynamo.teaching.simulator.FaultKind;
+import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.FaultKind;
+import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimOptions;
 import dev.minidynamo.teaching.simulator.SimRandom;
-import dev.minidynamo.teaching.simulator.PlanStep;
-import dev.minidynamo.store.storage.wal.SyncMode;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,8 @@ final class ThemeFaults {
     private final RequestGenerator workload;
     private int removalsLeft;
 
-    ThemeFaults(SimRandom random, ClusterSpec spec, List<PlanStep> steps, RequestGenerator workload) {
+    ThemeFaults(
+            SimRandom random, ClusterSpec spec, List<PlanStep> steps, RequestGenerator workload) {
         this.random = random;
         this.spec = spec;
         this.steps = steps;
@@ -208,7 +209,8 @@ final class ThemeFaults {
         add(100, ISOLATE, behind, out, at, 0);
         long away = SimOptions.GRACE_MILLIS + 1_000 + random.nextInt(3_000);
         add(at - 300, KILL, last, out, away, 0);
-        steps.add(new PlanStep.NewRing(at, spec.firstMembers() & ~(1L << out), random.nextInt(200)));
+        steps.add(
+                new PlanStep.NewRing(at, spec.firstMembers() & ~(1L << out), random.nextInt(200)));
     }
 
     private void restartBlank() {
@@ -248,7 +250,8 @@ final class ThemeFaults {
         long restored = 2 * TURN_MILLIS + SimOptions.GRACE_MILLIS + 4_000L + random.nextInt(4_000);
         add(copied, OLD_BACKUP, holder, target, restored - copied, 0);
         if (spec.spares() > 0) {
-            steps.add(new PlanStep.Members(3_000L + random.nextInt(8_000), (1L << spec.nodes()) - 1));
+            steps.add(
+                    new PlanStep.Members(3_000L + random.nextInt(8_000), (1L << spec.nodes()) - 1));
         }
         workload.addReads(restored + 500, 4_000);
     }
@@ -301,7 +304,8 @@ final class ThemeFaults {
             add(200, ISOLATE, target, holder, 4_000, 0);
         }
         for (int key = 0; key < spec.keys(); key++) {
-            workload.addServed(3_000 + random.nextInt(900), PlanStep.Verb.PUT, any(healthy), key, true);
+            workload.addServed(
+                    3_000 + random.nextInt(900), PlanStep.Verb.PUT, any(healthy), key, true);
         }
         int[] systems = {0, 1, 1, 2}; // ordinals of SimDisk.Full
         int system = systems[random.nextInt(systems.length)];

@@ -1,14 +1,14 @@
 package dev.minidynamo.teaching.simulator.generator;
 
-import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.FaultKind;
+import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.PlanStep.Verb;
 import dev.minidynamo.teaching.simulator.SimNetwork;
 import dev.minidynamo.teaching.simulator.SimOptions;
 import dev.minidynamo.teaching.simulator.SimRandom;
-import dev.minidynamo.teaching.simulator.PlanStep;
-import dev.minidynamo.teaching.simulator.PlanStep.Verb;
-import dev.minidynamo.store.storage.wal.SyncMode;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Generates the scenarios in which sizes matter ({@link ClusterSpec.Sizes#TIGHT}). Copying the keys of a
- * node takes many seconds, so the next event comes while a node still catches up. A few writes fill
- * a key that keeps siblings.
+ * Generates the scenarios in which sizes matter ({@link ClusterSpec.Sizes#TIGHT}). Copying the keys
+ * of a node takes many seconds, so the next event comes while a node still catches up. A few writes
+ * fill a key that keeps siblings.
  *
  * <p>Each scenario writes all keys, and then has one of three themes:
  *
@@ -164,7 +164,8 @@ public final class TightPlanGenerator {
     }
 
     /** Returns the shape, and adds a write of each of the first keys. */
-    private ClusterSpec begin(int nodes, int spares, ClusterSpec.Traffic traffic, long activeMillis) {
+    private ClusterSpec begin(
+            int nodes, int spares, ClusterSpec.Traffic traffic, long activeMillis) {
         SimNetwork.Rates rates =
                 new SimNetwork.Rates(0, 5, 0, 100, 300 + random.nextInt(2) * 4_000);
         ClusterSpec spec =
@@ -214,7 +215,8 @@ public final class TightPlanGenerator {
 
     private void add(long at, Verb verb, int node, int key, Style style) {
         int id = 3 * ++requests + (style == Style.READING_FIRST ? 1 : 0); // see Request.isBlind
-        steps.add(new PlanStep.Request(at, id, verb, node, key, style == Style.STRICT, 0, 20, 0, 0));
+        steps.add(
+                new PlanStep.Request(at, id, verb, node, key, style == Style.STRICT, 0, 20, 0, 0));
     }
 
     private void fault(long at, FaultKind kind, int node, int other, long millis, long amount) {

@@ -1,14 +1,14 @@
 package dev.minidynamo.teaching.web.lessons;
 
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
-import dev.minidynamo.teaching.recording.Recording;
-import dev.minidynamo.teaching.simulator.FaultGroup;
-import dev.minidynamo.teaching.simulator.Feature;
-import dev.minidynamo.teaching.lessons.LessonCatalog;
+import dev.minidynamo.teaching.RecordingFactory;
 import dev.minidynamo.teaching.StaleReadOdds;
 import dev.minidynamo.teaching.exercises.PuzzleCatalog;
 import dev.minidynamo.teaching.exercises.RuleExercise;
-import dev.minidynamo.teaching.RecordingFactory;
+import dev.minidynamo.teaching.lessons.LessonCatalog;
+import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.simulator.FaultGroup;
+import dev.minidynamo.teaching.simulator.Feature;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.HttpStatus;

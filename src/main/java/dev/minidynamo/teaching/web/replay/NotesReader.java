@@ -2,15 +2,15 @@ package dev.minidynamo.teaching.web.replay;
 
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.NodeClient.Response;
-import dev.minidynamo.teaching.node.NotesJson;
-import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.dashboard.process.AgentEvent;
-import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.teaching.node.NotesJson;
 import dev.minidynamo.teaching.replay.capture.NotePage;
-import dev.minidynamo.teaching.replay.merge.NoteArchive;
 import dev.minidynamo.teaching.replay.merge.CollectedNotes;
+import dev.minidynamo.teaching.replay.merge.NoteArchive;
 
 import jakarta.annotation.PreDestroy;
 
@@ -106,7 +106,9 @@ public final class NotesReader {
     /** Reads the latest notes of all nodes. */
     void readAll() {
         List<Callable<Object>> reads =
-                supervisor.views().stream().map(node -> Executors.callable(() -> read(node))).toList();
+                supervisor.views().stream()
+                        .map(node -> Executors.callable(() -> read(node)))
+                        .toList();
         try {
             threads.invokeAll(reads);
         } catch (InterruptedException e) {
@@ -134,7 +136,8 @@ public final class NotesReader {
                 long answered = nowMicros();
                 if (answer.ok()) {
                     NotePage page = NotesJson.read(answer.bytes());
-                    CollectedNotes.Reading reading = new CollectedNotes.Reading(askedAt, page.nowMicros(), answered);
+                    CollectedNotes.Reading reading =
+                            new CollectedNotes.Reading(askedAt, page.nowMicros(), answered);
                     archive.add(node.id(), page, reading);
                     withoutNotes.remove(node.id());
                 } else if (answer.status() == HttpStatus.NOT_FOUND.value()) {

@@ -2,10 +2,10 @@ package dev.minidynamo.teaching.web.replay;
 
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.console.KeyText;
-import dev.minidynamo.teaching.web.replay.ReplayCache.Origin;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.replay.Replay;
 import dev.minidynamo.teaching.replay.ReplayBuilder;
+import dev.minidynamo.teaching.web.replay.ReplayCache.Origin;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.InputStreamResource;
@@ -72,7 +72,8 @@ final class ReplayController {
         long first = Math.max(fromMillis, now - MAX_MILLIS);
         long last = Math.min(toMillis, now);
         long request = Math.clamp(atMillis, 0, now) * 1_000 + 999;
-        ReplayBuilder.Choice choice = new ReplayBuilder.Choice(key, first * 1_000, last * 1_000, request);
+        ReplayBuilder.Choice choice =
+                new ReplayBuilder.Choice(key, first * 1_000, last * 1_000, request);
         notes.readAll();
         synchronized (
                 this) { // one at a time, because each needs a processor and a copy of all notes

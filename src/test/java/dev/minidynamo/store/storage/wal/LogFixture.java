@@ -2,9 +2,9 @@ package dev.minidynamo.store.storage.wal;
 
 import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.teaching.simulator.SimDisk;
-import dev.minidynamo.teaching.simulator.SimProcess;
 import dev.minidynamo.teaching.simulator.SimLoop;
 import dev.minidynamo.teaching.simulator.SimPorts;
+import dev.minidynamo.teaching.simulator.SimProcess;
 import dev.minidynamo.teaching.simulator.SimRandom;
 
 import org.jspecify.annotations.Nullable;

@@ -84,7 +84,8 @@ class LogFuzzTest {
             LogFixture fixture = reopened(original, disk);
             assertThat(fixture.refused).isNull();
             assertThat(fixture.replayed).isEqualTo(written.subList(0, fixture.replayed.size()));
-            assertThat(fixture.recovery().damage().isEmpty()).isEqualTo(length >= SegmentHeader.BYTES);
+            assertThat(fixture.recovery().damage().isEmpty())
+                    .isEqualTo(length >= SegmentHeader.BYTES);
         }
     }
 
@@ -195,7 +196,9 @@ class LogFuzzTest {
             disk.put("kv/0000000001.seg", dropped);
             disk.put(path, foreign);
             LogFixture fixture = reopened(original, disk);
-            assertThat(fixture.replayed).endsWith(written.getLast()).doesNotContain("of another log");
+            assertThat(fixture.replayed)
+                    .endsWith(written.getLast())
+                    .doesNotContain("of another log");
             assertThat(fixture.recovery().damage()).isEmpty();
             assertThat(disk.paths()).filteredOn(p -> p.startsWith("quarantine/")).hasSize(1);
             assertThat(disk.paths()).doesNotContain("kv/0000000001.seg", "kv/0000000009.seg");

@@ -40,9 +40,11 @@ class SegmentedLogTest {
         LogFixture fixture = new LogFixture(2).open();
         fixture.appendAll(texts("record", 3));
         ByteBuffer payload =
-                Objects.requireNonNull(fixture.log().read(fixture.positions.get(1), fixture.frames.get(1)));
+                Objects.requireNonNull(
+                        fixture.log().read(fixture.positions.get(1), fixture.frames.get(1)));
         assertThat(text(payload)).isEqualTo("record1");
-        assertThat(fixture.log().read(fixture.positions.get(1) + 1, fixture.frames.get(1))).isNull();
+        assertThat(fixture.log().read(fixture.positions.get(1) + 1, fixture.frames.get(1)))
+                .isNull();
     }
 
     @Test
@@ -177,7 +179,8 @@ class SegmentedLogTest {
     @DisplayName("P1, P9: a sync that finds the disk full loses nothing that was acknowledged")
     void aSyncThatFindsTheDiskFullLosesNothing(long seed) {
         LogFixture fixture = new LogFixture(seed);
-        fixture.options = fixture.options.withSync(new SyncMode.Interval(200)).withReserve(16 << 10);
+        fixture.options =
+                fixture.options.withSync(new SyncMode.Interval(200)).withReserve(16 << 10);
         fixture.open();
         fixture.loop.runFor(300);
         fixture.disk.setFull(SimDisk.Full.SYNC);
@@ -261,6 +264,7 @@ class SegmentedLogTest {
         fixture.appendAll(List.of("three"));
         fixture.killProcess();
         fixture.open();
-        assertThat(fixture.recovery().damage()).noneMatch(damage -> damage.why().contains("shorter"));
+        assertThat(fixture.recovery().damage())
+                .noneMatch(damage -> damage.why().contains("shorter"));
     }
 }

@@ -22,7 +22,8 @@ import java.util.concurrent.Future;
 class LessonsControllerTest {
 
     private final LessonsController controller =
-            new LessonsController(new StaticListableBeanFactory().getBeanProvider(ProcessSupervisor.class));
+            new LessonsController(
+                    new StaticListableBeanFactory().getBeanProvider(ProcessSupervisor.class));
     private final MockMvc mvc = MockMvcBuilders.standaloneSetup(controller).build();
 
     @Test

@@ -2,8 +2,8 @@ package dev.minidynamo.teaching.web.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.teaching.web.replay.ReplayCache.Origin;
 import dev.minidynamo.teaching.replay.Replay;
+import dev.minidynamo.teaching.web.replay.ReplayCache.Origin;
 
 import org.junit.jupiter.api.Test;
 

@@ -1,0 +1,7 @@
+/**
+ * The client commands: put, get, delete, explain, export, import, status, nodes, scenario, bench.
+ */
+@NullMarked
+package dev.minidynamo.cli.commands;
+
+import org.jspecify.annotations.NullMarked;

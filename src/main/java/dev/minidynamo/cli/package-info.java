@@ -1,7 +1,0 @@
-/**
- * The client commands: put, get, delete, explain, export, import, status, nodes, scenario, bench.
- */
-@NullMarked
-package dev.minidynamo.cli;
-
-import org.jspecify.annotations.NullMarked;

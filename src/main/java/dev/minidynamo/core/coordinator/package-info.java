@@ -1,5 +1,0 @@
-/** The coordinator: carries out the reads and writes of clients with quorums of replicas. */
-@NullMarked
-package dev.minidynamo.core.coordinator;
-
-import org.jspecify.annotations.NullMarked;

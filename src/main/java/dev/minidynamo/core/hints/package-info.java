@@ -1,5 +1,0 @@
-/** Hinted handoff: keeps writes that a replica has missed, and delivers them when it returns. */
-@NullMarked
-package dev.minidynamo.core.hints;
-
-import org.jspecify.annotations.NullMarked;

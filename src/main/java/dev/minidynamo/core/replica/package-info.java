@@ -1,5 +1,0 @@
-/** One replica's side of the protocol: it applies requests to the local store. */
-@NullMarked
-package dev.minidynamo.core.replica;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The owners of a key: tokens, vnodes, the ring, and the preference list of a partition. */
-@NullMarked
-package dev.minidynamo.core.ring;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The basic values that all packages use: keys, node ids, versions, cells and the ring. */
-@NullMarked
-package dev.minidynamo.model;
-
-import org.jspecify.annotations.NullMarked;

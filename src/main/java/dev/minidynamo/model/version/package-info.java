@@ -1,8 +1,0 @@
-/**
- * The hybrid logical clock, the versions of concurrent writes, and the rules by which two cells of
- * a key are merged.
- */
-@NullMarked
-package dev.minidynamo.model.version;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Shows the dashboard what this node has on its own disk, without repairing anything. */
-@NullMarked
-package dev.minidynamo.node.copies;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Lets the node take notes for the replays of the dashboard, and serves them. */
-@NullMarked
-package dev.minidynamo.node.notes;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Notes of a node about its messages, its copies and its view of the cluster. */
-@NullMarked
-package dev.minidynamo.replay.notes;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The checksummed append-only log: group commit, and recovery from a torn tail. */
-@NullMarked
-package dev.minidynamo.storage.wal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** The basic values that all packages use: keys, node ids, versions, cells and the ring. */
+@NullMarked
+package dev.minidynamo.store.model;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** The checksummed append-only log: group commit, and recovery from a torn tail. */
+@NullMarked
+package dev.minidynamo.store.storage.wal;
+
+import org.jspecify.annotations.NullMarked;

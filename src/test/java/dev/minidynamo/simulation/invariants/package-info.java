@@ -1,0 +1,39 @@
+/**
+ * The rules that a simulated cluster must keep, after every event and once all faults have ended.
+ * Each class states its rules exactly.
+ *
+ * <ul>
+ *   <li>I1, acknowledged writes are not lost: {@link LostWriteChecker}, {@link ConvergenceChecker},
+ *       {@link TombstoneOriginChecker}.
+ *   <li>I2, only what was written is read: {@link ClientHistoryChecker}, {@link
+ *       TombstoneOriginChecker}.
+ *   <li>I3, the owners converge: {@link ConvergenceChecker}, {@link LostWriteChecker}.
+ *   <li>I4, hints are delivered or reported as lost: {@link LostWriteChecker}, {@link
+ *       ConvergenceChecker}.
+ *   <li>I5, deleted values stay deleted: {@link StoreHistoryChecker}, {@link ClientHistoryChecker}.
+ *   <li>I6, strict requests see one copy: {@link StrictHistoryChecker}.
+ *   <li>I7, the version in a store never decreases: {@link StoreHistoryChecker}.
+ *   <li>I8, one version has one content: {@link VersionContentChecker}.
+ *   <li>I9, rejected writes never appear: {@link ClientHistoryChecker}, {@link
+ *       TombstoneOriginChecker}.
+ *   <li>I10, only owners hold a key in the end: {@link ConvergenceChecker}.
+ *   <li>I11, requests end in time and queues stay within their limits: {@link
+ *       ClientHistoryChecker}, {@link ResourceBoundsChecker}.
+ *   <li>I12, what is shown or acknowledged is durable: {@link DurabilityChecker}.
+ *   <li>P3, healthy nodes serve requests: {@code Simulation}, {@link ClientHistoryChecker}.
+ *   <li>P7, tombstones are removed, but not too early: {@link StoreHistoryChecker}, {@link
+ *       ConvergenceChecker}.
+ *   <li>P8, versions rise and are not from the future: {@link TimestampChecker}, {@link
+ *       ClientHistoryChecker}.
+ *   <li>P9, a full disk stops no node: {@link InvariantMonitor}.
+ * </ul>
+ *
+ * <p>Keys that keep siblings have no order of all writes. For them, S1 to S5 ({@link
+ * SiblingHistoryChecker}, {@link SiblingBoundsChecker}) replace all rules except I3 and I11.
+ *
+ * <p>With {@code sync=interval(T)}, a power loss takes a node back to what it must have synced
+ * ({@link UnsyncedDataTracker}). I1, I4, I7 and I12 then excuse only what the node lost before it
+ * had to be synced. For I5 and P7, all owners hold a delete when all have synced it. I6 leaves out
+ * the answers after the first power loss.
+ */
+package dev.minidynamo.simulation.invariants;
