@@ -1,6 +1,5 @@
 package dev.minidynamo.dashboard.control;
 
-import dev.minidynamo.client.JsonMapping;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.NodeClient.Body;
 import dev.minidynamo.client.NodeClient.Response;
@@ -21,7 +20,6 @@ import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
 import tools.jackson.databind.JsonNode;
@@ -30,7 +28,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -53,6 +50,7 @@ public final class ControlService {
     private final EventStreamHub hub;
     private final ClusterPoller poller;
     private final EventTimeline timeline;
+    private final LinkFaultSender links;
     private final AtomicBoolean healing = new AtomicBoolean();
 
     public ControlService(
@@ -66,6 +64,7 @@ public final class ControlService {
         this.hub = hub;
         this.poller = poller;
         this.timeline = timeline;
+        this.links = new LinkFaultSender(supervisor, http);
         poller.onSnapshot(this::tellWhenHealed);
     }
 
@@ -242,7 +241,7 @@ public final class ControlService {
 
     /** Cuts or slows a link for some time; returns a sentence about the result. */
     public String disturb(LinkFaultRequest fault) {
-        put(fault);
+        links.put(fault);
         String words =
                 fault.drop()
                         ? "is cut for " + fault.seconds() + " s"
@@ -255,60 +254,9 @@ public final class ControlService {
         return "The link between " + fault.a() + " and " + fault.b() + " " + words + ".";
     }
 
-    /**
-     * Sets the fault of a link on both of its nodes, and replaces an earlier fault. Fails only if
-     * neither node accepts the fault, because one node disturbs both directions.
-     */
-    private void put(LinkFaultRequest fault) {
-        NodeProcessView a = supervisor.node(fault.a()).view();
-        NodeProcessView b = supervisor.node(fault.b()).view();
-        String failure = tellOfLinks("POST", a, rule(b, fault));
-        String other = tellOfLinks("POST", b, rule(a, fault));
-        if (failure != null && other != null) {
-            throw new ControlException(failure + " " + other);
-        }
-    }
-
-    private static Body rule(NodeProcessView peer, LinkFaultRequest fault) {
-        Map<String, Object> rule =
-                Map.of(
-                        "peer", peer.id(),
-                        "drop", fault.drop(),
-                        "delayMillis", fault.delayMillis(),
-                        "lossPercent", fault.lossPercent(),
-                        "seconds", fault.seconds());
-        return Body.of("application/json", JsonMapping.MAPPER.writeValueAsString(rule));
-    }
-
     /** Ends the faults of all links; returns a sentence for each node that did not confirm it. */
     public List<String> mendLinks() {
-        List<String> failures = new ArrayList<>();
-        for (NodeProcessView node : supervisor.views()) {
-            String failure = tellOfLinks("DELETE", node, null);
-            if (failure != null
-                    && node.state() != ProcessState.STARTING) { // a new process has no faults
-                failures.add(failure);
-            }
-        }
-        return failures;
-    }
-
-    /**
-     * Sends a request about link faults to a node. Returns null if the node accepted it, or else
-     * the reason.
-     */
-    private @Nullable String tellOfLinks(String method, NodeProcessView node, @Nullable Body rule) {
-        try {
-            Response answer = http.send(method, node.address(), "/admin/links", rule, TIMEOUT);
-            if (answer.ok()) {
-                return null;
-            }
-            return answer.status() == 404
-                    ? node.id() + " was started without fault injection."
-                    : node.id() + " refused the fault with status " + answer.status() + ".";
-        } catch (IOException e) {
-            return node.id() + " did not answer.";
-        }
+        return links.clear();
     }
 
     public boolean splitStopsWrites() {
@@ -326,7 +274,7 @@ public final class ControlService {
                 .filter(link ->
                         now.runs(link.a())
                                 || now.runs(link.b())) // put() fails if neither of the nodes runs
-                .forEach(link -> put(LinkFaultRequest.cut(link.a(), link.b())));
+                .forEach(link -> links.put(LinkFaultRequest.cut(link.a(), link.b())));
         String words = ends(now, Link::a) + " on one side, " + ends(now, Link::b) + " on the other";
         timeline.add("all", "links", "network split", words);
         poller.lookSoon();

@@ -1,0 +1,89 @@
+package dev.minidynamo.dashboard.control;
+
+import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.client.NodeClient.Body;
+import dev.minidynamo.client.NodeClient.Response;
+import dev.minidynamo.dashboard.process.ControlException;
+import dev.minidynamo.dashboard.process.LinkFaultRequest;
+import dev.minidynamo.dashboard.process.NodeProcessView;
+import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Tells nodes to disturb their links, or to stop disturbing them. */
+final class LinkFaultSender {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    private final ProcessSupervisor supervisor;
+    private final NodeClient http;
+
+    LinkFaultSender(ProcessSupervisor supervisor, NodeClient http) {
+        this.supervisor = supervisor;
+        this.http = http;
+    }
+
+    /**
+     * Sets the fault of a link on both of its nodes, and replaces an earlier fault. Fails only if
+     * neither node accepts the fault, because one node disturbs both directions.
+     */
+    void put(LinkFaultRequest fault) {
+        NodeProcessView a = supervisor.node(fault.a()).view();
+        NodeProcessView b = supervisor.node(fault.b()).view();
+        String failure = send("POST", a, rule(b, fault));
+        String other = send("POST", b, rule(a, fault));
+        if (failure != null && other != null) {
+            throw new ControlException(failure + " " + other);
+        }
+    }
+
+    private static Body rule(NodeProcessView peer, LinkFaultRequest fault) {
+        Map<String, Object> rule =
+                Map.of(
+                        "peer", peer.id(),
+                        "drop", fault.drop(),
+                        "delayMillis", fault.delayMillis(),
+                        "lossPercent", fault.lossPercent(),
+                        "seconds", fault.seconds());
+        return Body.of("application/json", JsonMapping.MAPPER.writeValueAsString(rule));
+    }
+
+    /** Ends the faults of all links; returns a sentence for each node that did not confirm it. */
+    List<String> clear() {
+        List<String> failures = new ArrayList<>();
+        for (NodeProcessView node : supervisor.views()) {
+            String failure = send("DELETE", node, null);
+            if (failure != null
+                    && node.state() != ProcessState.STARTING) { // a new process has no faults
+                failures.add(failure);
+            }
+        }
+        return failures;
+    }
+
+    /**
+     * Sends a request about link faults to a node. Returns null if the node accepted it, or else
+     * the reason.
+     */
+    private @Nullable String send(String method, NodeProcessView node, @Nullable Body rule) {
+        try {
+            Response answer = http.send(method, node.address(), "/admin/links", rule, TIMEOUT);
+            if (answer.ok()) {
+                return null;
+            }
+            return answer.status() == 404
+                    ? node.id() + " was started without fault injection."
+                    : node.id() + " refused the fault with status " + answer.status() + ".";
+        } catch (IOException e) {
+            return node.id() + " did not answer.";
+        }
+    }
+}
