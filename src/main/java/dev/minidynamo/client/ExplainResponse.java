@@ -3,6 +3,8 @@ package dev.minidynamo.client;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 
+import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
@@ -65,5 +67,10 @@ public record ExplainResponse(
             String answer,
             @Nullable String version,
             long elapsedMicros,
-            @Nullable String detail) {}
+            @Nullable String detail) {
+
+        public Kind kind() {
+            return Kind.ofWord(answer);
+        }
+    }
 }

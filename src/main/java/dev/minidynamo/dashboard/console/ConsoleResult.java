@@ -5,6 +5,7 @@ import dev.minidynamo.client.ExplainResponse.Replica;
 import dev.minidynamo.client.NodeClient.Response;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
 import dev.minidynamo.store.model.ClusterConfig;
 
 import org.jspecify.annotations.Nullable;
@@ -36,20 +37,6 @@ public record ConsoleResult(
         Map<String, List<Row>> rounds,
         String curl,
         List<RequestTrace.Step> trace) {
-
-    private static final Map<String, String> MEANINGS =
-            Map.ofEntries(
-                    Map.entry("ack", "stored it on disk"),
-                    Map.entry("superseded", "has a newer version"),
-                    Map.entry("hinted", "missed it; another node keeps a hint for it"),
-                    Map.entry("newest", "has the newest version"),
-                    Map.entry("stale", "had an older version, which is being repaired"),
-                    Map.entry("missing", "has no value"),
-                    Map.entry("refused", "refused the request"),
-                    Map.entry("failed", "did not answer in time"),
-                    Map.entry("down", "is down, so it was not asked"),
-                    Map.entry("unasked", "was not asked"),
-                    Map.entry("pending", "had not answered yet"));
 
     /** The answer of one replica, as a word and as a phrase. */
     public record Row(Replica replica, String answer, String meaning) {}
@@ -94,7 +81,7 @@ public record ConsoleResult(
     /** Returns the fallbacks that have acknowledged a write. They store it as a hint. */
     private static List<Replica> fallbacks(ExplainResponse response) {
         return response.replicas().stream()
-                .filter(one -> one.standsFor() != null && one.answer().equals("ack"))
+                .filter(one -> one.standsFor() != null && one.kind() == Kind.ACK)
                 .toList();
     }
 
@@ -141,7 +128,7 @@ public record ConsoleResult(
      */
     private static Stream<Replica> asked(ExplainResponse response, ExplainResponse.Round round) {
         boolean one = round.round().equals("ask") && "sloppy".equals(response.consistency());
-        return round.replicas().stream().filter(each -> !one || !each.answer().equals("unasked"));
+        return round.replicas().stream().filter(each -> !one || each.kind() != Kind.UNASKED);
     }
 
     private static String title(ConsoleForm form, ExplainResponse response, String round) {
@@ -159,13 +146,7 @@ public record ConsoleResult(
     }
 
     private static List<Replica> answered(ExplainResponse response) {
-        return response.replicas().stream()
-                .filter(replica -> RequestTrace.kind(replica.answer()).equals("answer"))
-                .toList();
-    }
-
-    private static boolean isSkipped(Replica replica) {
-        return RequestTrace.kind(replica.answer()).equals("skip");
+        return response.replicas().stream().filter(replica -> replica.kind().isAnswer()).toList();
     }
 
     private static long good(ExplainResponse response) {
@@ -188,7 +169,7 @@ public record ConsoleResult(
     private static String oldHeadline(ExplainResponse response, String node, List<String> hidden) {
         int count = answered(response).size();
         String those = count == 1 ? "the one replica that answered" : "the replicas that answered";
-        boolean late = response.replicas().stream().anyMatch(one -> one.answer().equals("pending"));
+        boolean late = response.replicas().stream().anyMatch(one -> one.kind() == Kind.PENDING);
         String others = late ? "Others had not answered yet" : "Others could not be reached";
         if (!hidden.isEmpty()) {
             others = node + " cannot reach " + DisplayFormat.list(hidden);
@@ -225,7 +206,7 @@ public record ConsoleResult(
                     "%s on %s, but W=%d. The others have no space left."
                             .formatted(capital(done), acks, response.required());
             case "unavailable" ->
-                    response.replicas().stream().allMatch(ConsoleResult::isSkipped)
+                    response.replicas().stream().allMatch(one -> one.kind().isSkipped())
                             ? "Refused: too few of the key's replicas can be reached (R=%d)."
                                     .formatted(response.required())
                             : "Refused: %s (%s answered, R=%d)."
@@ -241,21 +222,38 @@ public record ConsoleResult(
     private static Row row(
             ConsoleForm form, ExplainResponse response, Replica replica, ClusterSnapshot cluster) {
         String answer = replica.answer();
-        if (answer.equals("down") && cluster.runs(replica.node())) {
+        Kind kind = replica.kind();
+        if (kind == Kind.DOWN && cluster.runs(replica.node())) {
             String meaning = "from " + form.node() + ", so it was not asked";
             return new Row(replica, "unreachable", meaning);
         }
-        if (answer.equals("ack") && replica.standsFor() != null) {
+        if (kind == Kind.ACK && replica.standsFor() != null) {
             return new Row(replica, answer, "stored it on disk as a hint");
         }
         int answered = answered(response).size();
-        if (answer.equals("newest") && answered < cluster.config().n() && !isStrict(response)) {
+        if (kind == Kind.NEWEST && answered < cluster.config().n() && !isStrict(response)) {
             String meaning =
                     answered == 1
                             ? "is the only replica that answered"
                             : "has the newest version of the " + answered + " that answered";
             return new Row(replica, answer, meaning);
         }
-        return new Row(replica, answer, MEANINGS.getOrDefault(answer, answer));
+        return new Row(replica, answer, meaning(kind));
+    }
+
+    private static String meaning(Kind kind) {
+        return switch (kind) {
+            case ACK -> "stored it on disk";
+            case SUPERSEDED -> "has a newer version";
+            case HINTED -> "missed it; another node keeps a hint for it";
+            case NEWEST -> "has the newest version";
+            case STALE -> "had an older version, which is being repaired";
+            case MISSING -> "has no value";
+            case REFUSED -> "refused the request";
+            case FAILED -> "did not answer in time";
+            case DOWN -> "is down, so it was not asked";
+            case UNASKED -> "was not asked";
+            case PENDING -> "had not answered yet";
+        };
     }
 }

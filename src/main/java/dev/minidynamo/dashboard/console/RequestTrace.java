@@ -3,6 +3,7 @@ package dev.minidynamo.dashboard.console;
 import dev.minidynamo.client.KeyPlacement;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.console.ConsoleResult.Row;
+import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -45,7 +46,7 @@ final class RequestTrace {
             }
             rows.forEach(trace::asked);
             rows.stream()
-                    .filter(row -> !kind(row.replica().answer()).equals("skip"))
+                    .filter(row -> !row.replica().kind().isSkipped())
                     .sorted(Comparator.comparingLong(RequestTrace::answeredAt))
                     .forEach(trace::answered);
         });
@@ -53,12 +54,14 @@ final class RequestTrace {
         return trace.steps;
     }
 
-    static String kind(String answer) {
+    /** Returns the name under which the page draws the step of an answer. */
+    private static String stepKind(Kind answer) {
+        if (answer.isAnswer()) {
+            return "answer";
+        }
         return switch (answer) {
-            case "ack", "newest", "stale", "missing", "superseded" -> "answer";
-            case "hinted" -> "hint";
-            case "pending" -> "pending";
-            case "down", "unasked" -> "skip";
+            case HINTED -> "hint";
+            case PENDING -> "pending";
             default -> "lost";
         };
     }
@@ -74,11 +77,11 @@ final class RequestTrace {
 
     private void asked(Row row) {
         String node = row.replica().node();
-        String answer = row.replica().answer();
-        if (kind(answer).equals("skip")) {
+        Kind answer = row.replica().kind();
+        if (answer.isSkipped()) {
             String is = row.answer().equals("unreachable") ? " is unreachable " : " ";
             add("skip", coordinator, node, node + is + row.meaning());
-        } else if (!answer.equals("hinted") || row.replica().elapsedMicros() > 0) {
+        } else if (answer != Kind.HINTED || row.replica().elapsedMicros() > 0) {
             // If a hint was stored for a silent node, the node may not have been asked at all.
             String whom = node.equals(coordinator) ? "its own store" : node;
             add("ask", coordinator, node, coordinator + " sends the request to " + whom);
@@ -89,7 +92,11 @@ final class RequestTrace {
         String node = row.replica().node();
         long micros = row.replica().elapsedMicros();
         String text = node + (micros == 0 ? "" : " after " + DisplayFormat.micros(micros));
-        String kind = kind(row.replica().answer());
-        add(kind, node, kind.equals("hint") ? node : coordinator, text + ": " + row.meaning());
+        Kind answer = row.replica().kind();
+        add(
+                stepKind(answer),
+                node,
+                answer == Kind.HINTED ? node : coordinator,
+                text + ": " + row.meaning());
     }
 }

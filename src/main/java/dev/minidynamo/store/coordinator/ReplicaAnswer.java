@@ -6,6 +6,7 @@ import dev.minidynamo.store.model.Version;
 import org.jspecify.annotations.Nullable;
 
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * The answer of one node in a round of a request.
@@ -50,6 +51,27 @@ public record ReplicaAnswer(
         PENDING;
 
         private final String word = name().toLowerCase(Locale.ROOT);
+
+        /** Returns the answer with this name; one that only a newer node knows counts as failed. */
+        public static Kind ofWord(String word) {
+            return Stream.of(values())
+                    .filter(kind -> kind.word.equals(word))
+                    .findFirst()
+                    .orElse(FAILED);
+        }
+
+        /** Whether the node has carried out the request. */
+        public boolean isAnswer() {
+            return switch (this) {
+                case ACK, SUPERSEDED, NEWEST, STALE, MISSING -> true;
+                case HINTED, REFUSED, FAILED, DOWN, UNASKED, PENDING -> false;
+            };
+        }
+
+        /** Whether the node was not asked. */
+        public boolean isSkipped() {
+            return this == DOWN || this == UNASKED;
+        }
 
         /** Returns the name of this answer in headers and JSON. */
         public String word() {
