@@ -175,18 +175,18 @@ record ControlController(
     Object start(@PathVariable String name) throws IOException {
         String wait = fields().getOrDefault("wait", "false");
         traffic.stopAndWait(); // its writes would create hints that disturb the scenario
-        return told(name, scenarios.start(name, !wait.equals("false")));
+        return runResponse(name, scenarios.start(name, !wait.equals("false")));
     }
 
     /** Continues a waiting scenario with its next step. */
     @PostMapping("/scenarios/{name}/next")
     Object next(@PathVariable String name) {
-        return told(name, scenarios.next(name));
+        return runResponse(name, scenarios.next(name));
     }
 
     @PostMapping("/scenarios/{name}/abort")
     Object abort(@PathVariable String name) {
-        return told(name, scenarios.abort(name));
+        return runResponse(name, scenarios.abort(name));
     }
 
     @DeleteMapping("/scenarios/{name}")
@@ -194,7 +194,7 @@ record ControlController(
         return abort(name);
     }
 
-    private Object told(String name, Object run) {
+    private Object runResponse(String name, Object run) {
         return isForm() ? redirect("#scenario-" + name) : ResponseEntity.accepted().body(run);
     }
 

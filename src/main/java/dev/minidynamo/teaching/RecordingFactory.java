@@ -57,13 +57,13 @@ public final class RecordingFactory {
      */
     public static Recording recording(Map<String, List<String>> query) {
         List<Intervention> interventions = Intervention.all(query.getOrDefault("do", List.of()));
-        RunOverrides change =
+        RunOverrides overrides =
                 new RunOverrides(interventions, some("without", query, Feature.values()));
         List<String> seeds = query.getOrDefault("seed", List.of());
         if (!seeds.isEmpty()) {
             Set<FaultKind> faults = kinds(some("faults", query, FaultGroup.values()));
-            SimulationPlan scenario = PlanGenerator.of(number("seed", seeds.getFirst()), faults);
-            return new PlanRecorder(only(faults, scenario), change).record();
+            SimulationPlan plan = PlanGenerator.of(number("seed", seeds.getFirst()), faults);
+            return new PlanRecorder(only(faults, plan), overrides).record();
         }
         List<String> puzzles = query.getOrDefault("puzzle", List.of());
         if (!puzzles.isEmpty()) {
@@ -72,7 +72,7 @@ public final class RecordingFactory {
         List<String> rules = query.getOrDefault("rule", List.of());
         if (!rules.isEmpty()) {
             int run = count("run", query.getOrDefault("run", List.of("1")).getFirst());
-            return RuleExercise.of(rules.getFirst()).run(run, change);
+            return RuleExercise.of(rules.getFirst()).run(run, overrides);
         }
         Map<String, Integer> knobs = new TreeMap<>();
         for (String name : ADJUSTABLE_SETTINGS) {
@@ -81,8 +81,8 @@ public final class RecordingFactory {
             }
         }
         Lesson lesson = lesson(String.join("", query.getOrDefault("lesson", List.of())));
-        LessonSetup setup = lesson.stage().with(knobs).withSpares(change.newcomers());
-        return LessonScript.tell(lesson, setup, change);
+        LessonSetup setup = lesson.stage().with(knobs).withSpares(overrides.newcomers());
+        return LessonScript.tell(lesson, setup, overrides);
     }
 
     private static Lesson lesson(String name) {
@@ -132,13 +132,13 @@ public final class RecordingFactory {
     }
 
     /** Leaves out the faults that a seed's theme adds although the visitor has not chosen them. */
-    private static SimulationPlan only(Set<FaultKind> faults, SimulationPlan scenario) {
+    private static SimulationPlan only(Set<FaultKind> faults, SimulationPlan plan) {
         List<PlanStep> steps =
-                scenario.steps().stream()
+                plan.steps().stream()
                         .filter(step ->
                                 !(step instanceof PlanStep.Fault f) || faults.contains(f.kind()))
                         .toList();
-        return new SimulationPlan(scenario.seed(), scenario.shape(), steps);
+        return new SimulationPlan(plan.seed(), plan.spec(), steps);
     }
 
     /**

@@ -64,7 +64,7 @@ public record StaleReadOdds(List<Moment> moments) {
         Map<String, Integer> knobs = new HashMap<>(Map.of("n", n));
         List.of("r", "w").forEach(knob -> knobs.put(knob, number(query, knob, n)));
         SimNetwork.Rates network = new SimNetwork.Rates(0, 0, 0, 100, micros);
-        ClusterSpec spec = LessonSetup.of(nodes).with(knobs).shape(network);
+        ClusterSpec spec = LessonSetup.of(nodes).with(knobs).spec(network);
         Pair pair = new Pair(spec, number(query, "part", 1_000));
         List<Moment> moments = new ArrayList<>();
         for (int i = 0; i < MOMENTS; i++) {

@@ -64,9 +64,9 @@ class SeedRunnerTest {
     void theSeedOfAFailureBreaksTheSamePromiseInTheSameWayAgain() {
         NodeFactory mutant = mutant("nothing is ever synced");
         Matcher report = reportOf(mutant);
-        SimulationPlan scenario = PlanGenerator.of(Long.parseLong(report.group(2)));
-        Simulation.Verdict once = Simulation.run(scenario, mutant, true);
-        Simulation.Verdict again = Simulation.run(scenario, mutant, false);
+        SimulationPlan plan = PlanGenerator.of(Long.parseLong(report.group(2)));
+        Simulation.Verdict once = Simulation.run(plan, mutant, true);
+        Simulation.Verdict again = Simulation.run(plan, mutant, false);
         assertThat(once.violation().invariant()).isEqualTo(report.group(1));
         assertThat(again.violation().getMessage()).isEqualTo(once.violation().getMessage());
         assertThat(again.traceHash()).isEqualTo(once.traceHash());
@@ -78,25 +78,25 @@ class SeedRunnerTest {
     void theAddressOfAFailureOpensWhenTheAnswerIsGivenThatCannotBe() {
         NodeFactory mutant = mutant("a strict write is stamped by its coordinator's clock alone");
         Matcher report = reportOf(mutant);
-        SimulationPlan scenario = PlanGenerator.of(Long.parseLong(report.group(2)));
-        Simulation.Verdict verdict = Simulation.run(scenario, mutant, false);
+        SimulationPlan plan = PlanGenerator.of(Long.parseLong(report.group(2)));
+        Simulation.Verdict verdict = Simulation.run(plan, mutant, false);
         long at = verdict.violation().seenAt(verdict.virtualMillis());
-        assertThat(at).isLessThan(scenario.activeMillis());
+        assertThat(at).isLessThan(plan.activeMillis());
         assertThat(report.group()).contains("&at=" + at + "\n");
     }
 
     @Test
     void aShrunkScenarioStillBreaksTheSamePromise() {
         NodeFactory mutant = mutant("nothing is ever synced");
-        SimulationPlan scenario = PlanGenerator.of(Long.parseLong(reportOf(mutant).group(2)));
-        InvariantViolation violation = Simulation.run(scenario, mutant, false).violation();
+        SimulationPlan plan = PlanGenerator.of(Long.parseLong(reportOf(mutant).group(2)));
+        InvariantViolation violation = Simulation.run(plan, mutant, false).violation();
         SimulationPlan small =
                 PlanShrinker.shrink(
-                        scenario,
+                        plan,
                         violation,
                         candidate -> Simulation.run(candidate, mutant, false).violation(),
                         100);
-        assertThat(small.steps()).hasSizeLessThan(scenario.steps().size());
+        assertThat(small.steps()).hasSizeLessThan(plan.steps().size());
         assertThat(Simulation.run(small, mutant, false).violation().invariant())
                 .isEqualTo(violation.invariant());
     }

@@ -59,7 +59,7 @@ public class SiblingSimulationTest {
         SimulationPlan all = PlanGenerator.of(odd);
         return new SimulationPlan(
                 odd,
-                all.shape(),
+                all.spec(),
                 all.steps().stream()
                         .filter(step ->
                                 !(step instanceof PlanStep.Fault fault)
@@ -68,9 +68,9 @@ public class SiblingSimulationTest {
     }
 
     /** Adds many writes to one key by clients that have not read it. */
-    private static SimulationPlan filled(SimulationPlan scenario) {
-        List<PlanStep> steps = new ArrayList<>(scenario.steps());
-        int nodes = scenario.shape().nodes();
+    private static SimulationPlan filled(SimulationPlan plan) {
+        List<PlanStep> steps = new ArrayList<>(plan.steps());
+        int nodes = plan.spec().nodes();
         for (int i = 0; i < 300; i++) {
             int id = 300_000 + 3 * i; // SiblingHistoryChecker writes these without a read
             long at = 300 + 10L * i;
@@ -78,7 +78,7 @@ public class SiblingSimulationTest {
                     new PlanStep.Request(
                             at, id, PlanStep.Verb.PUT, i % nodes, 0, false, 0, 12, 0, 0));
         }
-        return new SimulationPlan(scenario.seed(), scenario.shape(), steps);
+        return new SimulationPlan(plan.seed(), plan.spec(), steps);
     }
 
     @Test
@@ -105,18 +105,17 @@ public class SiblingSimulationTest {
     @Test
     @DisplayName("P3: a node that holds an old write of a cart becomes ready beside a newer cart")
     void anOldHintBesideANewerCartKeepsNoNodeFromAnswering() {
-        SimulationPlan scenario = scenario(243);
-        assertThat(SiblingSimulation.run(scenario, NodeFactory.PRODUCTION, false).violation())
-                .isNull();
+        SimulationPlan plan = scenario(243);
+        assertThat(SiblingSimulation.run(plan, NodeFactory.PRODUCTION, false).violation()).isNull();
     }
 
     @Test
     @EnabledIfSystemProperty(named = "dynamo.siblings.seed", matches = "\\d+")
     void oneSeedIsReplayed() {
-        SimulationPlan scenario = scenario(Long.getLong("dynamo.siblings.seed"));
+        SimulationPlan plan = scenario(Long.getLong("dynamo.siblings.seed"));
         SiblingSimulation.Verdict verdict =
-                SiblingSimulation.run(scenario, NodeFactory.PRODUCTION, true);
-        System.out.println(PlanQueries.describe(scenario));
+                SiblingSimulation.run(plan, NodeFactory.PRODUCTION, true);
+        System.out.println(PlanQueries.describe(plan));
         verdict.lines().forEach(System.out::println);
         assertThat(verdict.violation()).isNull();
     }

@@ -136,7 +136,7 @@ class SimulationTest {
         private static List<String> of(long first) {
             return seeds(first, 20).stream()
                     .map(PlanGenerator::of)
-                    .map(scenario -> scenario.seed() + ": " + Simulation.run(scenario).traceHash())
+                    .map(plan -> plan.seed() + ": " + Simulation.run(plan).traceHash())
                     .toList();
         }
 
@@ -168,9 +168,9 @@ class SimulationTest {
     @Test
     @EnabledIfSystemProperty(named = "dynamo.seed", matches = "\\d+")
     void oneSeedIsReplayed() {
-        SimulationPlan scenario = PlanGenerator.of(Long.getLong("dynamo.seed"));
-        Simulation.Verdict verdict = Simulation.run(scenario, NodeFactory.PRODUCTION, true);
-        System.out.println(PlanQueries.describe(scenario));
+        SimulationPlan plan = PlanGenerator.of(Long.getLong("dynamo.seed"));
+        Simulation.Verdict verdict = Simulation.run(plan, NodeFactory.PRODUCTION, true);
+        System.out.println(PlanQueries.describe(plan));
         verdict.lines().forEach(System.out::println);
         assertThat(verdict.violation()).isNull();
     }

@@ -45,18 +45,17 @@ class TightSimulationTest {
                 .mapToObj(i -> PlanGenerator.of(TightPlanGenerator.FIRST_SEED + i));
     }
 
-    private static InvariantViolation withOrdinaryKeys(SimulationPlan scenario, NodeFactory nodes) {
-        return Simulation.run(scenario, nodes, false).violation();
+    private static InvariantViolation withOrdinaryKeys(SimulationPlan plan, NodeFactory nodes) {
+        return Simulation.run(plan, nodes, false).violation();
     }
 
-    private static InvariantViolation withSiblings(SimulationPlan scenario, NodeFactory nodes) {
-        return SiblingSimulation.run(scenario, nodes, false).violation();
+    private static InvariantViolation withSiblings(SimulationPlan plan, NodeFactory nodes) {
+        return SiblingSimulation.run(plan, nodes, false).violation();
     }
 
-    private static void allPass(Stream<SimulationPlan> scenarios) {
+    private static void allPass(Stream<SimulationPlan> plans) {
         Stream<String> failures =
-                scenarios
-                        .parallel()
+                plans.parallel()
                         .flatMap(one ->
                                 Stream.of(
                                                 withOrdinaryKeys(one, NodeFactory.PRODUCTION),
@@ -97,12 +96,12 @@ class TightSimulationTest {
     private static InvariantViolation firstViolation(
             SiblingMutants.Mutant mutant,
             BiFunction<SimulationPlan, NodeFactory, InvariantViolation> run) {
-        for (SimulationPlan scenario : scenarios(0, MAX_SEEDS_TO_CATCH).toList()) {
-            InvariantViolation found = run.apply(scenario, mutant.blueprint());
+        for (SimulationPlan plan : scenarios(0, MAX_SEEDS_TO_CATCH).toList()) {
+            InvariantViolation found = run.apply(plan, mutant.blueprint());
             if (found != null) {
                 System.out.println(
-                        scenario.seed() + " catches \"" + mutant + "\": " + found.getMessage());
-                assertThat(run.apply(scenario, NodeFactory.PRODUCTION)).isNull();
+                        plan.seed() + " catches \"" + mutant + "\": " + found.getMessage());
+                assertThat(run.apply(plan, NodeFactory.PRODUCTION)).isNull();
                 return found;
             }
         }

@@ -123,7 +123,7 @@ public final class BenchCommand extends ClientCommand {
                         if (LoadRun.KEY.matcher(key).matches()) {
                             FailoverClient.Call delete =
                                     FailoverClient.Call.of("DELETE", FailoverClient.KEYS + key);
-                            deletes.begin(key, () -> nodes.sendPatiently(delete));
+                            deletes.begin(key, () -> nodes.sendWithRetries(delete));
                         }
                     });
             deletes.finish();

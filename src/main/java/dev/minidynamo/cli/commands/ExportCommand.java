@@ -64,7 +64,7 @@ public final class ExportCommand implements Callable<Integer> {
     private static @Nullable ExportRecord read(FailoverClient nodes, String key)
             throws InterruptedException {
         FailoverClient.ServerResponse answer =
-                nodes.sendPatiently(FailoverClient.Call.of("GET", FailoverClient.KEYS + key));
+                nodes.sendWithRetries(FailoverClient.Call.of("GET", FailoverClient.KEYS + key));
         return answer.status() == FailoverClient.NOT_FOUND ? null : ExportRecord.of(key, answer);
     }
 

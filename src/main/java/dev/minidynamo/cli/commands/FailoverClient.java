@@ -197,7 +197,7 @@ final class FailoverClient {
      * repeats the request every second, for about half a minute. Fails if the last answer is an
      * error other than 404.
      */
-    ServerResponse sendPatiently(Call call) throws InterruptedException {
+    ServerResponse sendWithRetries(Call call) throws InterruptedException {
         ServerResponse answer = send(call);
         Call next = call;
         for (int i = 1; i < TRIES && answer.status() == UNAVAILABLE; i++) {

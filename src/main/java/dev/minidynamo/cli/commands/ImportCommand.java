@@ -152,7 +152,7 @@ public final class ImportCommand extends ClientCommand {
         FailoverClient.Call head = FailoverClient.Call.of("HEAD", line.path());
         FailoverClient.Call first = puts.getFirst();
         if (missing || siblings == null || line.beginsWithAny(siblings)) {
-            FailoverClient.ServerResponse present = nodes.sendPatiently(head);
+            FailoverClient.ServerResponse present = nodes.sendWithRetries(head);
             if (missing && present.status() != FailoverClient.NOT_FOUND) {
                 return Outcome.ALREADY_THERE;
             }
@@ -160,11 +160,11 @@ public final class ImportCommand extends ClientCommand {
             // their context. The other writes have no context, so they add values.
             first = first.replacing(present.header(FailoverClient.CONTEXT));
         }
-        nodes.sendPatiently(first);
+        nodes.sendWithRetries(first);
         for (FailoverClient.Call put : puts.subList(1, puts.size())) {
-            nodes.sendPatiently(put);
+            nodes.sendWithRetries(put);
         }
-        if (puts.size() > 1 && nodes.sendPatiently(head).header(FailoverClient.CONTEXT) == null) {
+        if (puts.size() > 1 && nodes.sendWithRetries(head).header(FailoverClient.CONTEXT) == null) {
             throw new CommandException(
                     "this cluster keeps only the last of the key's "
                             + puts.size()

@@ -31,7 +31,7 @@ final class KeyLister {
 
     private static KeyPage page(FailoverClient nodes, String path) throws InterruptedException {
         FailoverClient.ServerResponse answer =
-                nodes.sendPatiently(FailoverClient.Call.of("GET", path));
+                nodes.sendWithRetries(FailoverClient.Call.of("GET", path));
         KeyPage page = answer.as(KeyPage.class);
         if (page == null || page.keys() == null) {
             throw new CommandException(

@@ -129,7 +129,7 @@ public final class ClusterPoller {
         NodeProcessView newest = null;
         long epoch = now.changes();
         for (NodeProcessView node : supervisor.views()) {
-            LastReport last = told(node.id());
+            LastReport last = lastReport(node.id());
             if (last.answering() && last.report().ringEpoch() > epoch) {
                 newest = node;
                 epoch = last.report().ringEpoch();
@@ -152,7 +152,7 @@ public final class ClusterPoller {
 
     private void ask(NodeProcessView node) {
         NodeReport report = http.status(node.address(), TIMEOUT);
-        LastReport before = told(node.id());
+        LastReport before = lastReport(node.id());
         lastReports.put(
                 node.id(),
                 report == null
@@ -160,7 +160,7 @@ public final class ClusterPoller {
                         : new LastReport(report, System.currentTimeMillis(), true));
     }
 
-    private LastReport told(NodeId node) {
+    private LastReport lastReport(NodeId node) {
         return lastReports.getOrDefault(node, LastReport.NOTHING);
     }
 
@@ -176,7 +176,7 @@ public final class ClusterPoller {
                             .filter(old -> old.condition() == condition)
                             .map(NodeSnapshot::sinceMillis)
                             .orElse(now);
-            nodes.add(new NodeSnapshot(view, condition, since, told(view.id())));
+            nodes.add(new NodeSnapshot(view, condition, since, lastReport(view.id())));
         }
         Ring fixed = new Ring(ring);
         ClusterCopies held =
@@ -192,7 +192,7 @@ public final class ClusterPoller {
         List<Link> links = new ArrayList<>();
         for (NodeProcessView view : views) {
             String id = view.id().value();
-            LastReport known = told(view.id());
+            LastReport known = lastReport(view.id());
             boolean same = known.answering() || SAME_PROCESS.contains(view.state());
             known.report()
                     .links()
@@ -211,7 +211,7 @@ public final class ClusterPoller {
         if (!ring.members().contains(view.id()) && view.state().running()) {
             return NodeCondition.STARTING;
         }
-        boolean answers = told(view.id()).answering();
+        boolean answers = lastReport(view.id()).answering();
         return switch (view.state()) {
             case STARTING -> NodeCondition.STARTING;
             case PAUSED -> NodeCondition.PAUSED;
@@ -229,8 +229,8 @@ public final class ClusterPoller {
             return NodeCondition.CUT_OFF; // known before the other nodes suspect this node
         }
         List<LastReport> others =
-                peers.stream().map(this::told).filter(LastReport::answering).toList();
+                peers.stream().map(this::lastReport).filter(LastReport::answering).toList();
         return NodeCondition.of(
-                id, told(node).report(), others.stream().map(LastReport::report).toList());
+                id, lastReport(node).report(), others.stream().map(LastReport::report).toList());
     }
 }

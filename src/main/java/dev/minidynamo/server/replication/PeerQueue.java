@@ -218,13 +218,13 @@ final class PeerQueue {
                 }
             }
             case BatchAnswer.Refusal(Reason reason, String detail) -> {
-                Reply refused = new Reply.Refused(reason, told(reason, detail));
+                Reply refused = new Reply.Refused(reason, refusalText(reason, detail));
                 batch.forEach(one -> one.answer(refused));
             }
         }
     }
 
-    private String told(Reason reason, String detail) {
+    private String refusalText(Reason reason, String detail) {
         if (reason != Reason.RING_MISMATCH) {
             return detail;
         }

@@ -28,7 +28,7 @@ final class DiskFullDetector {
 
     /** The messages for ENOSPC, and for EDQUOT on Linux and macOS. */
     private static final List<String> WORDS =
-            List.of(ENGLISH, "Disk quota exceeded", words(28), words(122), words(69));
+            List.of(ENGLISH, "Disk quota exceeded", messageOf(28), messageOf(122), messageOf(69));
 
     private DiskFullDetector() {}
 
@@ -67,7 +67,7 @@ final class DiskFullDetector {
 
     /** Returns the C library's message for an error number. */
     @SuppressWarnings("restricted") // the manifest of the jar allows native access
-    static String words(int error) {
+    static String messageOf(int error) {
         Linker linker = Linker.nativeLinker();
         Charset locale =
                 Charset.forName(System.getProperty("sun.jnu.encoding"), StandardCharsets.UTF_8);

@@ -220,7 +220,8 @@ public final class FileDisk implements Disk, AutoCloseable {
             channel.force(true);
             return true;
         } catch (IOException e) {
-            if (String.valueOf(e.getMessage()).contains(DiskFullDetector.words(INVALID_ARGUMENT))) {
+            if (String.valueOf(e.getMessage())
+                    .contains(DiskFullDetector.messageOf(INVALID_ARGUMENT))) {
                 return false;
             }
             throw e;

@@ -99,10 +99,10 @@ public enum RuleExercise {
      * Records the run with this number, which starts at 1. If the run breaks a promise of the
      * store, the recording says how.
      */
-    public Recording run(int number, RunOverrides change) {
+    public Recording run(int number, RunOverrides overrides) {
         long seed = number <= telling.size() ? telling.get(number - 1) : number;
         Key key = Key.utf8(this == MERGE ? ClusterSpec.SIBLINGS + "ann" : LessonScript.KEY);
-        Recording played = new PlanRecorder(scenario.apply(seed), key, change).record();
+        Recording played = new PlanRecorder(scenario.apply(seed), key, overrides).record();
         return played.with(judge.apply(new RecordingQueries(played)));
     }
 }

@@ -43,7 +43,7 @@ final class RulePlanGenerator {
         this.spec = spec;
     }
 
-    private static ClusterSpec shape(
+    private static ClusterSpec spec(
             int nodes, int r, int w, long activeMillis, Comparison comparison) {
         return new ClusterSpec(
                 nodes,
@@ -61,7 +61,7 @@ final class RulePlanGenerator {
                 false);
     }
 
-    private SimulationPlan scenario() {
+    private SimulationPlan plan() {
         steps.sort(Comparator.comparingLong(PlanStep::atMillis));
         return new SimulationPlan(seed, spec, steps);
     }
@@ -87,7 +87,7 @@ final class RulePlanGenerator {
      */
     static SimulationPlan writes(long seed) {
         RulePlanGenerator draw =
-                new RulePlanGenerator(seed, shape(3, 2, 2, 3_000, Comparison.NEVER));
+                new RulePlanGenerator(seed, spec(3, 2, 2, 3_000, Comparison.NEVER));
         long at = 50;
         for (int round = 0; round < 3; round++) {
             int node = draw.random.nextInt(3);
@@ -98,7 +98,7 @@ final class RulePlanGenerator {
             draw.oneOrTwoWrites(at + millis + draw.random.nextInt(60));
             at += millis + 100;
         }
-        return draw.scenario();
+        return draw.plan();
     }
 
     private FaultKind linkFault() {
@@ -118,7 +118,7 @@ final class RulePlanGenerator {
     /** Clients write while one owner is slow or dead, and sometimes another one is unreachable. */
     static SimulationPlan slowOwners(long seed) {
         RulePlanGenerator draw =
-                new RulePlanGenerator(seed, shape(4, 1, 3, 4_000, Comparison.ALWAYS));
+                new RulePlanGenerator(seed, spec(4, 1, 3, 4_000, Comparison.ALWAYS));
         long at = 50;
         for (int write = 0; write < 4; write++) {
             List<Integer> owners = draw.owners();
@@ -135,7 +135,7 @@ final class RulePlanGenerator {
             draw.request(at + 20, Verb.PUT, door, VALUE_BYTES, 0);
             at += 1_000 + draw.random.nextInt(500);
         }
-        return draw.scenario();
+        return draw.plan();
     }
 
     private List<Integer> owners() {
@@ -149,7 +149,7 @@ final class RulePlanGenerator {
      */
     static SimulationPlan longAbsence(long seed) {
         RulePlanGenerator draw =
-                new RulePlanGenerator(seed, shape(3, 2, 1, 30_000, Comparison.ALWAYS));
+                new RulePlanGenerator(seed, spec(3, 2, 1, 30_000, Comparison.ALWAYS));
         // The first owner stays, because it decides when a tombstone is removed.
         int away = draw.owners().get(1 + draw.random.nextInt(2));
         int door = draw.another(away);
@@ -157,13 +157,13 @@ final class RulePlanGenerator {
         draw.request(50, Verb.PUT, door, VALUE_BYTES, 0);
         draw.fault(400, kind, away, door, 20_000 + draw.random.nextInt(6_000));
         draw.request(600 + draw.random.nextInt(1_000), Verb.DELETE, door, VALUE_BYTES, 0);
-        return draw.scenario();
+        return draw.plan();
     }
 
     /** Clients read a cart and write it back, often two of them at the same time. */
     static SimulationPlan carts(long seed) {
         RulePlanGenerator draw =
-                new RulePlanGenerator(seed, shape(3, 2, 2, 3_000, Comparison.NEVER));
+                new RulePlanGenerator(seed, spec(3, 2, 2, 3_000, Comparison.NEVER));
         long at = 50;
         for (int round = 0; round < 3; round++) {
             int node = draw.random.nextInt(3);
@@ -180,6 +180,6 @@ final class RulePlanGenerator {
             }
             at += 100 + draw.random.nextInt(600);
         }
-        return draw.scenario();
+        return draw.plan();
     }
 }

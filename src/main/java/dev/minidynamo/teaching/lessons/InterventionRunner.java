@@ -24,12 +24,12 @@ final class InterventionRunner {
 
     private final SimCluster cluster;
     private final ClusterRecorder recorder;
-    private final RunOverrides change;
+    private final RunOverrides overrides;
 
-    InterventionRunner(SimCluster cluster, ClusterRecorder recorder, RunOverrides change) {
+    InterventionRunner(SimCluster cluster, ClusterRecorder recorder, RunOverrides overrides) {
         this.cluster = cluster;
         this.recorder = recorder;
-        this.change = change;
+        this.overrides = overrides;
     }
 
     /** Returns the keys that the page shows: the given ones, and those in the acts. */
@@ -50,7 +50,7 @@ final class InterventionRunner {
     /** Schedules all acts. Each one runs after all other tasks of the same microsecond. */
     void plan() {
         long began = cluster.loop.nowNanos();
-        for (Intervention intervention : change.acts()) {
+        for (Intervention intervention : overrides.interventions()) {
             cluster.loop.at(began + intervention.micros() * 1_000 + 999, deed(intervention));
         }
     }
@@ -147,7 +147,7 @@ final class InterventionRunner {
         boolean strict =
                 intervention.words().getLast().equals("strict")
                         && intervention.words().size() > (puts ? 4 : 3);
-        QuorumMode mode = change.mode(strict, !intervention.word(0).equals("get"));
+        QuorumMode mode = overrides.mode(strict, !intervention.word(0).equals("get"));
         return () -> {
             switch (intervention.word(0)) {
                 case "put" -> client.put(node, value, mode, _ -> {});

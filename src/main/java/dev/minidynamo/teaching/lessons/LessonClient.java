@@ -128,7 +128,7 @@ final class LessonClient {
         Node node = at.node();
         if (node != null) {
             Runnable task = () -> call.accept(node.coordinator(), hear);
-            cluster.loop.at(cluster.loop.nowNanos(), at.life(), task);
+            cluster.loop.at(cluster.loop.nowNanos(), at.process(), task);
         }
         cluster.after(node == null ? 0 : MAX_WAIT_MILLIS, () -> hear.accept(ClientResult.SILENCE));
     }

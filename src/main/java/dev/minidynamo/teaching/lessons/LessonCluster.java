@@ -64,13 +64,13 @@ public class LessonCluster {
      * Starts the nodes, waits until they have exchanged heartbeats, and writes some keys besides
      * the lesson's key.
      */
-    LessonCluster(LessonSetup setup, RunOverrides change) {
-        ClusterSpec spec = setup.shape();
+    LessonCluster(LessonSetup setup, RunOverrides overrides) {
+        ClusterSpec spec = setup.spec();
         Key key = Key.utf8(setup.key());
         cluster =
                 new SimCluster(
                         new SimulationPlan(SEED, spec, List.of()),
-                        new LongGraceNodeFactory(change.blueprint()));
+                        new LongGraceNodeFactory(overrides.nodeFactory()));
         order = new ArrayList<>(ClusterSpec.order(SimCluster.ring(spec.config()), key));
         // The nodes that have not joined the ring yet come last.
         IntStream.range(order.size(), spec.nodes()).forEach(order::add);
@@ -89,14 +89,14 @@ public class LessonCluster {
         recorder =
                 new ClusterRecorder(
                         cluster,
-                        InterventionRunner.keys(List.of(key), change.acts()),
+                        InterventionRunner.keys(List.of(key), overrides.interventions()),
                         setup.topics());
-        mode = change.mode(true, true);
+        mode = overrides.mode(true, true);
         client = new LessonClient(cluster, recorder, key);
         beganNanos = cluster.loop.nowNanos();
         cluster.observe(recorder);
         recorder.look();
-        new InterventionRunner(cluster, recorder, change).plan();
+        new InterventionRunner(cluster, recorder, overrides).plan();
     }
 
     /**
@@ -275,7 +275,7 @@ public class LessonCluster {
     }
 
     boolean isPaused(int place) {
-        return node(place).life().paused();
+        return node(place).process().paused();
     }
 
     void cut(int place, boolean cut) {

@@ -62,27 +62,30 @@ public final class LessonScript extends LessonCluster {
     private List<String> choices = List.of();
 
     private LessonScript(
-            Lesson lesson, LessonSetup setup, RunOverrides change, @Nullable LessonScript usual) {
-        super(setup, change);
+            Lesson lesson,
+            LessonSetup setup,
+            RunOverrides overrides,
+            @Nullable LessonScript usual) {
+        super(setup, overrides);
         this.usual = usual;
         allMarks = setup.topics().contains(MessageTopic.DATA) ? Recording.Step.ALL_MARKS : 0;
         lesson.script().accept(this);
         end();
         if (lesson.equals(LessonCatalog.OWN)) {
-            goOn(change, OWN);
+            goOn(overrides, OWN);
         } else if (usual != null) {
-            goOn(change, "");
+            goOn(overrides, "");
             for (int step = 0; step < pictures.size(); step++) {
                 steps.set(step, compared(step, usual));
             }
         }
     }
 
-    public static Recording tell(Lesson lesson, LessonSetup setup, RunOverrides change) {
-        boolean asUsual = change.isNothing() || lesson.equals(LessonCatalog.OWN);
+    public static Recording tell(Lesson lesson, LessonSetup setup, RunOverrides overrides) {
+        boolean asUsual = overrides.isNothing() || lesson.equals(LessonCatalog.OWN);
         LessonScript usual =
                 asUsual ? null : new LessonScript(lesson, setup, RunOverrides.NOTHING, null);
-        LessonScript script = new LessonScript(lesson, setup, change, usual);
+        LessonScript script = new LessonScript(lesson, setup, overrides, usual);
         return script.recorder.recording(script.steps);
     }
 
@@ -90,14 +93,15 @@ public final class LessonScript extends LessonCluster {
      * Records a run that a visitor continues after the end of the script. The recording has one
      * step, and one more for each act.
      */
-    public static Recording tellOpen(Lesson lesson, RunOverrides change, String text) {
-        LessonScript script = new LessonScript(lesson, lesson.stage(), change, null);
+    public static Recording tellOpen(Lesson lesson, RunOverrides overrides, String text) {
+        LessonScript script = new LessonScript(lesson, lesson.stage(), overrides, null);
         ClusterRecorder recorder = script.recorder;
         List<Integer> ends = new ArrayList<>(List.of(recorder.lastEvent()));
-        if (!change.acts().isEmpty()) {
-            script.leaveAlone(change.endMillis());
+        if (!overrides.interventions().isEmpty()) {
+            script.leaveAlone(overrides.endMillis());
             ends.clear();
-            change.acts()
+            overrides
+                    .interventions()
                     .forEach(intervention -> ends.add(recorder.eventBefore(intervention.micros())));
             ends.add(recorder.lastEvent());
         }
@@ -231,9 +235,10 @@ public final class LessonScript extends LessonCluster {
         String text =
                 difference("After this step, ", usual.pictures.get(number), pictures.get(number));
         if (text.isEmpty()) {
-            Set<String> sentences = recorder.told(step.from() + 1, recorder.lastEvent());
+            Set<String> sentences =
+                    recorder.sentencesBetween(step.from() + 1, recorder.lastEvent());
             List<String> untold =
-                    without(usual.recorder.told(same.from() + 1, same.to()), sentences);
+                    without(usual.recorder.sentencesBetween(same.from() + 1, same.to()), sentences);
             if (untold.isEmpty()) {
                 return step;
             }
@@ -310,11 +315,11 @@ public final class LessonScript extends LessonCluster {
      * Adds a step after the end of the lesson. If a visitor has changed something, the nodes
      * continue in this step, and hint delivery and anti-entropy are enabled again.
      */
-    private void goOn(RunOverrides change, String text) {
+    private void goOn(RunOverrides overrides, String text) {
         maxWaitMillis = null;
         int from = beginEvent();
-        if (!change.isNothing()) {
-            leaveAlone(change.endMillis());
+        if (!overrides.isNothing()) {
+            leaveAlone(overrides.endMillis());
         }
         String all = usual == null ? text : OVER + inTheEnd(usual.pictures.getLast());
         steps.add(new Recording.Step(all, from, recorder.lastEvent()));

@@ -71,11 +71,11 @@ public record LessonSetup(
         return value;
     }
 
-    ClusterSpec shape() {
-        return shape(new SimNetwork.Rates(0, 0, 0, 100, 300));
+    ClusterSpec spec() {
+        return spec(new SimNetwork.Rates(0, 0, 0, 100, 300));
     }
 
-    public ClusterSpec shape(SimNetwork.Rates network) {
+    public ClusterSpec spec(SimNetwork.Rates network) {
         return new ClusterSpec(
                 nodes,
                 spares,

@@ -48,7 +48,7 @@ public final class PlanRecorder implements SimClients.Invoker {
     private static final long LOOK_MILLIS = 500;
     private static final long MAX_AFTERMATH_MILLIS = 90_000;
 
-    private final SimulationPlan scenario;
+    private final SimulationPlan plan;
     private final SimCluster cluster;
     private final ClusterRecorder recorder;
     private final SimClients clients;
@@ -65,21 +65,21 @@ public final class PlanRecorder implements SimClients.Invoker {
 
     private @Nullable String chapter;
 
-    public PlanRecorder(SimulationPlan scenario, RunOverrides change) {
-        this(scenario, ClusterSpec.key(0), change);
+    public PlanRecorder(SimulationPlan plan, RunOverrides overrides) {
+        this(plan, ClusterSpec.key(0), overrides);
     }
 
     /**
      * @param first the scenario's first key
      */
-    public PlanRecorder(SimulationPlan scenario, Key first, RunOverrides change) {
-        this.scenario = scenario;
-        cluster = new SimCluster(scenario, change.blueprint());
+    public PlanRecorder(SimulationPlan plan, Key first, RunOverrides overrides) {
+        this.plan = plan;
+        cluster = new SimCluster(plan, overrides.nodeFactory());
         cluster.keys.set(0, first);
         recorder =
                 new ClusterRecorder(
                         cluster,
-                        InterventionRunner.keys(cluster.keys, change.acts()),
+                        InterventionRunner.keys(cluster.keys, overrides.interventions()),
                         Set.of(MessageTopic.DATA)) {
                     @Override
                     public void ready(SimNode node) {
@@ -94,12 +94,12 @@ public final class PlanRecorder implements SimClients.Invoker {
         clients = new SimClients(cluster, this);
         injector = new FaultInjector(cluster);
         cluster.observe(recorder);
-        leastMillis = change.isNothing() ? 0 : change.endMillis();
-        new InterventionRunner(cluster, recorder, change).plan();
+        leastMillis = overrides.isNothing() ? 0 : overrides.endMillis();
+        new InterventionRunner(cluster, recorder, overrides).plan();
     }
 
     public Recording record() {
-        ClusterSpec spec = scenario.shape();
+        ClusterSpec spec = plan.spec();
         chapter =
                 spec.nodes()
                         + " nodes, N = "
@@ -111,10 +111,10 @@ public final class PlanRecorder implements SimClients.Invoker {
                         + ". Clients write and read.";
         cluster.nodes.forEach(SimNode::boot);
         run(BOOT_MILLIS);
-        for (PlanStep step : scenario.steps()) {
+        for (PlanStep step : plan.steps()) {
             cluster.after(step.atMillis(), () -> take(step));
         }
-        run(scenario.activeMillis() + 1);
+        run(plan.activeMillis() + 1);
         clients.giveUp();
         chapter = "All faults have ended. Now all copies must become the same.";
         injector.heal();
@@ -219,7 +219,7 @@ public final class PlanRecorder implements SimClients.Invoker {
         SimNode node = cluster.nodes.get(request.node());
         Node running = Objects.requireNonNull(node.node());
         unanswered.add(request.id());
-        cluster.loop.at(cluster.loop.nowNanos(), node.life(), () -> ask(running, request));
+        cluster.loop.at(cluster.loop.nowNanos(), node.process(), () -> ask(running, request));
     }
 
     @Override
@@ -238,7 +238,7 @@ public final class PlanRecorder implements SimClients.Invoker {
             recorder.clientHistory.mayForget(key);
         }
         ClientHistory.Request recorded =
-                recorder.clientAsks(request.node(), key, words(request, key));
+                recorder.clientAsks(request.node(), key, labelOf(request, key));
         switch (request.verb()) {
             case PUT -> {
                 ClientValue value =
@@ -263,7 +263,7 @@ public final class PlanRecorder implements SimClients.Invoker {
         }
     }
 
-    private static MessageLabel words(PlanStep.Request request, Key key) {
+    private static MessageLabel labelOf(PlanStep.Request request, Key key) {
         String label = VersionTable.numbered(request.id());
         return switch (request.verb()) {
             case PUT -> new MessageLabel(MessageLabel.WRITE, label, key + " = " + label);

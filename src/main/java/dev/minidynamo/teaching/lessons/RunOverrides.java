@@ -12,13 +12,13 @@ import java.util.Set;
  * A visitor's changes to a run: additional acts, such as killing a node, and disabled {@link
  * Feature}s, such as read repair.
  */
-public record RunOverrides(List<Intervention> acts, Set<Feature> without) {
+public record RunOverrides(List<Intervention> interventions, Set<Feature> without) {
 
     private static final long REST_MILLIS = 5_000;
 
     public static final RunOverrides NOTHING = new RunOverrides(List.of(), Set.of());
 
-    NodeFactory blueprint() {
+    NodeFactory nodeFactory() {
         return without.isEmpty() ? NodeFactory.PRODUCTION : new PartialNodeFactory(without);
     }
 
@@ -26,16 +26,19 @@ public record RunOverrides(List<Intervention> acts, Set<Feature> without) {
      * Returns how long the run must last at least, so that the effects of the last act are visible.
      */
     long endMillis() {
-        return acts.stream().mapToLong(Intervention::micros).max().orElse(0) / 1_000 + REST_MILLIS;
+        return interventions.stream().mapToLong(Intervention::micros).max().orElse(0) / 1_000
+                + REST_MILLIS;
     }
 
     boolean isNothing() {
-        return acts.isEmpty() && without.isEmpty();
+        return interventions.isEmpty() && without.isEmpty();
     }
 
     public int newcomers() {
         return (int)
-                acts.stream().filter(intervention -> intervention.word(0).equals("join")).count();
+                interventions.stream()
+                        .filter(intervention -> intervention.word(0).equals("join"))
+                        .count();
     }
 
     /**

@@ -90,8 +90,8 @@ final class SlowNodeLesson {
      * Returns their latencies in nanoseconds, the shortest first.
      */
     private static long[] readOften(int r) {
-        SimulationPlan scenario = new SimulationPlan(1, LessonSetup.of(3).shape(), List.of());
-        SimCluster cluster = new SimCluster(scenario, NodeFactory.PRODUCTION);
+        SimulationPlan plan = new SimulationPlan(1, LessonSetup.of(3).spec(), List.of());
+        SimCluster cluster = new SimCluster(plan, NodeFactory.PRODUCTION);
         cluster.nodes.forEach(SimNode::boot);
         cluster.loop.runFor(WARM_UP_MILLIS);
         QuorumCoordinator first =

@@ -27,7 +27,7 @@ public final class NodeNotes {
     }
 
     /** Returns the notebook, or null if the node takes no notes. */
-    @Nullable NoteBuffer notebook() {
+    @Nullable NoteBuffer buffer() {
         return buffer;
     }
 

@@ -24,7 +24,7 @@ public record NotesController(NodeNotes notes, EventLoopCaller loop) {
     ResponseEntity<String> since(
             @RequestParam(defaultValue = "0") long process,
             @RequestParam(defaultValue = "0") long after) {
-        NoteBuffer buffer = notes.notebook();
+        NoteBuffer buffer = notes.buffer();
         if (buffer == null) {
             throw new ProblemException(404, "this node takes no notes; see --fault-injection");
         }

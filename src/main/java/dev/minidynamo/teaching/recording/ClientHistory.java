@@ -123,7 +123,7 @@ public final class ClientHistory {
         }
     }
 
-    public ClientView told() {
+    public ClientView clientView() {
         Map<LinearizabilityChecker.Timed, LinearizabilityChecker.Contradiction> found =
                 new LinkedHashMap<>();
         all.contradictions().forEach(one -> found.put(one.answered(), one));

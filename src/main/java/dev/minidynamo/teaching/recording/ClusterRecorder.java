@@ -40,7 +40,7 @@ public class ClusterRecorder implements ClusterObserver {
     private final Set<MessageTopic> topics;
     private final long beganNanos;
     private final VersionTable versions = new VersionTable();
-    private final List<NodeStateReader> eyes = new ArrayList<>();
+    private final List<NodeStateReader> stateReaders = new ArrayList<>();
     private final StateChangeText changes;
     public final ClientHistory clientHistory;
     private final Map<RecordedNodeState, Integer> states = new LinkedHashMap<>();
@@ -72,7 +72,7 @@ public class ClusterRecorder implements ClusterObserver {
                 new StateChangeText(names, keys.stream().map(Key::toString).toList(), versions);
         for (SimNode node : cluster.nodes) {
             boolean beliefs = topics.contains(MessageTopic.HEARTBEATS);
-            eyes.add(new NodeStateReader(cluster, node, keys, versions, beliefs));
+            stateReaders.add(new NodeStateReader(cluster, node, keys, versions, beliefs));
         }
     }
 
@@ -204,7 +204,7 @@ public class ClusterRecorder implements ClusterObserver {
      * Returns the sentences of the events {@code from} to {@code to}, except those about messages
      * that arrive.
      */
-    public Set<String> told(int from, int to) {
+    public Set<String> sentencesBetween(int from, int to) {
         return events.subList(from, to + 1).stream()
                 .flatMap(event -> event.texts().stream())
                 .filter(text -> !text.contains(" gets “"))
@@ -241,7 +241,7 @@ public class ClusterRecorder implements ClusterObserver {
             sentences.add(objection.isEmpty() ? "the ring can change now" : objection);
         }
         List<RecordedNodeState> seen = new ArrayList<>();
-        for (NodeStateReader reader : eyes) {
+        for (NodeStateReader reader : stateReaders) {
             seen.add(reader.look(clientsWaiting > 0));
         }
         int ring = rings.computeIfAbsent(cluster.newestRing(), _ -> rings.size());
@@ -302,7 +302,7 @@ public class ClusterRecorder implements ClusterObserver {
                 List.copyOf(messages),
                 trees.list(),
                 List.copyOf(steps),
-                clientHistory.told(),
+                clientHistory.clientView(),
                 RunVerdict.NONE);
     }
 

@@ -73,10 +73,10 @@ public final class NodeStateReader {
     }
 
     private String condition() {
-        if (node.life().ended()) {
+        if (node.process().ended()) {
             return "down";
         }
-        return node.life().paused() ? "paused" : node.node() == null ? "starting" : "up";
+        return node.process().paused() ? "paused" : node.node() == null ? "starting" : "up";
     }
 
     private List<Integer> copies(Node running) {
@@ -91,7 +91,7 @@ public final class NodeStateReader {
     private int numberOf(Node running, IndexEntry meta) {
         // Faults of a scenario can depend on the number of disk operations. An additional read
         // would change which operation fails.
-        boolean quiet = cluster.scenario.steps().isEmpty();
+        boolean quiet = cluster.plan.steps().isEmpty();
         if ((meta.siblings() || (quiet && !versions.knows(meta.version())))
                 && running.store().readNewest(meta.key()) instanceof Reply.Found(Cell held)) {
             versions.learn(held);
@@ -144,7 +144,7 @@ public final class NodeStateReader {
 
     private List<PeerView> beliefs(Node running) {
         long now = cluster.loop.nowNanos();
-        if (!withBeliefs || node.life().paused()) {
+        if (!withBeliefs || node.process().paused()) {
             return withBeliefs ? last.beliefs() : List.of();
         } else if (now - believedNanos < BELIEF_NANOS && !last.beliefs().isEmpty()) {
             return last.beliefs();

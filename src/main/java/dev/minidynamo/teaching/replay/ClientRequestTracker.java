@@ -69,7 +69,7 @@ final class ClientRequestTracker {
         return new Recording.Quorums(config.n(), config.r(), config.w(), config.vnodes());
     }
 
-    private static MessageLabel words(Note.Asked request) {
+    private static MessageLabel labelOf(Note.Asked request) {
         return switch (request.wish()) {
             case READ -> new MessageLabel(MessageLabel.ASK, "?", "what is " + request.key() + "?");
             case DELETE ->
@@ -84,7 +84,7 @@ final class ClientRequestTracker {
 
     void asks(MergedHistory.TimedNote dated, int node, Note.Asked asked) {
         if (builder.showsMessages()) {
-            MessageLabel label = words(asked);
+            MessageLabel label = labelOf(asked);
             int question = builder.fly(Recording.CLIENT, node, label);
             Request request = new Request(node, asked, label, question, dated.micros());
             open.put(List.of((long) dated.process(), asked.call()), request);
@@ -106,7 +106,7 @@ final class ClientRequestTracker {
 
     private record TimedChange(long micros, Runnable change) {}
 
-    ClientView told() {
+    ClientView clientView() {
         List<TimedChange> turns = new ArrayList<>();
         for (Request one : requests) {
             turns.add(new TimedChange(one.began - MARGIN_MICROS, () -> ask(one)));
@@ -116,7 +116,7 @@ final class ClientRequestTracker {
         }
         turns.sort(Comparator.comparingLong(TimedChange::micros));
         turns.forEach(turn -> turn.change().run());
-        return clientHistory.told();
+        return clientHistory.clientView();
     }
 
     private void ask(Request one) {

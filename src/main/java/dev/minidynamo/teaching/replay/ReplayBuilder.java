@@ -272,7 +272,7 @@ public final class ReplayBuilder {
                 List.copyOf(builder.messages),
                 List.of(),
                 List.copyOf(builder.steps),
-                clients.told(),
+                clients.clientView(),
                 RunVerdict.NONE);
     }
 

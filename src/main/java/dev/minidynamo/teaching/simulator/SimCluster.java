@@ -20,7 +20,7 @@ public final class SimCluster {
     public final SimLoop loop = new SimLoop();
     public final ClusterSpec spec;
     final NodeFactory nodeFactory;
-    public final SimulationPlan scenario;
+    public final SimulationPlan plan;
     public final SimNetwork network;
 
     /** The receiver of all events. The default one ignores them. */
@@ -35,9 +35,9 @@ public final class SimCluster {
     public final SimOperator operator = new SimOperator(this);
     public final List<Key> keys = new ArrayList<>();
 
-    public SimCluster(SimulationPlan scenario, NodeFactory nodeFactory) {
-        this.scenario = scenario;
-        this.spec = scenario.shape();
+    public SimCluster(SimulationPlan plan, NodeFactory nodeFactory) {
+        this.plan = plan;
+        this.spec = plan.spec();
         this.nodeFactory = nodeFactory;
         copies = spec.copies();
         files.add(spec.config());
@@ -45,7 +45,7 @@ public final class SimCluster {
         for (int i = 0; i < spec.keys(); i++) {
             keys.add(ClusterSpec.key(i));
         }
-        SimRandom random = new SimRandom(scenario.seed() ^ 0x5eed5eed5eedL);
+        SimRandom random = new SimRandom(plan.seed() ^ 0x5eed5eed5eedL);
         this.network = new SimNetwork(this, random.split());
         for (int i = 0; i < spec.nodes(); i++) {
             nodes.add(new SimNode(this, i, random.split()));

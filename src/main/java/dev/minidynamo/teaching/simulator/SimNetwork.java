@@ -238,7 +238,7 @@ public final class SimNetwork {
         if (call.to.node() == null) {
             fail(call, Reply.Failure.UNREACHABLE, "connection refused");
         } else {
-            at(0, call.to.life(), () -> receive(call, bytes));
+            at(0, call.to.process(), () -> receive(call, bytes));
         }
     }
 
@@ -260,7 +260,7 @@ public final class SimNetwork {
                         item.request(),
                         base.sweepMillis() == 0
                                 ? answer
-                                : byDeadline(item.timeoutMillis(), call.to.life(), answer));
+                                : byDeadline(item.timeoutMillis(), call.to.process(), answer));
     }
 
     /** Answers at the timeout of the request if the node has not answered until then. */

@@ -103,7 +103,7 @@ public final class SimNode {
         return process.ended() ? null : node;
     }
 
-    public SimProcess life() {
+    public SimProcess process() {
         return process;
     }
 

@@ -69,7 +69,7 @@ public final class SimOperator {
             askedMillis = cluster.loop.nowMillis();
             cluster.loop.at(
                     cluster.loop.nowNanos(),
-                    node.life(),
+                    node.process(),
                     () -> running.rings().changes().change(next, this::hear));
         }
     }

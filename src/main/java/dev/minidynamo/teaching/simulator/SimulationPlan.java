@@ -8,7 +8,7 @@ import java.util.List;
  * <p>All randomness during the run comes from the seed. Requests and faults are listed as steps, so
  * that a failing scenario can be shrunk by leaving out steps.
  */
-public record SimulationPlan(long seed, ClusterSpec shape, List<PlanStep> steps) {
+public record SimulationPlan(long seed, ClusterSpec spec, List<PlanStep> steps) {
 
     public static final int LARGE_BYTES = 3_000;
 
@@ -24,6 +24,6 @@ public record SimulationPlan(long seed, ClusterSpec shape, List<PlanStep> steps)
                 .filter(step ->
                         step instanceof PlanStep.Fault f && f.kind() == FaultKind.LONG_PAUSE)
                 .mapToLong(step -> step.atMillis() + ((PlanStep.Fault) step).millis() + 2_000)
-                .reduce(shape.activeMillis(), Math::max);
+                .reduce(spec.activeMillis(), Math::max);
     }
 }

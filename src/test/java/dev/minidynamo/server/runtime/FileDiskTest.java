@@ -195,7 +195,7 @@ class FileDiskTest {
                 List.of(
                         "No space left on device",
                         "Disk quota exceeded",
-                        "kv/0000000001.seg: " + DiskFullDetector.words(28))) {
+                        "kv/0000000001.seg: " + DiskFullDetector.messageOf(28))) {
             assertThat(DiskFullDetector.translated(new IOException(words), directory))
                     .isInstanceOf(DiskFullException.class);
         }
@@ -206,7 +206,9 @@ class FileDiskTest {
     @Test
     @DisplayName("P10: a sync counts as a full disk only if the system says so, as NFS does")
     void onlyTheWordsCountAtASync() {
-        assertThat(DiskFullDetector.translatedAtSync(new IOException(DiskFullDetector.words(122))))
+        assertThat(
+                        DiskFullDetector.translatedAtSync(
+                                new IOException(DiskFullDetector.messageOf(122))))
                 .isInstanceOf(DiskFullException.class);
         IOException broken = new IOException("Input/output error");
         assertThat(DiskFullDetector.translatedAtSync(broken)).isSameAs(broken);
@@ -218,12 +220,12 @@ class FileDiskTest {
         Path full = Path.of("/dev/full");
         assumeTrue(Files.exists(full));
         assertThatThrownBy(() -> Files.write(full, new byte[1]))
-                .hasMessage(DiskFullDetector.words(28));
+                .hasMessage(DiskFullDetector.messageOf(28));
         assertThat(
                         List.of(
-                                DiskFullDetector.words(28),
-                                DiskFullDetector.words(122),
-                                DiskFullDetector.words(5)))
+                                DiskFullDetector.messageOf(28),
+                                DiskFullDetector.messageOf(122),
+                                DiskFullDetector.messageOf(5)))
                 .doesNotHaveDuplicates();
     }
 

@@ -129,7 +129,8 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
             deletes.asked(operation);
         }
         cluster.trace.add(20, request.id(), () -> "client: " + request);
-        cluster.loop.at(cluster.loop.nowNanos(), target.life(), () -> ask(target, node, operation));
+        cluster.loop.at(
+                cluster.loop.nowNanos(), target.process(), () -> ask(target, node, operation));
     }
 
     private void ask(SimNode target, Node node, RecordedOperation operation) {
@@ -182,7 +183,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
             Version version = done.version();
             checkStamp(operation, version);
             acknowledged.merge(operation.key, version, ClientHistoryChecker::higher);
-            monitor.ledger().acknowledged(operation.key, version, operation.quorum);
+            monitor.lostWrites().acknowledged(operation.key, version, operation.quorum);
             if (outcome.rounds().strict()) {
                 strict.succeeded(operation);
             }
@@ -273,7 +274,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
         }
         if (cell != null) {
             returned.merge(operation.key, cell.version(), ClientHistoryChecker::higher);
-            monitor.ledger().surfaced(operation.key, cell.version());
+            monitor.lostWrites().surfaced(operation.key, cell.version());
         }
     }
 
@@ -308,7 +309,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
         long late = monitor.stamps().nowMillis() - cell.deadSinceMillis();
         InvariantViolation.check(
                 !knowsTheTime
-                        || PlanQueries.manyClocksAreWrong(cluster.scenario)
+                        || PlanQueries.manyClocksAreWrong(cluster.plan)
                         || (gone ? late >= -CLOCK_ERROR_MILLIS : late <= CLOCK_ERROR_MILLIS),
                 "I2",
                 () ->

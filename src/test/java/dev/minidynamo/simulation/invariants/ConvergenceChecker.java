@@ -42,7 +42,7 @@ public final class ConvergenceChecker {
         this.cluster = cluster;
         this.monitor = monitor;
         this.upkeep = new ResourceBoundsChecker(cluster);
-        this.n = PlanQueries.highestN(cluster.scenario);
+        this.n = PlanQueries.highestN(cluster.plan);
     }
 
     /** What still keeps the cluster from having converged; empty if nothing does. */
@@ -135,7 +135,7 @@ public final class ConvergenceChecker {
     }
 
     private void checkNothingLost(Key key, Reply copy) {
-        Version owed = monitor.ledger().owed(key);
+        Version owed = monitor.lostWrites().owed(key);
         switch (copy) {
             case Reply.Found(Cell cell) -> {
                 InvariantViolation.check(

@@ -113,7 +113,7 @@ public final class InvariantMonitor implements ClusterObserver {
         return stores.anyDestroyed();
     }
 
-    public LostWriteChecker ledger() {
+    public LostWriteChecker lostWrites() {
         return lostWrites;
     }
 
@@ -173,7 +173,7 @@ public final class InvariantMonitor implements ClusterObserver {
     @Override
     public void shouldBeReady(SimNode node) {
         InvariantViolation.check(
-                PlanQueries.has(cluster.scenario, FaultKind.SLOW_DISK)
+                PlanQueries.has(cluster.plan, FaultKind.SLOW_DISK)
                         || isLost(node)
                         || SimNodeTools.startingNanos(node) < START_NANOS,
                 "P9",

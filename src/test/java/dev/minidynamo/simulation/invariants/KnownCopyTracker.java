@@ -23,7 +23,7 @@ final class KnownCopyTracker {
     KnownCopyTracker(SimCluster cluster, UnsyncedDataTracker unsynced) {
         this.cluster = cluster;
         this.unsynced = unsynced;
-        this.n = PlanQueries.highestN(cluster.scenario);
+        this.n = PlanQueries.highestN(cluster.plan);
         for (Key key : cluster.keys) {
             List<TreeMap<Version, Long>> byCopies = new ArrayList<>();
             for (int copies = 0; copies <= n; copies++) {

@@ -54,7 +54,7 @@ public final class LostWriteChecker {
     LostWriteChecker(SimCluster cluster, InvariantMonitor monitor) {
         this.cluster = cluster;
         this.monitor = monitor;
-        this.n = PlanQueries.highestN(cluster.scenario);
+        this.n = PlanQueries.highestN(cluster.plan);
         this.acknowledged = new KnownCopyTracker(cluster, monitor.unsynced());
     }
 
@@ -153,9 +153,9 @@ public final class LostWriteChecker {
         boolean again =
                 tombstone.timestamp() == before.timestamp() + 1
                         && tombstone.writer().equals(node.id)
-                        && !PlanQueries.anyClockIsWrong(cluster.scenario)
+                        && !PlanQueries.anyClockIsWrong(cluster.plan)
                         && monitor.stamps().ageMillis(before) > SimOptions.GRACE_MILLIS / 2;
-        int w = PlanQueries.highestW(cluster.scenario);
+        int w = PlanQueries.highestW(cluster.plan);
         Version everywhere = monitor.heldByAll().heldOnAnyRing(key);
         boolean replaced = everywhere != null && everywhere.isNewerThan(before);
         InvariantViolation.check(

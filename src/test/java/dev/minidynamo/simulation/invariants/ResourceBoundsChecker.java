@@ -90,7 +90,7 @@ public final class ResourceBoundsChecker {
             compacting.add(node.id.value());
             cluster.loop.at(
                     cluster.loop.nowNanos(),
-                    node.life(),
+                    node.process(),
                     () -> node.node().store().compact(done -> compacting.remove(node.id.value())));
         }
         cluster.loop.runUntil(compacting::isEmpty, COMPACTION_MILLIS);

@@ -36,7 +36,7 @@ public final class SiblingBoundsChecker implements ClusterObserver {
 
     public SiblingBoundsChecker(SimCluster cluster, List<Key> keys) {
         this.limits = SimOptions.siblingLimits(cluster.spec);
-        this.owners = PlanQueries.highestN(cluster.scenario);
+        this.owners = PlanQueries.highestN(cluster.plan);
         this.nodes = cluster.spec.nodes();
         this.byLeaf =
                 keys.stream()

@@ -151,7 +151,8 @@ public final class SiblingHistoryChecker {
             return;
         }
         QuorumCoordinator coordinator = target.node().coordinator();
-        cluster.loop.at(cluster.loop.nowNanos(), target.life(), () -> begin(coordinator, request));
+        cluster.loop.at(
+                cluster.loop.nowNanos(), target.process(), () -> begin(coordinator, request));
     }
 
     private void begin(QuorumCoordinator coordinator, PlanStep.Request request) {
@@ -227,7 +228,7 @@ public final class SiblingHistoryChecker {
     private void checkExpiry(SimNode asked, ReadOutcome.Several found) {
         boolean knowsTheTime =
                 asked.node() != null && asked.node().failureDetector().knownClocks() >= 1;
-        if (!knowsTheTime || PlanQueries.manyClocksAreWrong(cluster.scenario)) {
+        if (!knowsTheTime || PlanQueries.manyClocksAreWrong(cluster.plan)) {
             return;
         }
         long now = SimClock.START_MILLIS + cluster.loop.nowMillis();
@@ -311,7 +312,7 @@ public final class SiblingHistoryChecker {
             QuorumCoordinator coordinator = target.node().coordinator();
             cluster.loop.at(
                     cluster.loop.nowNanos(),
-                    target.life(),
+                    target.process(),
                     () -> write(coordinator, write, context, at));
         }
     }

@@ -174,7 +174,7 @@ final class StoreHistoryChecker {
         }
         held.get(node.index).remove(key);
         monitor.unsynced().dropped(node, key);
-        monitor.ledger().lookAt(key);
+        monitor.lostWrites().lookAt(key);
     }
 
     private void holds(SimNode node, Node running, IndexEntry meta, Held before) {
@@ -192,7 +192,7 @@ final class StoreHistoryChecker {
         long now = monitor.stamps().nowMillis();
         boolean lived = before != null && before.deadSinceMillis > now;
         if (lived && meta.tombstone()) {
-            monitor.ledger().deleted(node, key, before.version, version);
+            monitor.lostWrites().deleted(node, key, before.version, version);
         }
         highestEver.get(node.index).merge(key, version, ClientHistoryChecker::higher);
         held.get(node.index).put(key, new Held(version, meta.deadSinceMillis()));
@@ -222,7 +222,7 @@ final class StoreHistoryChecker {
         long age = monitor.stamps().nowMillis() - before.deadSinceMillis;
         InvariantViolation.check(
                 age + REAP_SLACK_MILLIS >= SimOptions.GRACE_MILLIS
-                        || PlanQueries.manyClocksAreWrong(cluster.scenario),
+                        || PlanQueries.manyClocksAreWrong(cluster.plan),
                 "I7",
                 () -> node.id + " reaped " + before + " of " + key + " after " + age + " ms");
     }

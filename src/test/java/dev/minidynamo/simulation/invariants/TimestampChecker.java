@@ -60,7 +60,7 @@ final class TimestampChecker {
         InvariantViolation.check(
                 ahead <= DRIFT_MILLIS
                         || anyTrustedItself
-                        || PlanQueries.manyClocksAreWrong(cluster.scenario),
+                        || PlanQueries.manyClocksAreWrong(cluster.plan),
                 "P8",
                 () -> node.id + " took " + version + " of " + key + ", " + ahead + " ms ahead");
     }

@@ -67,7 +67,7 @@ final class TombstoneOriginChecker {
                         .anyMatch(held ->
                                 monitor.stamps().ageMillis(held) + AGE_SLACK_MILLIS
                                                 >= SimOptions.GRACE_MILLIS
-                                        || PlanQueries.anyClockIsWrong(cluster.scenario));
+                                        || PlanQueries.anyClockIsWrong(cluster.plan));
     }
 
     /** A tombstone was found in a store, or read. */

@@ -124,7 +124,7 @@ class JoinsTest {
             Node asked = Objects.requireNonNull(script.node(0).node());
             script.cluster.loop.at(
                     script.cluster.loop.nowNanos(),
-                    script.node(0).life(),
+                    script.node(0).process(),
                     () ->
                             asked.rings()
                                     .changes()

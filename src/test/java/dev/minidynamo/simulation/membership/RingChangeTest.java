@@ -254,7 +254,7 @@ class RingChangeTest {
         Node asked = script.node(2).node();
         script.cluster.loop.at(
                 script.cluster.loop.nowNanos(),
-                script.node(2).life(),
+                script.node(2).process(),
                 () ->
                         asked.rings()
                                 .changes()
@@ -283,7 +283,7 @@ class RingChangeTest {
             Node asked = script.node(at).node();
             script.cluster.loop.at(
                     script.cluster.loop.nowNanos(),
-                    script.node(at).life(),
+                    script.node(at).process(),
                     () ->
                             asked.rings()
                                     .changes()
@@ -342,7 +342,7 @@ class RingChangeTest {
                 Node asked = script.node(1).node();
                 script.cluster.loop.at(
                         script.cluster.loop.nowNanos(),
-                        script.node(1).life(),
+                        script.node(1).process(),
                         () ->
                                 asked.rings()
                                         .changes()

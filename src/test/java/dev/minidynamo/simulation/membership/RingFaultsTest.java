@@ -48,7 +48,7 @@ class RingFaultsTest {
         Node asked = script.node(at).node();
         script.cluster.loop.at(
                 script.cluster.loop.nowNanos(),
-                script.node(at).life(),
+                script.node(at).process(),
                 () -> asked.rings().changes().change(next, answers::add));
         return answers;
     }

@@ -53,7 +53,7 @@ class StrictReadsDuringAJoinTest {
         Node leader = script.node(0).node();
         script.cluster.loop.at(
                 script.cluster.loop.nowNanos(),
-                script.node(0).life(),
+                script.node(0).process(),
                 () ->
                         leader.rings()
                                 .changes()

@@ -35,10 +35,10 @@ public final class MutantCatalog {
             this(
                     name,
                     nodeFactory,
-                    scenario ->
+                    plan ->
                             where.length == 0
                                     || Stream.of(where)
-                                            .anyMatch(kind -> PlanQueries.has(scenario, kind)));
+                                            .anyMatch(kind -> PlanQueries.has(plan, kind)));
         }
 
         @Override

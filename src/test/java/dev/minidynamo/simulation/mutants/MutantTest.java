@@ -109,7 +109,7 @@ class MutantTest {
                 .filter(seed -> found.get().violation == null)
                 .mapToObj(PlanGenerator::of)
                 .filter(mutant.mayShowIn())
-                .map(scenario -> new Catch(scenario.seed(), violation(mutant, scenario)))
+                .map(plan -> new Catch(plan.seed(), violation(mutant, plan)))
                 .filter(caught -> caught.violation != null)
                 .forEach(caught ->
                         found.accumulateAndGet(caught, (a, b) -> a.seed < b.seed ? a : b));
@@ -117,10 +117,9 @@ class MutantTest {
     }
 
     /** What breaks with the planted bug, and not without it; null if nothing does. */
-    private static InvariantViolation violation(
-            MutantCatalog.Mutant mutant, SimulationPlan scenario) {
-        InvariantViolation found = Simulation.run(scenario, mutant.blueprint(), false).violation();
-        return found != null && Simulation.run(scenario).violation() == null ? found : null;
+    private static InvariantViolation violation(MutantCatalog.Mutant mutant, SimulationPlan plan) {
+        InvariantViolation found = Simulation.run(plan, mutant.blueprint(), false).violation();
+        return found != null && Simulation.run(plan).violation() == null ? found : null;
     }
 
     @ParameterizedTest

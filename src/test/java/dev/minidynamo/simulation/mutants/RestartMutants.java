@@ -84,9 +84,9 @@ final class RestartMutants {
         return reply;
     }
 
-    private static boolean startsCutOff(SimulationPlan scenario) {
-        return PlanQueries.has(scenario, FaultKind.OLD_BACKUP)
-                && PlanQueries.has(scenario, FaultKind.ISOLATE);
+    private static boolean startsCutOff(SimulationPlan plan) {
+        return PlanQueries.has(plan, FaultKind.OLD_BACKUP)
+                && PlanQueries.has(plan, FaultKind.ISOLATE);
     }
 
     /** A node that takes r and w from its file {@code ring}, if it has one. */

@@ -55,7 +55,7 @@ public final class PlanShrinker {
         while (at < current.steps().size() && runsLeft > 0) {
             List<PlanStep> fewer = new ArrayList<>(current.steps());
             fewer.subList(at, Math.min(at + chunk, fewer.size())).clear();
-            SimulationPlan candidate = new SimulationPlan(current.seed(), current.shape(), fewer);
+            SimulationPlan candidate = new SimulationPlan(current.seed(), current.spec(), fewer);
             if (stillFails(candidate)) {
                 current = candidate;
             } else {

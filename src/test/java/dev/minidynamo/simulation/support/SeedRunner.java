@@ -56,7 +56,7 @@ public final class SeedRunner {
         }
     }
 
-    private final LongFunction<SimulationPlan> scenarios;
+    private final LongFunction<SimulationPlan> plans;
     private final NodeFactory nodeFactory;
     private final int mostFailures;
     private final List<String> failures = Collections.synchronizedList(new ArrayList<>());
@@ -72,8 +72,8 @@ public final class SeedRunner {
     private final Set<Long> running = ConcurrentHashMap.newKeySet();
 
     public SeedRunner(
-            LongFunction<SimulationPlan> scenarios, NodeFactory nodeFactory, int mostFailures) {
-        this.scenarios = scenarios;
+            LongFunction<SimulationPlan> plans, NodeFactory nodeFactory, int mostFailures) {
+        this.plans = plans;
         this.nodeFactory = nodeFactory;
         this.mostFailures = mostFailures;
     }
@@ -147,15 +147,15 @@ public final class SeedRunner {
         }
     }
 
-    private Simulation.Verdict run(SimulationPlan scenario) {
-        Simulation.Verdict verdict = Simulation.run(scenario, nodeFactory, false);
+    private Simulation.Verdict run(SimulationPlan plan) {
+        Simulation.Verdict verdict = Simulation.run(plan, nodeFactory, false);
         runs.incrementAndGet();
         return verdict;
     }
 
     private void one(long seed) {
         running.add(seed);
-        Simulation.Verdict verdict = run(scenarios.apply(seed));
+        Simulation.Verdict verdict = run(plans.apply(seed));
         running.remove(seed);
         done.incrementAndGet();
         events.addAndGet(verdict.events());

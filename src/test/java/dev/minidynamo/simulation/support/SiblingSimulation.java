@@ -44,7 +44,7 @@ public final class SiblingSimulation {
             int siblings,
             List<String> lines) {}
 
-    private final SimulationPlan scenario;
+    private final SimulationPlan plan;
     final SimCluster cluster;
     private final SiblingHistoryChecker history;
     private final TraceHash trace;
@@ -52,9 +52,9 @@ public final class SiblingSimulation {
     private final ResourceBoundsChecker upkeep;
     private final SiblingBoundsChecker bounds;
 
-    SiblingSimulation(SimulationPlan scenario, NodeFactory nodeFactory, boolean verbose) {
-        this.scenario = scenario;
-        this.cluster = new SimCluster(scenario, nodeFactory);
+    SiblingSimulation(SimulationPlan plan, NodeFactory nodeFactory, boolean verbose) {
+        this.plan = plan;
+        this.cluster = new SimCluster(plan, nodeFactory);
         this.trace = new TraceHash(cluster.loop, verbose);
         cluster.trace = trace;
         this.history = new SiblingHistoryChecker(cluster);
@@ -64,8 +64,8 @@ public final class SiblingSimulation {
         this.upkeep = new ResourceBoundsChecker(cluster);
     }
 
-    public static Verdict run(SimulationPlan scenario, NodeFactory nodeFactory, boolean verbose) {
-        return new SiblingSimulation(scenario, nodeFactory, verbose).run();
+    public static Verdict run(SimulationPlan plan, NodeFactory nodeFactory, boolean verbose) {
+        return new SiblingSimulation(plan, nodeFactory, verbose).run();
     }
 
     Verdict run() {
@@ -81,16 +81,16 @@ public final class SiblingSimulation {
                             "exception", thrown + (at.length > 0 ? " at " + at[0] : ""));
         }
         return new Verdict(
-                scenario, violation, history.acknowledged(), history.siblings(), trace.lines());
+                plan, violation, history.acknowledged(), history.siblings(), trace.lines());
     }
 
     private void live() {
         cluster.nodes.forEach(SimNode::boot);
         runFor(200);
-        for (PlanStep step : scenario.steps()) {
+        for (PlanStep step : plan.steps()) {
             cluster.after(step.atMillis(), () -> take(step));
         }
-        long over = cluster.loop.nowMillis() + scenario.activeMillis() + 1;
+        long over = cluster.loop.nowMillis() + plan.activeMillis() + 1;
         while (cluster.loop.nowMillis() < over) {
             runFor(Math.min(STEP_MILLIS, over - cluster.loop.nowMillis()));
             checkBounds();
@@ -102,8 +102,8 @@ public final class SiblingSimulation {
         upkeep.checkNothingInFlight();
         upkeep.compactAll();
         check();
-        if (scenario.seed() % FORGETTING == 0) {
-            runFor(SimOptions.graceMillis(scenario.shape().comparison()));
+        if (plan.seed() % FORGETTING == 0) {
+            runFor(SimOptions.graceMillis(plan.spec().comparison()));
             converge();
             check();
             forgets();
@@ -111,7 +111,7 @@ public final class SiblingSimulation {
     }
 
     private void checkBounds() {
-        long copies = PlanQueries.highestN(scenario);
+        long copies = PlanQueries.highestN(plan);
         upkeep.checkBounds(
                 CART_BYTES, node -> copies * history.answers().openAt(node) * CART_BYTES);
     }
@@ -126,7 +126,7 @@ public final class SiblingSimulation {
     }
 
     private void converge() {
-        long end = cluster.loop.nowMillis() + QUIET_MILLIS * PlanQueries.slowness(scenario);
+        long end = cluster.loop.nowMillis() + QUIET_MILLIS * PlanQueries.slowness(plan);
         for (String left = pending(); !left.isEmpty(); left = pending()) {
             String pending = left;
             InvariantViolation.check(
@@ -164,7 +164,7 @@ public final class SiblingSimulation {
 
     private List<Key> keys() {
         List<Key> keys = new ArrayList<>();
-        for (int i = 0; i < scenario.shape().keys(); i++) {
+        for (int i = 0; i < plan.spec().keys(); i++) {
             keys.add(SiblingHistoryChecker.key(i));
         }
         return keys;
@@ -189,7 +189,7 @@ public final class SiblingSimulation {
 
     /** Deletes are forgotten, and so is who wrote what is left. */
     private void forgets() {
-        long end = cluster.loop.nowMillis() + QUIET_MILLIS * PlanQueries.slowness(scenario);
+        long end = cluster.loop.nowMillis() + QUIET_MILLIS * PlanQueries.slowness(plan);
         for (Key key : keys()) {
             while (copies(key).stream().anyMatch(SiblingSimulation::remembers)) {
                 InvariantViolation.check(

@@ -235,7 +235,7 @@ public final class SimScript {
         String[] answer = {null};
         cluster.loop.at(
                 cluster.loop.nowNanos(),
-                node(at).life(),
+                node(at).process(),
                 () ->
                         running.rings()
                                 .changes()
@@ -317,6 +317,6 @@ public final class SimScript {
     public void call(int at, Consumer<QuorumCoordinator> call) {
         SimNode node = node(at);
         QuorumCoordinator coordinator = node.node().coordinator();
-        cluster.loop.at(cluster.loop.nowNanos(), node.life(), () -> call.accept(coordinator));
+        cluster.loop.at(cluster.loop.nowNanos(), node.process(), () -> call.accept(coordinator));
     }
 }

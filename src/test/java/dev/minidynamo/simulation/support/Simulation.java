@@ -59,16 +59,16 @@ public final class Simulation {
         }
     }
 
-    private final SimulationPlan scenario;
+    private final SimulationPlan plan;
     private final SimCluster cluster;
     private final InvariantMonitor monitor;
     private final TraceHash trace;
     private final FaultInjector injector;
     private final ConvergenceChecker finalCheck;
 
-    private Simulation(SimulationPlan scenario, NodeFactory nodeFactory, boolean verbose) {
-        this.scenario = scenario;
-        this.cluster = new SimCluster(scenario, nodeFactory);
+    private Simulation(SimulationPlan plan, NodeFactory nodeFactory, boolean verbose) {
+        this.plan = plan;
+        this.cluster = new SimCluster(plan, nodeFactory);
         this.trace = new TraceHash(cluster.loop, verbose);
         cluster.trace = trace;
         this.monitor = new InvariantMonitor(cluster);
@@ -77,12 +77,12 @@ public final class Simulation {
         this.finalCheck = new ConvergenceChecker(cluster, monitor);
     }
 
-    public static Verdict run(SimulationPlan scenario, NodeFactory nodeFactory, boolean verbose) {
-        return new Simulation(scenario, nodeFactory, verbose).run();
+    public static Verdict run(SimulationPlan plan, NodeFactory nodeFactory, boolean verbose) {
+        return new Simulation(plan, nodeFactory, verbose).run();
     }
 
-    public static Verdict run(SimulationPlan scenario) {
-        return run(scenario, NodeFactory.PRODUCTION, false);
+    public static Verdict run(SimulationPlan plan) {
+        return run(plan, NodeFactory.PRODUCTION, false);
     }
 
     private Verdict run() {
@@ -96,7 +96,7 @@ public final class Simulation {
         }
         ClientHistoryChecker history = monitor.history();
         return new Verdict(
-                scenario,
+                plan,
                 violation,
                 trace.hash(),
                 trace.events(),
@@ -119,14 +119,14 @@ public final class Simulation {
     private void live() {
         cluster.nodes.forEach(SimNode::boot);
         runFor(200);
-        for (PlanStep step : scenario.steps()) {
+        for (PlanStep step : plan.steps()) {
             cluster.after(step.atMillis(), () -> take(step));
         }
-        long over = cluster.loop.nowMillis() + scenario.activeMillis() + 1;
+        long over = cluster.loop.nowMillis() + plan.activeMillis() + 1;
         while (cluster.loop.nowMillis() < over) {
             runFor(Math.min(STEP_MILLIS, over - cluster.loop.nowMillis()));
             finalCheck.checkBounds();
-            monitor.ledger().checkHints();
+            monitor.lostWrites().checkHints();
         }
         monitor.clients().giveUp();
         monitor.history().checkServed();
@@ -148,7 +148,7 @@ public final class Simulation {
     private void serveAgain() {
         runFor(MEETING_MILLIS);
         ClientHistoryChecker history = monitor.history();
-        ClusterSpec spec = scenario.shape();
+        ClusterSpec spec = plan.spec();
         List<SimNode> members = cluster.members();
         for (int i = 0; i < members.size(); i++) {
             int key = i % spec.keys();
@@ -177,12 +177,12 @@ public final class Simulation {
     }
 
     private void converge() {
-        long end = cluster.loop.nowMillis() + QUIET_MILLIS * PlanQueries.slowness(scenario);
+        long end = cluster.loop.nowMillis() + QUIET_MILLIS * PlanQueries.slowness(plan);
         String pending = "not looked yet";
         while (!pending.isEmpty()) {
             mayStillBe(pending, end);
             runFor(STEP_MILLIS);
-            monitor.ledger().checkHints();
+            monitor.lostWrites().checkHints();
             pending = finalCheck.pending();
         }
     }
@@ -200,7 +200,7 @@ public final class Simulation {
 
     /** What the network held back arrives now, long after it was sent. */
     private void outlastHeldMessages() {
-        if (PlanQueries.has(scenario, FaultKind.HOLD)) {
+        if (PlanQueries.has(plan, FaultKind.HOLD)) {
             runFor(SimOptions.GRACE_MILLIS + 12_000);
             converge();
         }
@@ -211,7 +211,7 @@ public final class Simulation {
         long dead = SimClock.START_MILLIS + cluster.loop.nowMillis();
         long end =
                 cluster.loop.nowMillis()
-                        + SimOptions.graceMillis(scenario.shape().comparison())
+                        + SimOptions.graceMillis(plan.spec().comparison())
                         + REAPED_MILLIS;
         String left = finalCheck.unreaped(dead);
         while (!left.isEmpty()) {

@@ -26,13 +26,13 @@ class RingGossipTest {
     private void meetANewerRing() {
         Membership now = rings.ring.members();
         Membership newer = new Membership(now.epoch() + 1, now.config(), ClusterSpec.id(3), false);
-        script.node(0).life().pause();
+        script.node(0).process().pause();
         script.node(1)
                 .node()
                 .handler()
                 .handle(ClusterSpec.id(2), new Request.ShareRing(newer), reply -> {});
         script.run(10);
-        script.node(0).life().resume(script.cluster.loop);
+        script.node(0).process().resume(script.cluster.loop);
         for (int i = 0; i < REQUESTS; i++) {
             rings.exchange(ClusterSpec.id(1), released::incrementAndGet);
             script.run(50);

@@ -53,7 +53,7 @@ final class ClusterTruth {
 
     private void look(SimNode one) {
         Node node = one.opened();
-        String process = node == null ? "down" : one.life().paused() ? "paused" : "up";
+        String process = node == null ? "down" : one.process().paused() ? "paused" : "up";
         List<Object> seen = new ArrayList<>(List.of(process, Map.copyOf(nodes.faults(one.id))));
         if (node != null) {
             nodes.cluster.nodes.forEach(peer -> seen.add(node.failureDetector().liveness(peer.id)));

@@ -101,7 +101,7 @@ final class NotedCluster {
 
     void read() {
         for (SimNode node : cluster.nodes) {
-            if (node.node() != null && !node.life().paused()) {
+            if (node.node() != null && !node.process().paused()) {
                 NoteArchive.Mark mark = archive.mark(node.id);
                 var page = notebooks.get(node.id).page(mark.process(), mark.sequence());
                 long now = nowMicros();
@@ -213,7 +213,7 @@ final class NotedCluster {
     void disturb(int one, int other, int delayMillis) {
         for (SimNode end : List.of(node(one), node(other))) {
             NodeId peer = end == node(one) ? node(other).id : node(one).id;
-            if (end.node() != null && !end.life().paused()) {
+            if (end.node() != null && !end.process().paused()) {
                 faults(end.id).put(peer, new Note.Fault(peer, delayMillis == 0, delayMillis, 0));
             }
         }
@@ -223,7 +223,7 @@ final class NotedCluster {
     /** Ends the faults of all nodes that are not paused. */
     void unite() {
         cluster.nodes.stream()
-                .filter(one -> !one.life().paused())
+                .filter(one -> !one.process().paused())
                 .forEach(one -> faults(one.id).clear());
         applyFaults();
     }

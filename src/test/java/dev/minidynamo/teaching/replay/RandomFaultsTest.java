@@ -114,7 +114,7 @@ class RandomFaultsTest {
     }
 
     private static boolean isUp(SimNode node) {
-        return node.node() != null && !node.life().paused();
+        return node.node() != null && !node.process().paused();
     }
 
     private void revive(int number) {

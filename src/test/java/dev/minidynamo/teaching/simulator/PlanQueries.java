@@ -12,21 +12,21 @@ public final class PlanQueries {
 
     private PlanQueries() {}
 
-    private static Stream<PlanStep.Fault> faults(SimulationPlan scenario) {
-        return scenario.steps().stream()
+    private static Stream<PlanStep.Fault> faults(SimulationPlan plan) {
+        return plan.steps().stream()
                 .filter(PlanStep.Fault.class::isInstance)
                 .map(PlanStep.Fault.class::cast);
     }
 
-    private static Stream<PlanStep.Request> requests(SimulationPlan scenario) {
-        return scenario.steps().stream()
+    private static Stream<PlanStep.Request> requests(SimulationPlan plan) {
+        return plan.steps().stream()
                 .filter(PlanStep.Request.class::isInstance)
                 .map(PlanStep.Request.class::cast);
     }
 
     /** Whether a fault of this kind is among the steps. */
-    public static boolean has(SimulationPlan scenario, FaultKind kind) {
-        return faults(scenario).anyMatch(fault -> fault.kind() == kind);
+    public static boolean has(SimulationPlan plan, FaultKind kind) {
+        return faults(plan).anyMatch(fault -> fault.kind() == kind);
     }
 
     /** Whether P3 has the request served. */
@@ -35,75 +35,75 @@ public final class PlanQueries {
     }
 
     /** Whether healthy nodes are asked for what P3 has them do. */
-    public static boolean asksTheHealthy(SimulationPlan scenario) {
-        return requests(scenario).anyMatch(PlanQueries::mustBeServed);
+    public static boolean asksTheHealthy(SimulationPlan plan) {
+        return requests(plan).anyMatch(PlanQueries::mustBeServed);
     }
 
     /** Whether clients ask for more than nodes can hold. */
-    public static boolean overloads(SimulationPlan scenario) {
-        return requests(scenario)
+    public static boolean overloads(SimulationPlan plan) {
+        return requests(plan)
                         .filter(request -> request.valueBytes() == SimulationPlan.LARGE_BYTES)
                         .count()
                 >= SimulationPlan.BURST_PUTS;
     }
 
-    public static boolean anyClockIsWrong(SimulationPlan scenario) {
-        return nodesWithWrongClocks(scenario) > 0;
+    public static boolean anyClockIsWrong(SimulationPlan plan) {
+        return nodesWithWrongClocks(plan) > 0;
     }
 
     /** Whether half of the nodes of the smallest ring may have wrong clocks. */
-    public static boolean manyClocksAreWrong(SimulationPlan scenario) {
-        return nodesWithWrongClocks(scenario) * 2 >= fewestMembers(scenario);
+    public static boolean manyClocksAreWrong(SimulationPlan plan) {
+        return nodesWithWrongClocks(plan) * 2 >= fewestMembers(plan);
     }
 
     /** How many nodes' clocks are tampered with at one time or another. */
-    private static long nodesWithWrongClocks(SimulationPlan scenario) {
-        return faults(scenario)
+    private static long nodesWithWrongClocks(SimulationPlan plan) {
+        return faults(plan)
                 .filter(fault -> fault.kind().name().startsWith("CLOCK"))
                 .map(PlanStep.Fault::node)
                 .distinct()
                 .count();
     }
 
-    private static int fewestMembers(SimulationPlan scenario) {
-        return scenario.steps().stream()
+    private static int fewestMembers(SimulationPlan plan) {
+        return plan.steps().stream()
                 .mapToInt(step ->
                         switch (step) {
                             case PlanStep.NewRing change -> Long.bitCount(change.members());
                             case PlanStep.Members wish -> Long.bitCount(wish.members());
                             default -> Integer.MAX_VALUE;
                         })
-                .reduce(scenario.shape().nodes() - scenario.shape().spares(), Math::min);
+                .reduce(plan.spec().nodes() - plan.spec().spares(), Math::min);
     }
 
     /** What each nodes.json says of the copies. */
-    private static Stream<PlanStep.Copies> copies(SimulationPlan scenario) {
+    private static Stream<PlanStep.Copies> copies(SimulationPlan plan) {
         Stream<PlanStep.Copies> later =
-                scenario.steps().stream()
+                plan.steps().stream()
                         .filter(PlanStep.NewRing.class::isInstance)
                         .map(step -> ((PlanStep.NewRing) step).copies())
                         .filter(Objects::nonNull);
-        return Stream.concat(Stream.of(scenario.shape().copies()), later);
+        return Stream.concat(Stream.of(plan.spec().copies()), later);
     }
 
     /** Whether nodes.json says something else of the copies at one time. */
-    public static boolean changesCopies(SimulationPlan scenario) {
-        return copies(scenario).count() > 1;
+    public static boolean changesCopies(SimulationPlan plan) {
+        return copies(plan).count() > 1;
     }
 
     /** Returns how many times as long as usual the nodes may take to converge. */
-    public static int slowness(SimulationPlan scenario) {
-        return scenario.shape().sizes() == ClusterSpec.Sizes.TIGHT ? 3 : 1;
+    public static int slowness(SimulationPlan plan) {
+        return plan.spec().sizes() == ClusterSpec.Sizes.TIGHT ? 3 : 1;
     }
 
     /** The highest N that it has. */
-    public static int highestN(SimulationPlan scenario) {
-        return copies(scenario).mapToInt(PlanStep.Copies::n).max().orElseThrow();
+    public static int highestN(SimulationPlan plan) {
+        return copies(plan).mapToInt(PlanStep.Copies::n).max().orElseThrow();
     }
 
     /** The highest W that it has. */
-    public static int highestW(SimulationPlan scenario) {
-        return copies(scenario).mapToInt(PlanStep.Copies::w).max().orElseThrow();
+    public static int highestW(SimulationPlan plan) {
+        return copies(plan).mapToInt(PlanStep.Copies::w).max().orElseThrow();
     }
 
     /** Returns the options of a node with other limits for keys that keep siblings. */
@@ -125,10 +125,9 @@ public final class PlanQueries {
                         c.maxLargeReadBytes()));
     }
 
-    public static String describe(SimulationPlan scenario) {
-        StringBuilder out =
-                new StringBuilder("seed " + scenario.seed() + ", " + scenario.shape() + "\n");
-        scenario.steps().forEach(step -> out.append("  ").append(step).append('\n'));
+    public static String describe(SimulationPlan plan) {
+        StringBuilder out = new StringBuilder("seed " + plan.seed() + ", " + plan.spec() + "\n");
+        plan.steps().forEach(step -> out.append("  ").append(step).append('\n'));
         return out.toString();
     }
 }

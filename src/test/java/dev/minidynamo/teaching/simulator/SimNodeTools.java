@@ -24,7 +24,7 @@ public final class SimNodeTools {
 
     /** For how long the process has been starting; 0 if it is ready, is paused or has ended. */
     public static long startingNanos(SimNode node) {
-        boolean starting = !node.ready && !node.life().ended() && !node.paused();
+        boolean starting = !node.ready && !node.process().ended() && !node.paused();
         long since = Math.max(node.bootedNanos, node.interruptedNanos());
         return starting ? node.cluster.loop.nowNanos() - since : 0;
     }
@@ -36,7 +36,7 @@ public final class SimNodeTools {
 
     /** Jobs that wait for the disk. */
     public static int backlog(SimNode node) {
-        return node.life().ended()
+        return node.process().ended()
                 ? 0
                 : node.log.backlog() + node.hints.backlog() + node.background.backlog();
     }
@@ -50,7 +50,7 @@ public final class SimNodeTools {
         Runnable ended = Scheduler.countdown(2, then);
         loop.at(
                 loop.nowNanos() + millis * 1_000_000 + 1,
-                node.life(),
+                node.process(),
                 () -> {
                     afterJobsSoFar(node.log, ended);
                     afterJobsSoFar(node.hints, ended);

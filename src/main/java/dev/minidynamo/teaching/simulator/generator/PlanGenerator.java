@@ -101,7 +101,7 @@ public final class PlanGenerator {
 
     private SimulationPlan generate(Set<FaultKind> all) {
         PlanTheme theme = theme();
-        ClusterSpec spec = shape(theme);
+        ClusterSpec spec = spec(theme);
         Set<FaultKind> menu = EnumSet.copyOf(theme.menu);
         menu.retainAll(all);
         destructionsLeft = spec.w() - 1;
@@ -203,7 +203,7 @@ public final class PlanGenerator {
         };
     }
 
-    private ClusterSpec shape(PlanTheme theme) {
+    private ClusterSpec spec(PlanTheme theme) {
         int[] sizes = {3, 3, 3, 4, 5, 5, 6, 7};
         int[][] quorums = {
             {3, 2, 2}, {3, 2, 2}, {3, 2, 2}, {3, 2, 2}, {3, 1, 3}, {3, 3, 1}, {2, 1, 2}, {3, 1, 1},

@@ -117,7 +117,7 @@ public final class NotesReader {
     }
 
     /** Returns everything that is known. */
-    CollectedNotes past() {
+    CollectedNotes collected() {
         return archive.past();
     }
 

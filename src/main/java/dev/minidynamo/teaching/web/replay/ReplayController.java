@@ -77,7 +77,7 @@ final class ReplayController {
         notes.readAll();
         synchronized (
                 this) { // one at a time, because each needs a processor and a copy of all notes
-            return ReplayBuilder.of(notes.past(), choice, poller.ring().members());
+            return ReplayBuilder.of(notes.collected(), choice, poller.ring().members());
         }
     }
 
