@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The house rules that a machine can check. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -116,6 +117,16 @@ class ArchitectureTest {
                         .should()
                         .dependOnClassesThat()
                         .belongToAnyOf(MiniDynamoApplication.class));
+    }
+
+    @Test
+    void thePictureInTheReadmeShowsTheSixPackagesAndThoseOfTheStore() throws IOException {
+        String[] inStore =
+                SOURCES.resolve("dev/minidynamo/store").toFile().list((_, name) -> !name.endsWith(".java"));
+        assertThat(Path.of("docs/images/packages.svg"))
+                .content()
+                .containsSubsequence(PackageRules.LAYERS.reversed().stream().map(name -> ">" + name + "<").toList())
+                .contains(Stream.of(inStore).map(name -> ">" + name + "<").toList());
     }
 
     @Test

@@ -198,7 +198,7 @@ final class KeyProxyController {
         response.getOutputStream().write(answer.bytes());
     }
 
-    /** The JDK's client gives names in lower case; the manual shows {@code Dynamo-Version}. */
+    /** The JDK's client gives names in lower case; the manual shows {@code Dynamo-Context}. */
     private static String capitalised(String name) {
         return Pattern.compile("\\b[a-z]")
                 .matcher(name)

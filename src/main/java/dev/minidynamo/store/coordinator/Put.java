@@ -87,6 +87,7 @@ sealed class Put extends KeyOperation<WriteOutcome> permits SiblingPut {
 
     private void store(Cell stamped) {
         cell = stamped;
+        // A change of the ring can turn any key into one that keeps siblings.
         store =
                 quorums.siblings()
                         ? new SiblingWriteRound(this, stamped)
