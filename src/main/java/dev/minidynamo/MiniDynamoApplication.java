@@ -2,7 +2,7 @@ package dev.minidynamo;
 
 import dev.minidynamo.cli.launch.MainCommand;
 import dev.minidynamo.cli.launch.NodeApplication;
-import dev.minidynamo.server.gate.PageServerConfiguration;
+import dev.minidynamo.server.gate.DashboardServerConfiguration;
 
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Import;
@@ -17,7 +17,7 @@ import org.springframework.context.annotation.Import;
 @SpringBootApplication(
         scanBasePackages = {"dev.minidynamo.dashboard", "dev.minidynamo.teaching.web"},
         proxyBeanMethods = false)
-@Import(PageServerConfiguration.class)
+@Import(DashboardServerConfiguration.class)
 public class MiniDynamoApplication {
 
     public static void main(String[] args) {

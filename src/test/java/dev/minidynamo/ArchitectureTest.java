@@ -122,10 +122,15 @@ class ArchitectureTest {
     @Test
     void thePictureInTheReadmeShowsTheSixPackagesAndThoseOfTheStore() throws IOException {
         String[] inStore =
-                SOURCES.resolve("dev/minidynamo/store").toFile().list((_, name) -> !name.endsWith(".java"));
+                SOURCES.resolve("dev/minidynamo/store")
+                        .toFile()
+                        .list((_, name) -> !name.endsWith(".java"));
         assertThat(Path.of("docs/images/packages.svg"))
                 .content()
-                .containsSubsequence(PackageRules.LAYERS.reversed().stream().map(name -> ">" + name + "<").toList())
+                .containsSubsequence(
+                        PackageRules.LAYERS.reversed().stream()
+                                .map(name -> ">" + name + "<")
+                                .toList())
                 .contains(Stream.of(inStore).map(name -> ">" + name + "<").toList());
     }
 

@@ -6,7 +6,7 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.BatchHeader;
-import dev.minidynamo.store.protocol.DataWatermark;
+import dev.minidynamo.store.protocol.RecordCountWatermark;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.RequestBatch;
 import dev.minidynamo.store.protocol.Transport;
@@ -47,6 +47,6 @@ final class HotPathInput {
             Request write = new Request.Write(key(i), cell(i + 1), Request.Cause.CLIENT, null);
             items.add(new RequestBatch.Item(2_000, Transport.Priority.CLIENT, write));
         }
-        return new RequestBatch(new BatchHeader(N1, 1, 1, 1, DataWatermark.NONE), items);
+        return new RequestBatch(new BatchHeader(N1, 1, 1, 1, RecordCountWatermark.NONE), items);
     }
 }

@@ -42,10 +42,10 @@ public record CellPreview(
     }
 
     private static Value value(Cell.Live live, boolean expired, boolean shown) {
-        String text = expired ? null : ValueText.decode(live.value(), live.contentType());
+        String text = expired ? null : ValueTextDecoder.decode(live.value(), live.contentType());
         return new Value(
                 live.version(),
-                text == null ? null : ValueText.cut(text, MAX_CHARACTERS),
+                text == null ? null : ValueTextDecoder.cut(text, MAX_CHARACTERS),
                 live.valueBytes(),
                 expired,
                 !expired && !shown);

@@ -3,7 +3,7 @@ package dev.minidynamo.client;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Request.Cause;
 import dev.minidynamo.store.storage.StoreStatus;
-import dev.minidynamo.store.storage.wal.LogLayout;
+import dev.minidynamo.store.storage.wal.LogSpaceMap;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,7 @@ public record CopiesReport(
         List<KeyState> keys,
         boolean complete,
         long hintsReceived,
-        LogLayout log,
+        LogSpaceMap log,
         StoreStatus.Start start) {
 
     public CopiesReport {

@@ -12,7 +12,7 @@ import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.process.ControlAccessFilter;
-import dev.minidynamo.server.http.KnownHosts;
+import dev.minidynamo.server.http.HostAndOriginCheck;
 import dev.minidynamo.server.http.MemoryBudget;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.http.RawRequest;
@@ -176,7 +176,7 @@ final class KeyProxyController {
     /** A node would take the dashboard's own origin for that of another site. */
     private static boolean isOwnOrigin(HttpField header, RawRequest request) {
         return header.is("Origin")
-                && KnownHosts.isOwnPage(
+                && HostAndOriginCheck.isOwnPage(
                         header.getValue(),
                         request.headers().get("Sec-Fetch-Site"),
                         request.headers().get("Host"));

@@ -8,7 +8,7 @@ import dev.minidynamo.dashboard.cluster.EventTimeline;
 import dev.minidynamo.dashboard.console.ConsoleForm;
 import dev.minidynamo.dashboard.console.ConsoleResult;
 import dev.minidynamo.dashboard.console.ConsoleService;
-import dev.minidynamo.dashboard.console.KeyText;
+import dev.minidynamo.dashboard.console.EncodedKey;
 import dev.minidynamo.dashboard.control.ControlService;
 import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.live.LiveTable;
@@ -90,7 +90,7 @@ record PageController(
         Key chosen = choose(request);
         ClusterSnapshot snapshot = watch.snapshot();
         model.addAttribute("table", LiveTable.of(snapshot, chosen))
-                .addAttribute("chosen", chosen == null ? null : KeyText.of(chosen))
+                .addAttribute("chosen", chosen == null ? null : EncodedKey.of(chosen))
                 .addAttribute("ring", RingPicture.of(snapshot.shown(), snapshot.ring()));
         return "parts/live";
     }
@@ -98,7 +98,7 @@ record PageController(
     /** Makes the nodes report the key of a request; returns null if it has no valid key. */
     private @Nullable Key choose(Map<String, String> request) {
         try {
-            Key key = KeyText.of(request).key();
+            Key key = EncodedKey.of(request).key();
             watch.choose(key);
             return key;
         } catch (IllegalArgumentException noKey) {
@@ -107,11 +107,11 @@ record PageController(
     }
 
     /** One line of the list of hints. */
-    public record ListedHint(KeyText key, List<ValueLabel> values, long writtenMillis) {
+    public record ListedHint(EncodedKey key, List<ValueLabel> values, long writtenMillis) {
 
         static ListedHint of(HintPage.Entry hint) {
             return new ListedHint(
-                    KeyText.of(Key.of(hint.key())),
+                    EncodedKey.of(Key.of(hint.key())),
                     ValueLabel.of(hint.cell()),
                     hint.cell().version().wallMillis());
         }
@@ -162,7 +162,7 @@ record PageController(
 
     @GetMapping("/lookup")
     String lookup(@RequestParam Map<String, String> parameters, Model model) {
-        KeyText typed = KeyText.of(parameters);
+        EncodedKey typed = EncodedKey.of(parameters);
         model.addAttribute("key", typed);
         if (!typed.text().isEmpty()) {
             try {

@@ -8,7 +8,7 @@ import dev.minidynamo.server.http.AsyncResponseHandler;
 import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.server.http.NodeContext;
 import dev.minidynamo.server.kv.KeyArgumentResolver;
-import dev.minidynamo.server.kv.KeyFirstMapping;
+import dev.minidynamo.server.kv.KeyPathHandlerMapping;
 import dev.minidynamo.store.antientropy.AntiEntropyStatus;
 import dev.minidynamo.store.coordinator.CoordinatorStatus;
 import dev.minidynamo.store.ports.Scheduler;
@@ -132,7 +132,7 @@ class ApiConfiguration implements WebMvcConfigurer {
 
         @Override
         protected RequestMappingHandlerMapping createRequestMappingHandlerMapping() {
-            return new KeyFirstMapping();
+            return new KeyPathHandlerMapping();
         }
     }
 }

@@ -141,7 +141,7 @@ public class NodeConfiguration {
             WorkerThread backgroundWorker,
             WorkerThread readWorker,
             HttpTransport transport,
-            NamedTimers timers,
+            SpringTaskTimers timers,
             ObjectProvider<NodeAssemblyFactory> assemblies) {
         NodePorts ports =
                 new NodePorts(

@@ -1,9 +1,9 @@
 package dev.minidynamo.server;
 
-import dev.minidynamo.server.gate.NodeGate;
+import dev.minidynamo.server.gate.NodeRequestGate;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.ConnectionLimiter;
-import dev.minidynamo.server.http.LoopConnector;
+import dev.minidynamo.server.http.EventLoopConnector;
 import dev.minidynamo.server.http.NodeContext;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.http.ShutdownDrain;
@@ -56,13 +56,16 @@ class WebServerConfiguration {
     }
 
     @Bean
-    NodeGate gate(ApiOptions options, NodeContext node, KeyService keys) {
-        return new NodeGate(options, node, keys);
+    NodeRequestGate gate(ApiOptions options, NodeContext node, KeyService keys) {
+        return new NodeRequestGate(options, node, keys);
     }
 
     @Bean
     WebServerFactoryCustomizer<JettyServletWebServerFactory> server(
-            EventLoop loop, ConnectionLimiter connections, ShutdownDrain drain, NodeGate gate) {
+            EventLoop loop,
+            ConnectionLimiter connections,
+            ShutdownDrain drain,
+            NodeRequestGate gate) {
         return factory -> {
             factory.setContextPath(""); // clients expect a node at the root path
             factory.setThreadPool(threads(loop));
@@ -86,7 +89,7 @@ class WebServerConfiguration {
         server.setDefaultHandler(null);
         server.setDynamic(false); // required for non-blocking handlers
         ServerConnector usual = (ServerConnector) server.getConnectors()[0];
-        LoopConnector connector = new LoopConnector(server, usual, loop);
+        EventLoopConnector connector = new EventLoopConnector(server, usual, loop);
         connector.addBean(connections);
         server.setConnectors(new Connector[] {connector});
         return connector.getConnectionFactory(HttpConnectionFactory.class).getHttpConfiguration();

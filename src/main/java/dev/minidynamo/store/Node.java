@@ -39,7 +39,7 @@ public record Node(
         RingGossip rings,
         Ring ring,
         HybridLogicalClock hlc,
-        TimestampBound timestampBound,
+        TimestampGuard timestampBound,
         WalStore store,
         HintManager hints,
         FailureDetector failureDetector,

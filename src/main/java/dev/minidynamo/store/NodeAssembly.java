@@ -6,7 +6,7 @@ import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.membership.RingGossip;
-import dev.minidynamo.store.merkle.RepairContext;
+import dev.minidynamo.store.merkle.ReplicaAccess;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.ports.NodePorts;
@@ -48,7 +48,7 @@ public class NodeAssembly {
                 ports,
                 options.store(),
                 store -> {
-                    RepairContext own = ownNode(ring, transport, store);
+                    ReplicaAccess own = ownNode(ring, transport, store);
                     HintManager.open(
                             own,
                             options.hints(),
@@ -58,12 +58,12 @@ public class NodeAssembly {
                 failed);
     }
 
-    private RepairContext ownNode(Ring ring, NodeTransport transport, WalStore store) {
+    private ReplicaAccess ownNode(Ring ring, NodeTransport transport, WalStore store) {
         FailureDetector failureDetector =
                 new FailureDetector(
                         options.self(), ring.nodes(), ports.clock(), ports.scheduler(), transport);
         store.expireBy(failureDetector::clusterMillis);
-        return new RepairContext(
+        return new ReplicaAccess(
                 options.self(),
                 ring,
                 store,
@@ -74,10 +74,10 @@ public class NodeAssembly {
                 options.coordinator().siblingLimits());
     }
 
-    private Node build(NodeTransport transport, RepairContext own, HintManager hints) {
+    private Node build(NodeTransport transport, ReplicaAccess own, HintManager hints) {
         WalStore store = own.store();
         HybridLogicalClock hlc = hybridClock(store);
-        TimestampBound bound = new TimestampBound(own, hlc, options.coordinator().maxDriftMillis());
+        TimestampGuard bound = new TimestampGuard(own, hlc, options.coordinator().maxDriftMillis());
         AntiEntropyScheduler antiEntropy = antiEntropy(own, hints);
         RingGossip rings = new RingGossip(options.cluster(), this::ring, own, hints, antiEntropy);
         Node node =
@@ -111,7 +111,7 @@ public class NodeAssembly {
         return node;
     }
 
-    private QuorumCoordinator coordinator(RepairContext own, VersionSource versionSource) {
+    private QuorumCoordinator coordinator(ReplicaAccess own, VersionSource versionSource) {
         CoordinatorPorts coordinatorPorts =
                 new CoordinatorPorts(
                         own.clock(),
@@ -140,7 +140,7 @@ public class NodeAssembly {
         return new HybridLogicalClock(ports.clock(), store.hlcFloor());
     }
 
-    protected AntiEntropyScheduler antiEntropy(RepairContext own, HintManager hints) {
+    protected AntiEntropyScheduler antiEntropy(ReplicaAccess own, HintManager hints) {
         return new AntiEntropyScheduler(own, hints::all);
     }
 

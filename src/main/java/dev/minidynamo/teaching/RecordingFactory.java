@@ -3,17 +3,17 @@ package dev.minidynamo.teaching;
 import dev.minidynamo.teaching.exercises.Puzzle;
 import dev.minidynamo.teaching.exercises.PuzzleCatalog;
 import dev.minidynamo.teaching.exercises.RuleExercise;
-import dev.minidynamo.teaching.lessons.Intervention;
 import dev.minidynamo.teaching.lessons.Lesson;
 import dev.minidynamo.teaching.lessons.LessonCatalog;
 import dev.minidynamo.teaching.lessons.LessonScript;
 import dev.minidynamo.teaching.lessons.LessonSetup;
 import dev.minidynamo.teaching.lessons.PlanRecorder;
-import dev.minidynamo.teaching.lessons.RunOverrides;
+import dev.minidynamo.teaching.lessons.VisitorAction;
+import dev.minidynamo.teaching.lessons.VisitorChanges;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.simulator.FaultGroup;
 import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.teaching.simulator.Feature;
+import dev.minidynamo.teaching.simulator.OptionalStoreFeature;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
@@ -48,17 +48,18 @@ public final class RecordingFactory {
      *   <li>{@code rule=winner&run=3}: a run that tests a {@link RuleExercise}
      * </ul>
      *
-     * <p>In addition, {@code do=44ms:kill:n3} adds {@link Intervention}s, and {@code without}
-     * disables {@link Feature}s, except in puzzles.
+     * <p>In addition, {@code do=44ms:kill:n3} adds {@link VisitorAction}s, and {@code without}
+     * disables {@link OptionalStoreFeature}s, except in puzzles.
      *
      * @param query the values of each parameter; unknown parameters are ignored
      * @throws NoSuchElementException if there is no such lesson, puzzle or rule
      * @throws IllegalArgumentException if a parameter is invalid; the message is for users
      */
     public static Recording recording(Map<String, List<String>> query) {
-        List<Intervention> interventions = Intervention.all(query.getOrDefault("do", List.of()));
-        RunOverrides overrides =
-                new RunOverrides(interventions, some("without", query, Feature.values()));
+        List<VisitorAction> interventions = VisitorAction.all(query.getOrDefault("do", List.of()));
+        VisitorChanges overrides =
+                new VisitorChanges(
+                        interventions, some("without", query, OptionalStoreFeature.values()));
         List<String> seeds = query.getOrDefault("seed", List.of());
         if (!seeds.isEmpty()) {
             Set<FaultKind> faults = kinds(some("faults", query, FaultGroup.values()));
@@ -121,7 +122,7 @@ public final class RecordingFactory {
     private static <E extends Enum<E>> Set<E> some(
             String parameter, Map<String, List<String>> query, E[] known) {
         String names = String.join(",", query.getOrDefault(parameter, List.of()));
-        List<String> wanted = Intervention.split(names, ",");
+        List<String> wanted = VisitorAction.split(names, ",");
         Set<E> some = new LinkedHashSet<>(List.of(known));
         some.removeIf(one -> !wanted.remove(one.name()));
         if (!wanted.isEmpty()) {

@@ -3,7 +3,7 @@ package dev.minidynamo.server;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.store.protocol.DataWatermark;
+import dev.minidynamo.store.protocol.RecordCountWatermark;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.RequestHandler;
@@ -52,7 +52,7 @@ public final class MemoryReplica implements RequestHandler {
                 Cell cell = cells.get(read.key());
                 yield cell == null ? new Reply.Missing() : new Reply.Found(cell);
             }
-            case Request.Ping _ -> new Reply.Pong(0, true, -1, DataWatermark.NONE);
+            case Request.Ping _ -> new Reply.Pong(0, true, -1, RecordCountWatermark.NONE);
             case Request.Scan scan -> page(scan);
             default -> new Reply.Refused(Reply.Reason.UNSUPPORTED, "not in this test");
         };

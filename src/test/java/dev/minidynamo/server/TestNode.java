@@ -24,8 +24,8 @@ import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.protocol.BatchAdmission;
 import dev.minidynamo.store.protocol.BatchHeader;
 import dev.minidynamo.store.protocol.BatchHeaderSource;
-import dev.minidynamo.store.protocol.DataWatermark;
 import dev.minidynamo.store.protocol.LinkFaults;
+import dev.minidynamo.store.protocol.RecordCountWatermark;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.RequestHandler;
@@ -211,7 +211,7 @@ public final class TestNode implements AutoCloseable {
                         ring.fingerprint(),
                         hlc.last(),
                         clock.wallMillis(),
-                        DataWatermark.NONE);
+                        RecordCountWatermark.NONE);
             }
 
             @Override

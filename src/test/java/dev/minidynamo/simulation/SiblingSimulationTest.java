@@ -45,7 +45,7 @@ public class SiblingSimulationTest {
     }
 
     /**
-     * Generates a scenario for keys that keep siblings. In every second one, disks and links have
+     * Generates a plan for keys that keep siblings. In every second one, disks and links have
      * different speeds. In every tenth one, a key gets more values than it may have.
      */
     public static SimulationPlan scenario(long seed) {

@@ -9,7 +9,7 @@ import dev.minidynamo.simulation.support.Simulation;
 import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
-import dev.minidynamo.teaching.simulator.generator.TightPlanGenerator;
+import dev.minidynamo.teaching.simulator.generator.SmallLimitsPlanGenerator;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -25,14 +25,14 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Runs the {@link TightPlanGenerator}, each with ordinary keys and with keys that keep siblings.
- * {@code -Ddynamo.tight.seeds=N} runs N seeds.
+ * Runs the {@link SmallLimitsPlanGenerator}, each with ordinary keys and with keys that keep
+ * siblings. {@code -Ddynamo.tight.seeds=N} runs N seeds.
  */
 @DisplayName("Copying takes long, and carts reach their limits")
 @Execution(ExecutionMode.CONCURRENT)
 class TightSimulationTest {
 
-    /** Three seeds have one scenario of each theme. */
+    /** Three seeds have one plan of each theme. */
     private static final int SEEDS = Integer.getInteger("dynamo.tight.seeds", 3);
 
     private static final int THOROUGH_SEEDS = 30;
@@ -42,7 +42,7 @@ class TightSimulationTest {
 
     private static Stream<SimulationPlan> scenarios(int from, int to) {
         return LongStream.range(from, to)
-                .mapToObj(i -> PlanGenerator.of(TightPlanGenerator.FIRST_SEED + i));
+                .mapToObj(i -> PlanGenerator.of(SmallLimitsPlanGenerator.FIRST_SEED + i));
     }
 
     private static InvariantViolation withOrdinaryKeys(SimulationPlan plan, NodeFactory nodes) {

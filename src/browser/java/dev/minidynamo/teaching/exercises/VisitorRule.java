@@ -4,7 +4,7 @@ import dev.minidynamo.browser.RecordJsonWriter;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.teaching.lessons.Intervention;
+import dev.minidynamo.teaching.lessons.VisitorAction;
 import dev.minidynamo.teaching.recording.VersionTable;
 import dev.minidynamo.teaching.simulator.SimClock;
 
@@ -99,7 +99,7 @@ public final class VisitorRule {
      * @param all the values of both carts
      */
     public static List<Cell.Live> remaining(Siblings a, Siblings b, List<Cell.Live> all) {
-        List<String> kept = Intervention.split(decide(List.of(facts(a, all), facts(b, all))), ",");
+        List<String> kept = VisitorAction.split(decide(List.of(facts(a, all), facts(b, all))), ",");
         return all.stream().filter(value -> kept.contains(VersionTable.label(value))).toList();
     }
 

@@ -2,7 +2,7 @@ package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.RingReport;
-import dev.minidynamo.dashboard.console.KeyText;
+import dev.minidynamo.dashboard.console.EncodedKey;
 import dev.minidynamo.server.config.CommandException;
 
 import org.jspecify.annotations.Nullable;
@@ -24,7 +24,7 @@ import java.util.Map;
         description =
                 "Asks the dashboard to start one more node, which joins the ring and receives its"
                         + " share of the keys. With --addr, adds a node that is already running.")
-final class AddNodeCommand extends RingCommand {
+final class AddNodeCommand extends AbstractRingCommand {
 
     /** The timeout for a new node; the dashboard answers after the node has started and joined. */
     private static final Duration START = Duration.ofSeconds(90);
@@ -148,7 +148,7 @@ final class AddNodeCommand extends RingCommand {
     }
 
     private FailoverClient.ServerResponse started() {
-        String field = id.isEmpty() ? "" : "?id=" + KeyText.encode(id);
+        String field = id.isEmpty() ? "" : "?id=" + EncodedKey.encode(id);
         try {
             return new FailoverClient(List.of(dashboard), START, secret.token())
                     .send(FailoverClient.Call.of("POST", "/control/nodes" + field));

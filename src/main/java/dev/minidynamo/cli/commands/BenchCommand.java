@@ -32,7 +32,7 @@ import java.util.Set;
                 + " --rate, requests are scheduled at a steady rate and latency is measured from"
                 + " the scheduled time (open loop), so that stalls are included."
         })
-public final class BenchCommand extends ClientCommand {
+public final class BenchCommand extends AbstractClientCommand {
 
     private static final String HEAD = "%-8s %10s %9s %9s %9s %9s %9s %9s";
     private static final Set<String> MODES = Set.of("strict", "sloppy");

@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 
 /** {@code delete KEY}: deletes a key. */
 @Command(name = "delete", description = "Deletes a key. Succeeds even if the key does not exist.")
-public final class DeleteCommand extends KeyCommand {
+public final class DeleteCommand extends AbstractKeyCommand {
 
     @Option(
             names = "--w",

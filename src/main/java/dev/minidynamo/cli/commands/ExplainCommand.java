@@ -13,7 +13,7 @@ import java.util.List;
         description =
                 "Reads a key and shows how: which nodes keep it, what each replica answered, and"
                         + " the result.")
-public final class ExplainCommand extends KeyCommand {
+public final class ExplainCommand extends AbstractKeyCommand {
 
     private static final String STEP = "  ";
 

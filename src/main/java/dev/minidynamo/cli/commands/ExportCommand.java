@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 
-/** {@code export}: writes every key and its value as a {@link ExportRecord}. */
+/** {@code export}: writes every key and its value as an {@link ExportRecord}. */
 @Command(
         name = "export",
         mixinStandardHelpOptions = true,
@@ -49,7 +49,7 @@ public final class ExportCommand implements Callable<Integer> {
         requireWritten();
         progress.clear();
         line().getErr().println("mini-dynamo: keys exported: " + written + ".");
-        return ClientCommand.OK;
+        return AbstractClientCommand.OK;
     }
 
     private CommandLine line() {
@@ -57,7 +57,7 @@ public final class ExportCommand implements Callable<Integer> {
     }
 
     private void requireWritten() {
-        ClientCommand.requireWritten(line().getOut());
+        AbstractClientCommand.requireWritten(line().getOut());
     }
 
     /** Reads a key; returns null if it no longer exists. */
@@ -70,7 +70,7 @@ public final class ExportCommand implements Callable<Integer> {
 
     private void write(@Nullable ExportRecord line) {
         if (line != null) {
-            String text = ClientCommand.forOutput().writeValueAsString(line) + "\n";
+            String text = AbstractClientCommand.forOutput().writeValueAsString(line) + "\n";
             System.out.writeBytes(text.getBytes(StandardCharsets.UTF_8));
             progress.keys(++written);
             if (written % UNCHECKED == 0) {

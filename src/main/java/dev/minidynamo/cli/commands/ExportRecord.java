@@ -3,7 +3,7 @@ package dev.minidynamo.cli.commands;
 import com.fasterxml.jackson.annotation.JsonInclude;
 
 import dev.minidynamo.client.SiblingValue;
-import dev.minidynamo.dashboard.console.KeyText;
+import dev.minidynamo.dashboard.console.EncodedKey;
 import dev.minidynamo.server.config.CommandException;
 
 import org.jspecify.annotations.Nullable;
@@ -86,7 +86,7 @@ record ExportRecord(
 
     String path() {
         if (key != null && keyEncoded == null) {
-            return FailoverClient.KEYS + KeyText.encode(whole(key));
+            return FailoverClient.KEYS + EncodedKey.encode(whole(key));
         }
         if (key == null && keyEncoded != null && isEncoded(keyEncoded)) {
             return FailoverClient.KEYS + keyEncoded;
@@ -102,7 +102,8 @@ record ExportRecord(
     /** Whether the key begins with one of these texts. */
     boolean beginsWithAny(Collection<String> prefixes) {
         String bytes = decoded(path().substring(FailoverClient.KEYS.length()));
-        return prefixes.stream().anyMatch(text -> bytes.startsWith(decoded(KeyText.encode(text))));
+        return prefixes.stream()
+                .anyMatch(text -> bytes.startsWith(decoded(EncodedKey.encode(text))));
     }
 
     /** Returns a key with one character for each of its bytes. */

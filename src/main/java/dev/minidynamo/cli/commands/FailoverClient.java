@@ -143,7 +143,9 @@ final class FailoverClient {
             String detail = problem.path("detail").asString("");
             String words = detail.isEmpty() ? title : detail;
             return new CommandException(
-                    WRONG.contains(status()) ? CommandException.USAGE : ClientCommand.FAILED,
+                    WRONG.contains(status())
+                            ? CommandException.USAGE
+                            : AbstractClientCommand.FAILED,
                     status() == CONFLICT
                             ? words.replaceFirst("[^.]$", "$0.")
                             : url + " answered " + status() + ": " + words);
@@ -189,7 +191,7 @@ final class FailoverClient {
         }
         String who = call.forDashboard() ? "the dashboard did not answer" : "no node answered";
         throw new CommandException(
-                ClientCommand.UNREACHABLE, who + ": " + String.join(", ", reasons) + ".");
+                AbstractClientCommand.UNREACHABLE, who + ": " + String.join(", ", reasons) + ".");
     }
 
     /**

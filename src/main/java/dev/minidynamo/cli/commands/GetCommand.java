@@ -18,7 +18,7 @@ import java.util.Map;
             "Writes a key's value to the standard output, byte for byte.",
             "If the key has several values, writes each on its own line."
         })
-public final class GetCommand extends KeyCommand {
+public final class GetCommand extends AbstractKeyCommand {
 
     @Option(
             names = "--r",

@@ -26,7 +26,7 @@ import java.util.Map;
                 "Stores the keys of a file that export wrote, plain or gzipped. Without FILE, or"
                     + " with \"-\", reads the standard input. If it stops at a line with an error,"
                     + " all lines before it have been stored.")
-public final class ImportCommand extends ClientCommand {
+public final class ImportCommand extends AbstractClientCommand {
 
     @Mixin private final ClientOptions.OfKeys client = new ClientOptions.OfKeys();
 

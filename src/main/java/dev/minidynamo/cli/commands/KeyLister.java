@@ -1,7 +1,7 @@
 package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.client.KeyPage;
-import dev.minidynamo.dashboard.console.KeyText;
+import dev.minidynamo.dashboard.console.EncodedKey;
 import dev.minidynamo.server.config.CommandException;
 
 /** Lists the keys of a cluster that begin with a prefix. */
@@ -21,7 +21,7 @@ final class KeyLister {
             throws InterruptedException {
         String cursor = "";
         while (cursor != null) {
-            KeyPage page = page(nodes, PAGE + KeyText.encode(prefix) + "&cursor=" + cursor);
+            KeyPage page = page(nodes, PAGE + EncodedKey.encode(prefix) + "&cursor=" + cursor);
             for (KeyPage.Entry entry : page.keys()) {
                 consumer.take(entry.keyEncoded());
             }
@@ -35,7 +35,8 @@ final class KeyLister {
         KeyPage page = answer.as(KeyPage.class);
         if (page == null || page.keys() == null) {
             throw new CommandException(
-                    ClientCommand.UNREACHABLE, answer.url() + " is not a Mini Dynamo node.");
+                    AbstractClientCommand.UNREACHABLE,
+                    answer.url() + " is not a Mini Dynamo node.");
         }
         return page;
     }

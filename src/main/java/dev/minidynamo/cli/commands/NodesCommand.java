@@ -13,7 +13,7 @@ import java.util.List;
                 "Shows the members of the cluster, the share of the keys that each has, and the"
                         + " data that still has to move after a change.",
         subcommands = {AddNodeCommand.class, RemoveNodeCommand.class})
-public final class NodesCommand extends RingCommand {
+public final class NodesCommand extends AbstractRingCommand {
 
     @Override
     int run() {

@@ -17,7 +17,7 @@ import java.nio.charset.StandardCharsets;
         description =
                 "Stores a value. Without VALUE, or with \"-\", reads the value from the standard"
                         + " input.")
-public final class PutCommand extends KeyCommand {
+public final class PutCommand extends AbstractKeyCommand {
 
     /** The largest value, in bytes, that a node can be configured to accept. */
     private static final int MAX_VALUE_BYTES = 7 << 20;

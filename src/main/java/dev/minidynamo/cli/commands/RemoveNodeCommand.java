@@ -1,7 +1,7 @@
 package dev.minidynamo.cli.commands;
 
 import dev.minidynamo.client.MembersReport;
-import dev.minidynamo.dashboard.console.KeyText;
+import dev.minidynamo.dashboard.console.EncodedKey;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
         description =
                 "Removes a node from the ring. The node hands over its data, then ends. Use --dead"
                         + " for a node that will never come back.")
-final class RemoveNodeCommand extends RingCommand {
+final class RemoveNodeCommand extends AbstractRingCommand {
 
     @Parameters(
             arity = "1..*",
@@ -60,7 +60,7 @@ final class RemoveNodeCommand extends RingCommand {
 
     private FailoverClient.ServerResponse remove(
             FailoverClient client, List<String> members, String more) {
-        String names = members.stream().map(KeyText::encode).collect(Collectors.joining(","));
+        String names = members.stream().map(EncodedKey::encode).collect(Collectors.joining(","));
         String path = RING + "/nodes/" + names + "?dead=" + dead + more;
         return client.send(FailoverClient.Call.of("DELETE", path));
     }

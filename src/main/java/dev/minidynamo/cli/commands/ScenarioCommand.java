@@ -1,6 +1,6 @@
 package dev.minidynamo.cli.commands;
 
-import dev.minidynamo.dashboard.console.KeyText;
+import dev.minidynamo.dashboard.console.EncodedKey;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,7 +18,7 @@ import java.util.List;
         description =
                 "Runs a scenario on the cluster of a dashboard. The exit status is 0 if the"
                         + " scenario passed.")
-public final class ScenarioCommand extends ClientCommand {
+public final class ScenarioCommand extends AbstractClientCommand {
 
     private static final long LOOK_AGAIN_MILLIS = 500;
 
@@ -54,7 +54,7 @@ public final class ScenarioCommand extends ClientCommand {
     int run() throws InterruptedException {
         FailoverClient client =
                 new FailoverClient(List.of(url), ClientOptions.TIMEOUT, secret.token());
-        String path = "/control/scenarios/" + KeyText.encode(name);
+        String path = "/control/scenarios/" + EncodedKey.encode(name);
         FailoverClient.ServerResponse started = client.send(FailoverClient.Call.of("POST", path));
         if (!started.ok()) {
             return refused(started);

@@ -21,7 +21,7 @@ import java.util.Map;
         description =
                 "Shows the state of every node: whether it answers, its hints, the keys it has"
                         + " pulled from other replicas, and the size of its log.")
-public final class StatusCommand extends RingCommand {
+public final class StatusCommand extends AbstractRingCommand {
 
     private static final int UNAUTHORIZED = 401;
     private static final String NO_ANSWER = "no answer";

@@ -7,7 +7,7 @@ import dev.minidynamo.server.config.CommandLineFlags;
 import dev.minidynamo.server.config.HostPort;
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.server.config.TlsSettings;
-import dev.minidynamo.server.gate.PageServerConfiguration;
+import dev.minidynamo.server.gate.DashboardServerConfiguration;
 import dev.minidynamo.store.model.ClusterConfig;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -29,11 +29,11 @@ import java.util.Set;
         description =
                 "Runs one node as a child process. A console can kill, pause and restart it through"
                         + " the agent address in nodes.json.")
-final class AgentCommand extends ServerCommand {
+final class AgentCommand extends AbstractServerCommand {
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration(exclude = ThymeleafAutoConfiguration.class)
-    @Import({AgentController.class, PageServerConfiguration.class})
+    @Import({AgentController.class, DashboardServerConfiguration.class})
     static class Application {
 
         /**
@@ -59,8 +59,9 @@ final class AgentCommand extends ServerCommand {
     private static void prepare(
             CommandLineFlags flags, Settings settings, GenericApplicationContext context) {
         TlsSettings tls = TlsSettings.read(settings, context);
-        NodePlacement place =
-                NodePlacement.of("node", settings.node(), settings, tls, context.getEnvironment());
+        StartupMembership place =
+                StartupMembership.of(
+                        "node", settings.node(), settings, tls, context.getEnvironment());
         ClusterConfig.Member node = place.self();
         boolean joins = !settings.seeds().isEmpty();
         if (node.agent() == null) {

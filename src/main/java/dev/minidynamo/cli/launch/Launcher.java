@@ -26,7 +26,7 @@ public final class Launcher {
 
     static final int NEEDED_JAVA = 25;
 
-    private static final String PROGRAM = "dev.minidynamo.cli.launch.ServerLoader";
+    private static final String PROGRAM = "dev.minidynamo.cli.launch.UnpackedProgramLoader";
     private static final String LAUNCHER_PID = "launcher.pid";
     private static final int NO_SUITABLE_JAVA = 2;
     private static final Pattern VERSION = Pattern.compile("JAVA_VERSION=\"(\\d+)");

@@ -1,8 +1,8 @@
 package dev.minidynamo.cli.launch;
 
 import dev.minidynamo.dashboard.process.ControlException;
-import dev.minidynamo.dashboard.process.LaunchPlan;
-import dev.minidynamo.dashboard.process.NodePlanner;
+import dev.minidynamo.dashboard.process.NewNodePlanner;
+import dev.minidynamo.dashboard.process.NodeLaunchSpec;
 import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.CommandLineFlags;
 import dev.minidynamo.server.config.DefaultCluster;
@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  * A whole cluster on this machine: one process per node, and the dashboard in this process. After a
  * restart, the cluster has the same nodes as before. Users can add nodes on the dashboard.
  */
-final class LocalCluster implements NodePlanner {
+final class LocalCluster implements NewNodePlanner {
 
     private final NodeProcessLauncher nodes;
     private final Settings settings;
@@ -62,7 +62,7 @@ final class LocalCluster implements NodePlanner {
         ClusterConfig members = lastMembers(settings, file);
         NodeProcessLauncher nodes = new NodeProcessLauncher(flags, settings, members);
         context.registerBean(NodeProcessLauncher.class, () -> nodes);
-        ConsoleCommand.serve(
+        DashboardCommand.serve(
                 settings,
                 members,
                 context,
@@ -91,7 +91,7 @@ final class LocalCluster implements NodePlanner {
         for (ClusterConfig.Member node : cluster.nodes()) {
             nodes.tell("  " + node.id() + "  " + settings.url(node.address()));
         }
-        nodes.tell("Dashboard: " + ConsoleCommand.url(context), "Ctrl-C stops everything.", "");
+        nodes.tell("Dashboard: " + DashboardCommand.url(context), "Ctrl-C stops everything.", "");
         if (NodesFile.isDefault(settings.config())) {
             nodes.tell(
                     "Data folder: " + folders(settings).root().toAbsolutePath(),
@@ -162,7 +162,7 @@ final class LocalCluster implements NodePlanner {
                 .collect(Collectors.joining(",", "--join=", ""));
     }
 
-    private LaunchPlan plan(Member node, String cluster) {
+    private NodeLaunchSpec plan(Member node, String cluster) {
         return nodes.plan(
                 node,
                 HostPort.parse(node.address()),
@@ -172,7 +172,7 @@ final class LocalCluster implements NodePlanner {
     }
 
     @Override
-    public LaunchPlan plan(ClusterConfig members, NodeId name) {
+    public NodeLaunchSpec plan(ClusterConfig members, NodeId name) {
         try {
             folders.clear(name);
         } catch (IOException e) {

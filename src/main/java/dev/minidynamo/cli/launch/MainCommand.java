@@ -10,7 +10,7 @@ import dev.minidynamo.cli.commands.NodesCommand;
 import dev.minidynamo.cli.commands.PutCommand;
 import dev.minidynamo.cli.commands.ScenarioCommand;
 import dev.minidynamo.cli.commands.StatusCommand;
-import dev.minidynamo.dashboard.process.TerminalOutput;
+import dev.minidynamo.dashboard.process.NonBlockingStdout;
 import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.CommandLineFlags;
 import dev.minidynamo.server.config.DurationParser;
@@ -55,7 +55,7 @@ import java.util.stream.Stream;
         },
         subcommands = {
             AgentCommand.class,
-            ConsoleCommand.class,
+            DashboardCommand.class,
             InitCommand.class,
             PutCommand.class,
             GetCommand.class,
@@ -70,7 +70,7 @@ import java.util.stream.Stream;
             BenchCommand.class,
             AutoComplete.GenerateCompletion.class
         })
-public final class MainCommand extends ServerCommand {
+public final class MainCommand extends AbstractServerCommand {
 
     /** The arguments that start a node or the lessons alone. */
     private static final Pattern COMPUTES_MUCH =
@@ -91,15 +91,16 @@ public final class MainCommand extends ServerCommand {
         if (status != RUNNING) {
             System.exit(status);
         } else if (Boolean.getBoolean("ends-when-up")) {
-            // StartCache and the Dockerfile set this. At the exit, Java lists the loaded classes.
+            // JvmClassCache and the Dockerfile set this. At the exit, Java lists the loaded
+            // classes.
             System.exit(0);
         }
     }
 
     /** Runs a command and returns its exit status, or {@link #RUNNING} if it is a server. */
     private static int execute(Class<?> dashboard, String... args) {
-        if (ServerLoader.startsServer(args)) {
-            TerminalOutput.install();
+        if (UnpackedProgramLoader.startsServer(args)) {
+            NonBlockingStdout.install();
             // Without this, Java calls a restarted container at its old address for 30 seconds.
             Security.setProperty("networkaddress.cache.ttl", "1");
             Security.setProperty("networkaddress.cache.negative.ttl", "1");
@@ -144,7 +145,7 @@ public final class MainCommand extends ServerCommand {
         // Picocli passes this property of the servers, which accept Spring's flags, on to the
         // others.
         for (CommandLine command : line.getSubcommands().values()) {
-            boolean server = command.getCommand() instanceof ServerCommand;
+            boolean server = command.getCommand() instanceof AbstractServerCommand;
             command.setUnmatchedArgumentsAllowed(server);
         }
         FailureReporter failures = new FailureReporter();

@@ -81,7 +81,7 @@ public final class NodeApplication {
         ApplicationContext context =
                 ServerSetup.run(NodeApplication.class, flags, NodeApplication::prepare);
         Settings settings = context.getBean(Settings.class);
-        NodePlacement place = context.getBean(NodePlacement.class);
+        StartupMembership place = context.getBean(StartupMembership.class);
         if (!settings.supervised()) { // otherwise the parent process reports that the node is up
             HostPort listen = ListenAddress.of(context.getEnvironment());
             LOG.info("Node {} is up: {}", settings.id(), settings.url(listen.toString()));
@@ -100,7 +100,7 @@ public final class NodeApplication {
 
     private static void prepare(Settings settings, GenericApplicationContext context) {
         TlsSettings tls = TlsSettings.read(settings, context);
-        NodePlacement place = findPlace(settings, tls, context);
+        StartupMembership place = findPlace(settings, tls, context);
         ClusterConfig cluster = place.cluster();
         NodeId self = place.self().id();
         if (settings.supervised()) {
@@ -122,7 +122,7 @@ public final class NodeApplication {
         FileDisk disk = open(settings.dataOf(self));
         context.registerBean("disk", FileDisk.class, () -> disk);
         context.registerBean("clusterConfig", ClusterConfig.class, () -> cluster);
-        context.registerBean(NodePlacement.class, () -> place);
+        context.registerBean(StartupMembership.class, () -> place);
     }
 
     private static void warnOfTokenWithoutSecret(Settings settings) {
@@ -135,12 +135,13 @@ public final class NodeApplication {
     }
 
     /** Finds the place of this node. Holds its port if the user has not chosen one. */
-    private static NodePlacement findPlace(
+    private static StartupMembership findPlace(
             Settings settings, TlsSettings tls, GenericApplicationContext application) {
         ConfigurableEnvironment environment = application.getEnvironment();
         while (true) {
-            NodePlacement place = NodePlacement.of("id", settings.id(), settings, tls, environment);
-            if (!place.joins() || NodePlacement.reachedAt(settings, environment) != null) {
+            StartupMembership place =
+                    StartupMembership.of("id", settings.id(), settings, tls, environment);
+            if (!place.joins() || StartupMembership.reachedAt(settings, environment) != null) {
                 return place;
             }
             try {

@@ -59,7 +59,10 @@ final class NodeCommandLine {
         OPTIONS.stream()
                 .filter(option -> INHERITED.matcher(option).lookingAt())
                 .forEach(command::add);
-        command.addAll(program(ServerLoader.originalClassPath(), ServerLoader.classPath()));
+        command.addAll(
+                program(
+                        UnpackedProgramLoader.originalClassPath(),
+                        UnpackedProgramLoader.classPath()));
         command.addAll(arguments);
         return command;
     }
@@ -88,14 +91,14 @@ final class NodeCommandLine {
      * the class path {@code own}.
      */
     static List<String> program(String original, String own) {
-        Path jar = ProgramFolders.unpackedJar(original);
+        Path jar = UnpackedProgramCache.unpackedJar(original);
         if (jar == null) {
             return own.endsWith(".jar") && !own.contains(File.pathSeparator)
                     ? List.of("-jar", own)
-                    : List.of("-cp", own, ServerLoader.class.getName());
+                    : List.of("-cp", own, UnpackedProgramLoader.class.getName());
         }
-        ProgramFolders.keep(jar);
-        List<String> options = new ArrayList<>(new StartCache(jar).options());
+        UnpackedProgramCache.keep(jar);
+        List<String> options = new ArrayList<>(new JvmClassCache(jar).options());
         options.addAll(List.of("-jar", jar.toString()));
         return options;
     }

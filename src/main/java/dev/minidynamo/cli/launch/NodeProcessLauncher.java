@@ -2,8 +2,8 @@ package dev.minidynamo.cli.launch;
 
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.process.AgentEvent;
-import dev.minidynamo.dashboard.process.LaunchPlan;
-import dev.minidynamo.dashboard.process.NodePlanner;
+import dev.minidynamo.dashboard.process.NewNodePlanner;
+import dev.minidynamo.dashboard.process.NodeLaunchSpec;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
@@ -42,7 +42,7 @@ final class NodeProcessLauncher {
     private final Settings settings;
     private final ClusterConfig cluster;
     private final int width;
-    private final List<LaunchPlan> plans = new ArrayList<>();
+    private final List<NodeLaunchSpec> plans = new ArrayList<>();
     private @Nullable ProcessSupervisor supervisor;
 
     /**
@@ -74,7 +74,7 @@ final class NodeProcessLauncher {
     }
 
     /** Adds a node, which {@link #start} will start as a child process. */
-    void add(LaunchPlan plan) {
+    void add(NodeLaunchSpec plan) {
         plans.add(plan);
     }
 
@@ -82,7 +82,7 @@ final class NodeProcessLauncher {
      * Returns the plan for a child process. {@code cluster} is the flag by which the node finds its
      * cluster.
      */
-    LaunchPlan plan(
+    NodeLaunchSpec plan(
             ClusterConfig.Member node,
             HostPort listen,
             Path data,
@@ -97,14 +97,14 @@ final class NodeProcessLauncher {
         arguments.add("--fault-injection=" + faultInjection);
         arguments.add("--supervised");
         arguments.addAll(flags.without(Set.of(NOT_PASSED_ON.split(" "))));
-        return new LaunchPlan(
+        return new NodeLaunchSpec(
                 node.id(),
                 node.address(),
                 () -> NodeCommandLine.ofThisProgram(settings.heap(), arguments));
     }
 
     /** Starts all planned nodes. Without a planner, no nodes can be added later. */
-    ProcessSupervisor start(NodeClient http, @Nullable NodePlanner planner) {
+    ProcessSupervisor start(NodeClient http, @Nullable NewNodePlanner planner) {
         ProcessSupervisor started =
                 ProcessSupervisor.ofProcesses(
                         cluster, plans, http, (node, line) -> tellOf(node.value(), line), planner);
@@ -143,9 +143,9 @@ final class NodeProcessLauncher {
                 toldNanos = System.nanoTime();
             }
         }
-        Path jar = ProgramFolders.unpackedJar(ServerLoader.originalClassPath());
+        Path jar = UnpackedProgramCache.unpackedJar(UnpackedProgramLoader.originalClassPath());
         if (jar != null) {
-            new StartCache(jar).createLater();
+            new JvmClassCache(jar).createLater();
         }
     }
 

@@ -118,7 +118,7 @@ final class ProgramFiles implements Closeable {
     private static ProgramFiles ofClassPath(List<Path> entries) throws IOException {
         ProgramFiles files = new ProgramFiles(null);
         files.attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
-        files.attributes.put(Attributes.Name.MAIN_CLASS, ServerLoader.class.getName());
+        files.attributes.put(Attributes.Name.MAIN_CLASS, UnpackedProgramLoader.class.getName());
         for (Path entry : entries) {
             if (Files.isDirectory(entry)) {
                 files.addFolder(entry);

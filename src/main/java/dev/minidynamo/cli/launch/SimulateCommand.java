@@ -2,7 +2,7 @@ package dev.minidynamo.cli.launch;
 
 import dev.minidynamo.dashboard.SecurityHeadersFilter;
 import dev.minidynamo.server.config.CommandLineFlags;
-import dev.minidynamo.server.gate.PageServerConfiguration;
+import dev.minidynamo.server.gate.DashboardServerConfiguration;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ApplicationContext;
@@ -23,12 +23,12 @@ import java.util.List;
         description =
                 "Serves the lessons about the Dynamo paper. They show a simulated cluster, event by"
                         + " event, forwards and backwards. Starts no nodes.")
-final class SimulateCommand extends ServerCommand {
+final class SimulateCommand extends AbstractServerCommand {
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     @ComponentScan("dev.minidynamo.teaching.web.lessons")
-    @Import({SecurityHeadersFilter.class, PageServerConfiguration.class})
+    @Import({SecurityHeadersFilter.class, DashboardServerConfiguration.class})
     static class Application implements WebMvcConfigurer {
 
         @Override
@@ -44,8 +44,8 @@ final class SimulateCommand extends ServerCommand {
                         Application.class,
                         flags,
                         (settings, beans) ->
-                                ConsoleCommand.listen(
+                                DashboardCommand.listen(
                                         settings, "the time machine", List.of(), beans));
-        System.out.println("Lessons: " + ConsoleCommand.url(context) + "/simulate");
+        System.out.println("Lessons: " + DashboardCommand.url(context) + "/simulate");
     }
 }

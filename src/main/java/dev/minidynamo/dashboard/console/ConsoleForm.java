@@ -19,9 +19,9 @@ import java.util.Map;
 public record ConsoleForm(
         String operation,
         String node,
-        KeyText key,
+        EncodedKey key,
         String value,
-        ValueFormat format,
+        ValueDisplayFormat format,
         String r,
         String w,
         String mode,
@@ -35,7 +35,7 @@ public record ConsoleForm(
 
     /** Creates a request from the fields of a form, with defaults for missing fields. */
     public static ConsoleForm of(Map<String, String> given, ClusterConfig config) {
-        KeyText key = KeyText.of(given);
+        EncodedKey key = EncodedKey.of(given);
         boolean sameKey = given.getOrDefault("contextOf", key.encoded()).equals(key.encoded());
         return new ConsoleForm(
                 given.getOrDefault("operation", "get").toLowerCase(Locale.ROOT),
@@ -43,7 +43,7 @@ public record ConsoleForm(
                 key,
                 // HTML forms end each line with \r\n, the console's script with \n.
                 given.getOrDefault("value", "").replace("\r\n", "\n"),
-                ValueFormat.of(given.getOrDefault("format", "text")),
+                ValueDisplayFormat.of(given.getOrDefault("format", "text")),
                 given.getOrDefault("r", String.valueOf(config.r())),
                 given.getOrDefault("w", String.valueOf(config.w())),
                 given.getOrDefault("mode", "sloppy"),
@@ -67,8 +67,8 @@ public record ConsoleForm(
     }
 
     String path() {
-        String quorum = reads() ? "&r=" + KeyText.encode(r) : "&w=" + KeyText.encode(w);
-        return "/kv?key=" + key.encoded() + quorum + "&mode=" + KeyText.encode(mode);
+        String quorum = reads() ? "&r=" + EncodedKey.encode(r) : "&w=" + EncodedKey.encode(w);
+        return "/kv?key=" + key.encoded() + quorum + "&mode=" + EncodedKey.encode(mode);
     }
 
     /**
@@ -85,11 +85,11 @@ public record ConsoleForm(
             return curl + (reads() ? "" : "-X DELETE ") + url;
         }
         String put = curl + "-X PUT -H " + quoted("Content-Type: " + format.contentType);
-        if (format != ValueFormat.HEX
+        if (format != ValueDisplayFormat.HEX
                 && value.getBytes(StandardCharsets.UTF_8).length < MAX_ARGUMENT_BYTES) {
             return put + " --data-raw " + quoted(value) + " " + url;
         }
-        String bytes = format == ValueFormat.HEX ? " | xxd -r -p | " : " | ";
+        String bytes = format == ValueDisplayFormat.HEX ? " | xxd -r -p | " : " | ";
         return "printf %s " + quoted(value) + bytes + put + " --data-binary @- " + url;
     }
 

@@ -42,24 +42,26 @@ public record ConsoleResult(
     public record Row(Replica replica, String answer, String meaning) {}
 
     /** Returns the format of a merged value: the chosen one, or hex if a sibling is not text. */
-    public ValueFormat mergeFormat(ValueFormat chosen) {
+    public ValueDisplayFormat mergeFormat(ValueDisplayFormat chosen) {
         boolean binary =
                 told != null
                         && told.siblings().stream()
                                 .anyMatch(one ->
                                         chosen.fallsBackToHex(one.bytes(), one.contentType()));
-        return binary ? ValueFormat.HEX : chosen;
+        return binary ? ValueDisplayFormat.HEX : chosen;
     }
 
     /** Returns all distinct siblings, as a proposal for the merged value. */
-    public String merged(ValueFormat chosen) {
-        ValueFormat format = mergeFormat(chosen);
+    public String merged(ValueDisplayFormat chosen) {
+        ValueDisplayFormat format = mergeFormat(chosen);
         return told == null
                 ? ""
                 : told.siblings().stream()
                         .map(each -> format.show(each.bytes(), each.contentType()))
                         .distinct()
-                        .collect(Collectors.joining(format == ValueFormat.TEXT ? ", " : "\n"));
+                        .collect(
+                                Collectors.joining(
+                                        format == ValueDisplayFormat.TEXT ? ", " : "\n"));
     }
 
     /** Says for which nodes a write has left hints, and where; empty if it has left none. */

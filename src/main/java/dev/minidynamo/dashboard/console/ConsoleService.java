@@ -72,13 +72,13 @@ public record ConsoleService(ClusterPoller watch, NodeClient http, Environment s
         }
     }
 
-    public KeyLookup lookup(KeyText key) throws IOException {
+    public KeyLookup lookup(EncodedKey key) throws IOException {
         return ask("/debug/explain?key=" + key.encoded(), KeyLookup.class).sorted();
     }
 
     public KeyPage browse(String prefix, String cursor) throws IOException {
-        String path = "/kv?limit=" + PAGE + "&prefix=" + KeyText.encode(prefix);
-        String from = cursor.isEmpty() ? "" : "&cursor=" + KeyText.encode(cursor);
+        String path = "/kv?limit=" + PAGE + "&prefix=" + EncodedKey.encode(prefix);
+        String from = cursor.isEmpty() ? "" : "&cursor=" + EncodedKey.encode(cursor);
         return ask(path + from, KeyPage.class);
     }
 
@@ -94,7 +94,7 @@ public record ConsoleService(ClusterPoller watch, NodeClient http, Environment s
         }
         String path =
                 "/copies/hints?target=%s&cursor=%s"
-                        .formatted(KeyText.encode(target), KeyText.encode(cursor));
+                        .formatted(EncodedKey.encode(target), EncodedKey.encode(cursor));
         return http.ask(keeper.view().address(), path, HintPage.class, LOOK);
     }
 

@@ -12,7 +12,7 @@ import java.util.Map;
  *
  * @param rows the keys of the table, in its order
  */
-public record ClusterCopies(Map<NodeId, NodeCopies> nodes, List<KeyComparison> rows) {
+public record ClusterCopies(Map<NodeId, NodeCopies> nodes, List<KeyCopyComparison> rows) {
 
     public static final ClusterCopies NONE = new ClusterCopies(Map.of(), List.of());
 
@@ -20,8 +20,8 @@ public record ClusterCopies(Map<NodeId, NodeCopies> nodes, List<KeyComparison> r
         return nodes.getOrDefault(node, NodeCopies.NONE);
     }
 
-    public KeyComparison compare(Key key, Ring ring) {
-        return KeyComparison.of(key, ring.preferenceList(key).primaries(), nodes);
+    public KeyCopyComparison compare(Key key, Ring ring) {
+        return KeyCopyComparison.of(key, ring.preferenceList(key).primaries(), nodes);
     }
 
     /** Whether every node that answers has said what it has of a key. */
@@ -32,6 +32,6 @@ public record ClusterCopies(Map<NodeId, NodeCopies> nodes, List<KeyComparison> r
 
     /** Returns the number of rows whose copies are known to differ. */
     public long differing() {
-        return rows.stream().filter(KeyComparison::differs).count();
+        return rows.stream().filter(KeyCopyComparison::differs).count();
     }
 }

@@ -29,13 +29,13 @@ import java.util.stream.Stream;
  */
 public final class CopyPoller {
 
-    static final int MAX_CHOSEN = CopiesReport.Query.MAX_KEYS - RowSelector.MAX_ROWS;
+    static final int MAX_CHOSEN = CopiesReport.Query.MAX_KEYS - TableRowSelector.MAX_ROWS;
 
     /** An open page chooses its key again every second or, if it polls, every three seconds. */
     private static final long CHOSEN_MILLIS = 10_000;
 
     private final NodeClient http;
-    private final RowSelector rows = new RowSelector();
+    private final TableRowSelector rows = new TableRowSelector();
     private final Map<NodeId, NodeCopies> nodes = new HashMap<>();
     private final Map<Key, Long> chosenUntil = new HashMap<>();
 
@@ -100,7 +100,7 @@ public final class CopyPoller {
                 reports, rows.keys().stream().map(key -> all.compare(key, ring)).toList());
     }
 
-    private RowSelector.Observation observe(ClusterCopies all, Ring ring, long nowMillis) {
+    private TableRowSelector.Observation observe(ClusterCopies all, Ring ring, long nowMillis) {
         Map<Key, Long> changed = new LinkedHashMap<>();
         for (NodeCopies node : all.nodes().values()) {
             node.keys()
@@ -109,14 +109,14 @@ public final class CopyPoller {
         }
         Set<Key> unsettled = new HashSet<>();
         for (Key key : List.copyOf(changed.keySet())) {
-            KeyComparison copies = all.compare(key, ring);
+            KeyCopyComparison copies = all.compare(key, ring);
             if (copies.isNowhere()) {
                 changed.remove(key);
             } else if (copies.differs() || copies.hasHints()) {
                 unsettled.add(key);
             }
         }
-        return new RowSelector.Observation(
+        return new TableRowSelector.Observation(
                 nowMillis, changed, unsettled, Set.copyOf(chosenUntil.keySet()));
     }
 }

@@ -7,7 +7,7 @@ import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.copies.ClusterCopies;
 import dev.minidynamo.dashboard.copies.NodeCopies;
 import dev.minidynamo.store.storage.StoreStatus;
-import dev.minidynamo.store.storage.wal.LogLayout;
+import dev.minidynamo.store.storage.wal.LogSpaceMap;
 import dev.minidynamo.store.storage.wal.RecoveryResult;
 
 import org.jspecify.annotations.Nullable;
@@ -50,7 +50,7 @@ public record DiskStrip(
                 .filter(Objects::nonNull)
                 .mapToLong(report -> report.log().sliceBytes())
                 .max()
-                .orElse(LogLayout.MIN_SLICE_BYTES);
+                .orElse(LogSpaceMap.MIN_SLICE_BYTES);
     }
 
     static DiskStrip of(NodeSnapshot node, @Nullable CopiesReport report, long sliceBytes) {
@@ -66,7 +66,7 @@ public record DiskStrip(
                                             DisplayFormat.bytes(store.deadBytes()));
             return new DiskStrip(null, size, "", "", false, problems);
         }
-        LogLayout log = report.log();
+        LogSpaceMap log = report.log();
         boolean running = node.answering();
         return new DiskStrip(
                 paths(log, sliceBytes),
@@ -78,7 +78,7 @@ public record DiskStrip(
     }
 
     /** A node that no longer answers may have written more after its last report. */
-    private static String size(LogLayout log, boolean running) {
+    private static String size(LogSpaceMap log, boolean running) {
         if (log.records() == 0) {
             return running ? "The log is empty." : "The log was empty.";
         }
@@ -97,7 +97,7 @@ public record DiskStrip(
                 : records + ", " + DisplayFormat.number(log.unsyncedRecords()) + " not yet synced.";
     }
 
-    private static String replay(LogLayout log, boolean down) {
+    private static String replay(LogSpaceMap log, boolean down) {
         if (log.records() == 0) {
             return "";
         }
@@ -150,7 +150,7 @@ public record DiskStrip(
         return problems;
     }
 
-    private static Paths paths(LogLayout log, long sliceBytes) {
+    private static Paths paths(LogSpaceMap log, long sliceBytes) {
         long[] live = new long[(int) Math.ceilDiv(log.bytes(), sliceBytes)];
         for (int i = 0; i < log.liveBytes().size(); i++) {
             live[(int) (i * log.sliceBytes() / sliceBytes)] += log.liveBytes().get(i);

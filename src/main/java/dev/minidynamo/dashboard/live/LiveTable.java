@@ -5,10 +5,10 @@ import dev.minidynamo.client.CopiesReport;
 import dev.minidynamo.client.CopiesReport.Change;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.console.KeyText;
-import dev.minidynamo.dashboard.copies.KeyComparison;
-import dev.minidynamo.dashboard.copies.KeyComparison.Holding;
-import dev.minidynamo.dashboard.copies.KeyComparison.State;
+import dev.minidynamo.dashboard.console.EncodedKey;
+import dev.minidynamo.dashboard.copies.KeyCopyComparison;
+import dev.minidynamo.dashboard.copies.KeyCopyComparison.Holding;
+import dev.minidynamo.dashboard.copies.KeyCopyComparison.State;
 import dev.minidynamo.dashboard.copies.NodeCopies;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
@@ -39,7 +39,7 @@ public record LiveTable(
     private static final int MAX_LABEL = 14;
 
     /** One key; {@code angle} is its place on the ring. */
-    public record KeyRow(KeyText key, String label, double angle, List<CopyCell> cells) {}
+    public record KeyRow(EncodedKey key, String label, double angle, List<CopyCell> cells) {}
 
     /**
      * What one node has of one key.
@@ -79,13 +79,13 @@ public record LiveTable(
 
     /** Builds the table. It has a row for {@code chosen}, even if that key has not changed. */
     public static LiveTable of(ClusterSnapshot snapshot, @Nullable Key chosen) {
-        List<KeyComparison> keys = new ArrayList<>(snapshot.copies().rows());
+        List<KeyCopyComparison> keys = new ArrayList<>(snapshot.copies().rows());
         if (chosen != null && keys.stream().noneMatch(row -> row.key().equals(chosen))) {
             keys.add(snapshot.copies().compare(chosen, snapshot.ring()));
         }
         Key shown = chosen != null || keys.isEmpty() ? chosen : lastWritten(snapshot, keys);
         List<KeyRow> rows = keys.stream().map(key -> row(snapshot, key)).toList();
-        int shownRow = keys.stream().map(KeyComparison::key).toList().indexOf(shown);
+        int shownRow = keys.stream().map(KeyCopyComparison::key).toList().indexOf(shown);
         List<Delivery> deliveries = new ArrayList<>();
         for (int row = 0; row < keys.size(); row++) {
             for (Holding holding : keys.get(row).holdings()) {
@@ -100,7 +100,7 @@ public record LiveTable(
     }
 
     /** Returns the key that a client other than the traffic wrote last, or else the first key. */
-    private static Key lastWritten(ClusterSnapshot snapshot, List<KeyComparison> keys) {
+    private static Key lastWritten(ClusterSnapshot snapshot, List<KeyCopyComparison> keys) {
         return keys.stream()
                 .filter(row -> !row.key().toString().startsWith(TrafficGenerator.PREFIX))
                 .filter(row -> writtenMillis(snapshot, row) > 0)
@@ -109,7 +109,7 @@ public record LiveTable(
                 .key();
     }
 
-    private static long writtenMillis(ClusterSnapshot snapshot, KeyComparison row) {
+    private static long writtenMillis(ClusterSnapshot snapshot, KeyCopyComparison row) {
         long last = 0;
         for (Holding holding : row.holdings()) {
             Change change = holding.change();
@@ -120,8 +120,8 @@ public record LiveTable(
         return last;
     }
 
-    private static KeyRow row(ClusterSnapshot snapshot, KeyComparison key) {
-        KeyText typed = KeyText.of(key.key());
+    private static KeyRow row(ClusterSnapshot snapshot, KeyCopyComparison key) {
+        EncodedKey typed = EncodedKey.of(key.key());
         return new KeyRow(
                 typed,
                 DisplayFormat.shortened(typed.text(), MAX_LABEL),

@@ -7,7 +7,7 @@ import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.console.KeyText;
+import dev.minidynamo.dashboard.console.EncodedKey;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.store.model.Key;
 
@@ -249,7 +249,7 @@ public final class TrafficGenerator {
     }
 
     private static String path(String key) {
-        return "/kv?key=" + KeyText.encode(key);
+        return "/kv?key=" + EncodedKey.encode(key);
     }
 
     /** Skips the words that nodes have now, because an old copy would then look like a new one. */

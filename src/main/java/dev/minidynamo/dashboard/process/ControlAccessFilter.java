@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.process;
 
-import dev.minidynamo.server.http.Credentials;
-import dev.minidynamo.server.http.KnownHosts;
+import dev.minidynamo.server.http.AuthorizationHeader;
+import dev.minidynamo.server.http.HostAndOriginCheck;
 import dev.minidynamo.server.http.RawRequest;
 import dev.minidynamo.server.kv.RawKey;
 
@@ -58,7 +58,7 @@ public final class ControlAccessFilter extends OncePerRequestFilter {
 
     private final Guarded guarded;
     private final List<String> secrets;
-    private final KnownHosts hosts;
+    private final HostAndOriginCheck hosts;
 
     /**
      * Creates a filter that accepts the host names {@code hosts} (without ports), localhost and all
@@ -69,7 +69,7 @@ public final class ControlAccessFilter extends OncePerRequestFilter {
     public ControlAccessFilter(Guarded guarded, List<String> secrets, Set<String> hosts) {
         this.guarded = guarded;
         this.secrets = secrets;
-        this.hosts = new KnownHosts(hosts);
+        this.hosts = new HostAndOriginCheck(hosts);
     }
 
     @Override
@@ -78,7 +78,7 @@ public final class ControlAccessFilter extends OncePerRequestFilter {
             throws ServletException, IOException {
         boolean agent = guarded == Guarded.AGENT;
         boolean locked = needsSecret();
-        if (Credentials.match(secrets, credentials(request, "Bearer"))) {
+        if (AuthorizationHeader.match(secrets, credentials(request, "Bearer"))) {
             chain.doFilter(request, response);
         } else if (!agent && !locked && isForKeys(request)) {
             if (hasKnownHost(request)) {
@@ -144,14 +144,14 @@ public final class ControlAccessFilter extends OncePerRequestFilter {
         }
         try {
             String pair = new String(Base64.getDecoder().decode(given), StandardCharsets.UTF_8);
-            return Credentials.match(secrets, pair.substring(pair.indexOf(':') + 1));
+            return AuthorizationHeader.match(secrets, pair.substring(pair.indexOf(':') + 1));
         } catch (IllegalArgumentException e) {
             return false;
         }
     }
 
     private static @Nullable String credentials(HttpServletRequest request, String scheme) {
-        return Credentials.of(request.getHeader("Authorization"), scheme);
+        return AuthorizationHeader.of(request.getHeader("Authorization"), scheme);
     }
 
     /**
@@ -162,7 +162,7 @@ public final class ControlAccessFilter extends OncePerRequestFilter {
         String origin = request.getHeader("Origin");
         return origin == null
                 ? guarded == Guarded.AGENT
-                : KnownHosts.isOwnPage(
+                : HostAndOriginCheck.isOwnPage(
                         origin, request.getHeader("Sec-Fetch-Site"), request.getHeader("Host"));
     }
 }

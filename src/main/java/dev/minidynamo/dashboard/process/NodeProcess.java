@@ -45,15 +45,15 @@ public final class NodeProcess implements NodeControl {
 
     /** The objects that a process needs; {@code log} receives each line of its output. */
     record Dependencies(
-            ProcessOperations system,
+            OsProcessOperations system,
             Predicate<String> answers,
             Duration longestPause,
             BiConsumer<NodeId, String> log,
             Consumer<AgentEvent> events) {}
 
-    private final LaunchPlan plan;
+    private final NodeLaunchSpec plan;
     private final Dependencies around;
-    private final ProcessOperations system;
+    private final OsProcessOperations system;
     private volatile NodeProcessView view;
     private @Nullable Process process;
     private @Nullable ProcessOutput output;
@@ -74,7 +74,7 @@ public final class NodeProcess implements NodeControl {
 
     private @Nullable Integer exitStatus;
 
-    NodeProcess(LaunchPlan plan, Dependencies around) {
+    NodeProcess(NodeLaunchSpec plan, Dependencies around) {
         this.plan = plan;
         this.around = around;
         this.system = around.system();

@@ -37,7 +37,7 @@ public final class ProcessSupervisor implements AutoCloseable {
     private final List<Consumer<AgentEvent>> listeners = new ArrayList<>();
     private final NodeClient http;
     private final NodeProcess.@Nullable Dependencies processes;
-    private final @Nullable NodePlanner planner;
+    private final @Nullable NewNodePlanner planner;
     private final List<Runnable> beforeClose = new CopyOnWriteArrayList<>();
     private final List<Consumer<NodeProcessView>> beforeEnd = new CopyOnWriteArrayList<>();
     private List<NodeId> members;
@@ -47,7 +47,7 @@ public final class ProcessSupervisor implements AutoCloseable {
             ClusterConfig cluster,
             NodeClient http,
             @Nullable BiConsumer<NodeId, String> log,
-            @Nullable NodePlanner planner) {
+            @Nullable NewNodePlanner planner) {
         this.http = http;
         this.members = cluster.ids();
         this.planner = planner;
@@ -55,7 +55,7 @@ public final class ProcessSupervisor implements AutoCloseable {
                 log == null
                         ? null
                         : new NodeProcess.Dependencies(
-                                new ProcessOperations(),
+                                new OsProcessOperations(),
                                 http::answers,
                                 NodeProcess.MAX_PAUSE,
                                 log,
@@ -68,10 +68,10 @@ public final class ProcessSupervisor implements AutoCloseable {
      */
     public static ProcessSupervisor ofProcesses(
             ClusterConfig cluster,
-            List<LaunchPlan> plans,
+            List<NodeLaunchSpec> plans,
             NodeClient http,
             BiConsumer<NodeId, String> log,
-            @Nullable NodePlanner planner) {
+            @Nullable NewNodePlanner planner) {
         ProcessSupervisor supervisor = new ProcessSupervisor(cluster, http, log, planner);
         plans.forEach(plan -> supervisor.nodes.add(supervisor.process(plan)));
         return supervisor;
@@ -84,7 +84,7 @@ public final class ProcessSupervisor implements AutoCloseable {
         return supervisor;
     }
 
-    private NodeControl process(LaunchPlan plan) {
+    private NodeControl process(NodeLaunchSpec plan) {
         return new NodeProcess(plan, Objects.requireNonNull(processes));
     }
 
@@ -162,7 +162,7 @@ public final class ProcessSupervisor implements AutoCloseable {
         return planner().nextName(cluster);
     }
 
-    private NodePlanner planner() {
+    private NewNodePlanner planner() {
         if (planner == null) {
             throw new ControlException(
                     "This dashboard cannot start nodes, because agents on other machines run them."

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 /** The steps of the scenarios in which nodes fail. */
 final class FailureScenarios {
 
-    private static final int KEYS = KeyBatch.OF_ONE_NODE;
+    private static final int KEYS = ScenarioKeySet.OF_ONE_NODE;
     private static final String MISSED = "missed by one";
 
     private FailureScenarios() {}
@@ -26,7 +26,7 @@ final class FailureScenarios {
         awaitKeys(run);
         String writer = run.nodes().get(0);
         String victim = run.nodes().get(1);
-        KeyBatch keys = KeyBatch.of(run, victim);
+        ScenarioKeySet keys = ScenarioKeySet.of(run, victim);
 
         run.step("Pause anti-entropy, kill " + victim);
         run.antiEntropy(false);
@@ -99,7 +99,7 @@ final class FailureScenarios {
     static void tombstone(ScenarioDriver run) throws InterruptedException {
         String other = run.nodes().get(0);
         String victim = run.nodes().get(1);
-        KeyBatch keys = KeyBatch.of(run, victim);
+        ScenarioKeySet keys = ScenarioKeySet.of(run, victim);
 
         run.step("Write keys and wait until " + victim + " has them");
         keys.put(other, "to be deleted");
@@ -135,7 +135,7 @@ final class FailureScenarios {
     static void coldKeys(ScenarioDriver run) throws InterruptedException {
         String other = run.nodes().get(0);
         String victim = run.nodes().get(1);
-        KeyBatch keys = miss(run, victim, other);
+        ScenarioKeySet keys = miss(run, victim, other);
 
         run.step("Let anti-entropy run");
         run.antiEntropy(true);
@@ -152,7 +152,7 @@ final class FailureScenarios {
     static void readRepair(ScenarioDriver run) throws InterruptedException {
         String other = run.nodes().get(0);
         String victim = run.nodes().get(1);
-        KeyBatch keys = miss(run, victim, other);
+        ScenarioKeySet keys = miss(run, victim, other);
 
         run.step("Read every key through " + other + " until " + victim + " is repaired");
         long took =
@@ -169,10 +169,10 @@ final class FailureScenarios {
      * Makes a node miss writes for which there are no hints. It is cut off rather than killed,
      * because a node that starts can catch up even while anti-entropy is paused.
      */
-    private static KeyBatch miss(ScenarioDriver run, String victim, String other)
+    private static ScenarioKeySet miss(ScenarioDriver run, String victim, String other)
             throws InterruptedException {
         awaitKeys(run);
-        KeyBatch keys = KeyBatch.of(run, victim);
+        ScenarioKeySet keys = ScenarioKeySet.of(run, victim);
 
         run.step("Pause anti-entropy and handoff, cut off " + victim + " and write");
         run.antiEntropy(false);
@@ -286,7 +286,7 @@ final class FailureScenarios {
     static void grayFailure(ScenarioDriver run) throws InterruptedException {
         String other = run.nodes().get(0);
         String victim = run.nodes().get(1);
-        KeyBatch keys = KeyBatch.of(run, victim);
+        ScenarioKeySet keys = ScenarioKeySet.of(run, victim);
 
         run.step("Measure writes while all nodes are up");
         medianOfWrites(run, other, "warm-up");

@@ -21,7 +21,7 @@ final class GrowAndShrinkScenario {
 
     static void run(ScenarioDriver run) throws InterruptedException {
         String through = run.nodes().getFirst();
-        KeyBatch keys = KeyBatch.anywhere(run, KEYS);
+        ScenarioKeySet keys = ScenarioKeySet.anywhere(run, KEYS);
         run.step("Write keys, count them on each node");
         keys.put(through, VALUE);
         settle(run, keys, through);
@@ -56,7 +56,7 @@ final class GrowAndShrinkScenario {
     }
 
     /** Waits until every key is exactly on the nodes that the ring assigns to it. */
-    private static void settle(ScenarioDriver run, KeyBatch keys, String through)
+    private static void settle(ScenarioDriver run, ScenarioKeySet keys, String through)
             throws InterruptedException {
         List<String> words = new ArrayList<>();
         long took =

@@ -7,8 +7,8 @@ import dev.minidynamo.client.NodeClient.Response;
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.client.SiblingValue;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
-import dev.minidynamo.dashboard.console.KeyText;
-import dev.minidynamo.dashboard.console.ValueFormat;
+import dev.minidynamo.dashboard.console.EncodedKey;
+import dev.minidynamo.dashboard.console.ValueDisplayFormat;
 import dev.minidynamo.dashboard.process.NodeControl;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;
@@ -81,7 +81,7 @@ class ScenarioClient {
 
     /** Reads all values of a key with the default quorum. */
     Read read(String through, String key) {
-        String path = "/kv?explain=true&key=" + KeyText.encode(key);
+        String path = "/kv?explain=true&key=" + EncodedKey.encode(key);
         Response answer;
         try {
             answer = http.send("GET", address(through), path, null, OPERATION);
@@ -100,7 +100,7 @@ class ScenarioClient {
                         ? Stream.ofNullable(response.valueBase64())
                         : response.siblings().stream().map(SiblingValue::bytes);
         return new Read(
-                values.map(value -> ValueFormat.TEXT.show(value, null)).sorted().toList(),
+                values.map(value -> ValueDisplayFormat.TEXT.show(value, null)).sorted().toList(),
                 Objects.requireNonNullElse(response.context(), ""));
     }
 
@@ -126,7 +126,7 @@ class ScenarioClient {
         NodeClient.Body body = value == null ? null : NodeClient.Body.of("text/plain", value);
         String quorum = w == 0 ? "" : "&w=" + w;
         String ttl = value == null ? "" : "&ttl=3600"; // keys of a scenario expire
-        String path = "/kv?explain=true&key=" + KeyText.encode(key) + quorum + ttl;
+        String path = "/kv?explain=true&key=" + EncodedKey.encode(key) + quorum + ttl;
         long start = System.nanoTime();
         try {
             Response answer = http.send(method, address(through), path, body, context, OPERATION);
@@ -146,7 +146,7 @@ class ScenarioClient {
 
     /** Returns what each node stores for a key. Unlike a read, this repairs no replica. */
     List<KeyLookup.Replica> inspect(String through, String key) {
-        String path = "/debug/explain?key=" + KeyText.encode(key);
+        String path = "/debug/explain?key=" + EncodedKey.encode(key);
         try {
             return http.ask(address(through), path, KeyLookup.class, OPERATION).replicas();
         } catch (IOException e) {

@@ -18,7 +18,7 @@ final class ShoppingCartScenario {
                 !prefixes.isEmpty(),
                 "This cluster has no keys that keep both values. Configure some in nodes.json:"
                         + " \"siblings\": [\"cart/\"].");
-        String cart = KeyBatch.ofTwoNodes(run, prefixes.getFirst());
+        String cart = ScenarioKeySet.ofTwoNodes(run, prefixes.getFirst());
         split(run, cart);
         String here = run.nodes().get(0);
         String there = run.nodes().get(1);
@@ -32,7 +32,7 @@ final class ShoppingCartScenario {
         await(run, cart, List.of("bread, milk"));
         run.evidence("the merged value has replaced both");
 
-        String ordinary = KeyBatch.ofTwoNodes(run, "");
+        String ordinary = ScenarioKeySet.ofTwoNodes(run, "");
         split(run, ordinary);
         await(run, ordinary, List.of("bread"));
         run.evidence(

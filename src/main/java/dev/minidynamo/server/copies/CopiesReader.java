@@ -11,10 +11,10 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.storage.CellLog;
-import dev.minidynamo.store.storage.EntryPage;
 import dev.minidynamo.store.storage.IndexEntry;
+import dev.minidynamo.store.storage.IndexEntryPage;
 import dev.minidynamo.store.storage.StoreStatus;
-import dev.minidynamo.store.storage.wal.LogLayout;
+import dev.minidynamo.store.storage.wal.LogSpaceMap;
 
 import org.jspecify.annotations.Nullable;
 
@@ -60,7 +60,7 @@ final class CopiesReader {
         boolean complete =
                 keys.stream().filter(key -> store.meta(key) != null).count() == store.entries();
         long hintsReceived = changes.hintsReceived();
-        LogLayout layout = store.layout();
+        LogSpaceMap layout = store.layout();
         StoreStatus.Start start = node.store().status().start();
         read(
                 keys,
@@ -93,15 +93,15 @@ final class CopiesReader {
     }
 
     /** Returns about {@code limit} entries; fewer only at the end of the index. */
-    private static EntryPage page(CellLog log, int fromLeaf, int limit) {
+    private static IndexEntryPage page(CellLog log, int fromLeaf, int limit) {
         List<IndexEntry> entries = new ArrayList<>();
         int leaf = fromLeaf;
-        while (leaf != EntryPage.END && entries.size() < limit) {
-            EntryPage part = log.page(Long.MAX_VALUE, leaf, limit - entries.size());
+        while (leaf != IndexEntryPage.END && entries.size() < limit) {
+            IndexEntryPage part = log.page(Long.MAX_VALUE, leaf, limit - entries.size());
             entries.addAll(part.entries());
             leaf = part.nextLeaf();
         }
-        return new EntryPage(entries, leaf);
+        return new IndexEntryPage(entries, leaf);
     }
 
     private void read(Set<Key> keys, Consumer<List<KeyState>> done) {
@@ -198,7 +198,7 @@ final class CopiesReader {
             done.accept(new HintPage(List.of(), null));
             return;
         }
-        EntryPage page = page(log, cursor, HINTS_PER_PAGE);
+        IndexEntryPage page = page(log, cursor, HINTS_PER_PAGE);
         boolean more = !page(log, page.nextLeaf(), 1).entries().isEmpty();
         preview(
                 log,

@@ -22,7 +22,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** The handler before the servlets of a server. It refuses a request or passes it on. */
-public abstract sealed class RequestGate extends Handler.Wrapper permits NodeGate, PageGate {
+public abstract sealed class RequestGate extends Handler.Wrapper
+        permits NodeRequestGate, DashboardRequestGate {
 
     /** The rules for URIs. They allow any bytes in the path of a key; a gate checks other paths. */
     private static final UriCompliance ANY_KEY =

@@ -6,8 +6,8 @@ import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.MemoryBudget;
 
 /**
- * The limits of one {@link Route}. Each route has memory of its own, so that clients cannot hold up
- * the batches of other nodes, and a client without a token cannot hold up one with a token.
+ * The limits of one {@link NodeRoute}. Each route has memory of its own, so that clients cannot
+ * hold up the batches of other nodes, and a client without a token cannot hold up one with a token.
  *
  * @param responses the memory for responses that clients are still reading
  */
@@ -18,7 +18,7 @@ record RouteLimits(BodyLimits body, MemoryBudget responses) {
     /** The size of a list of keys from the dashboard. */
     private static final int MAX_KEY_LIST_BYTES = 128 << 10;
 
-    static RouteLimits of(Route route, ApiOptions options) {
+    static RouteLimits of(NodeRoute route, ApiOptions options) {
         long heap = Runtime.getRuntime().maxMemory();
         int valueBytes = options.bounds().valueBytes();
         int millis = options.times().bodyMillis();

@@ -107,7 +107,7 @@ public final class ConnectionLimiter implements Connection.Listener {
 
     private static boolean hasUnreadAnswer(EndPoint endPoint) {
         EndPoint socket = endPoint instanceof EndPoint.Wrapper tls ? tls.unwrap() : endPoint;
-        return socket instanceof LoopConnector.Client plain && plain.hasUnreadAnswer();
+        return socket instanceof EventLoopConnector.Client plain && plain.hasUnreadAnswer();
     }
 
     private void close(Connection connection) {

@@ -2,18 +2,18 @@ package dev.minidynamo.store.antientropy;
 
 import dev.minidynamo.store.catchup.CatchUpManager;
 import dev.minidynamo.store.catchup.StaleDataCheck;
+import dev.minidynamo.store.merkle.DiskReadPacer;
 import dev.minidynamo.store.merkle.MerkleSync;
 import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.merkle.MerkleWalk;
-import dev.minidynamo.store.merkle.ReadPacer;
-import dev.minidynamo.store.merkle.RepairContext;
+import dev.minidynamo.store.merkle.ReplicaAccess;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.protocol.Reply.LeafEntry;
 import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.store.storage.EntryDigest;
+import dev.minidynamo.store.storage.MerkleLeafEntry;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ import java.util.function.Consumer;
  * @param given the number of cells that each peer has fetched from this node
  */
 public record AntiEntropyHandler(
-        RepairContext node,
+        ReplicaAccess node,
         MerkleTree tree,
         StaleDataCheck start,
         CatchUpManager catchUp,
@@ -79,7 +79,7 @@ public record AntiEntropyHandler(
             if (!answers || (whole && !tree.owned().get(partition))) {
                 entries.add(MerkleWalk.mark(leaf, whole));
             }
-            for (EntryDigest entry : node.store().leaf(leaf)) {
+            for (MerkleLeafEntry entry : node.store().leaf(leaf)) {
                 entries.add(new LeafEntry(entry.token(), entry.timestamp(), entry.hash()));
             }
         }
@@ -101,12 +101,21 @@ public record AntiEntropyHandler(
                         given.merge(from, (long) cells.size(), Long::sum);
                         onReply.accept(new Reply.Cells(cells));
                     };
-            read(new ArrayDeque<>(request.tokens()), FETCH_BYTES, cells, new ReadPacer(node), done);
+            read(
+                    new ArrayDeque<>(request.tokens()),
+                    FETCH_BYTES,
+                    cells,
+                    new DiskReadPacer(node),
+                    done);
         }
     }
 
     private void read(
-            Deque<Long> tokens, long room, List<KeyCell> cells, ReadPacer pacer, Runnable done) {
+            Deque<Long> tokens,
+            long room,
+            List<KeyCell> cells,
+            DiskReadPacer pacer,
+            Runnable done) {
         if (tokens.isEmpty() || room <= 0) {
             done.run();
             return;

@@ -5,18 +5,18 @@ import dev.minidynamo.store.catchup.OwnershipHandoff;
 import dev.minidynamo.store.catchup.ResurrectionGuard;
 import dev.minidynamo.store.catchup.StaleDataCheck;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
-import dev.minidynamo.store.hints.HandoffSource;
+import dev.minidynamo.store.hints.HandoffCellSource;
 import dev.minidynamo.store.merkle.MerkleSync;
 import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.merkle.MerkleWalk;
-import dev.minidynamo.store.merkle.RepairContext;
+import dev.minidynamo.store.merkle.ReplicaAccess;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.DiskWorker;
 import dev.minidynamo.store.ports.Scheduler.Timer;
-import dev.minidynamo.store.protocol.DataWatermark;
+import dev.minidynamo.store.protocol.RecordCountWatermark;
 import dev.minidynamo.store.protocol.Reply.LeafEntry;
 import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.ring.PartitionSets;
@@ -44,7 +44,7 @@ public class AntiEntropyScheduler {
     /** The minimum pause after a round that has reached its limit of keys. */
     private static final long PAUSE_MILLIS = 10;
 
-    private final RepairContext node;
+    private final ReplicaAccess node;
     private final MerkleTree tree;
     private final StaleDataCheck start;
     private final CatchUpManager catchUp;
@@ -81,7 +81,8 @@ public class AntiEntropyScheduler {
 
     /** Creates the scheduler; {@code hints} supplies the hints of this node, by target. */
     @SuppressWarnings("this-escape")
-    public AntiEntropyScheduler(RepairContext node, Supplier<List<? extends HandoffSource>> hints) {
+    public AntiEntropyScheduler(
+            ReplicaAccess node, Supplier<List<? extends HandoffCellSource>> hints) {
         this.node = node;
         tree = new MerkleTree(node.self(), node.ring());
         node.store().onChange(tree);
@@ -176,9 +177,11 @@ public class AntiEntropyScheduler {
         return start.blankMillisAgo();
     }
 
-    /** Returns how much data this node has; {@link DataWatermark#NONE} if it may not answer. */
-    public DataWatermark mark() {
-        return start.isPassed() ? node.dataMark() : DataWatermark.NONE;
+    /**
+     * Returns how much data this node has; {@link RecordCountWatermark#NONE} if it may not answer.
+     */
+    public RecordCountWatermark mark() {
+        return start.isPassed() ? node.dataMark() : RecordCountWatermark.NONE;
     }
 
     public AntiEntropyHandler answers() {

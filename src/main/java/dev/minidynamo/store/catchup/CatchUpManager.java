@@ -4,7 +4,7 @@ import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.merkle.MerkleSync;
 import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.merkle.PartitionSync;
-import dev.minidynamo.store.merkle.RepairContext;
+import dev.minidynamo.store.merkle.ReplicaAccess;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.replica.ReadEligibility;
@@ -43,9 +43,9 @@ public final class CatchUpManager {
     }
 
     private final PartitionTransfer transfer;
-    private final CopyOnRead copyOnRead;
+    private final OnDemandPartitionCopier copyOnRead;
     private final ResurrectionGuard deleted;
-    private final RepairContext node;
+    private final ReplicaAccess node;
     private final MerkleTree tree;
     private final StaleDataCheck start;
     private final FailureDetector peers;
@@ -70,7 +70,7 @@ public final class CatchUpManager {
     private boolean forgetful;
 
     public CatchUpManager(
-            RepairContext node, MerkleTree tree, StaleDataCheck start, ResurrectionGuard deleted) {
+            ReplicaAccess node, MerkleTree tree, StaleDataCheck start, ResurrectionGuard deleted) {
         this.node = node;
         this.tree = tree;
         this.start = start;
@@ -81,7 +81,7 @@ public final class CatchUpManager {
         this.otherMembers = new RingChangeProgress(node);
         this.comparison = new PartitionSync(node, tree, Map.of());
         this.transfer = new PartitionTransfer(node, tree, partitions, this::proceed);
-        this.copyOnRead = new CopyOnRead(node, tree, partitions);
+        this.copyOnRead = new OnDemandPartitionCopier(node, tree, partitions);
         this.forgetful = !node.isMember(node.self());
         if (start.mayHoldDeleted()) {
             loseAll();

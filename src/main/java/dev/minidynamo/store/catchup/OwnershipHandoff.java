@@ -1,11 +1,11 @@
 package dev.minidynamo.store.catchup;
 
+import dev.minidynamo.store.merkle.DiskReadPacer;
 import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.ReadPacer;
-import dev.minidynamo.store.merkle.RepairContext;
+import dev.minidynamo.store.merkle.ReplicaAccess;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
-import dev.minidynamo.store.storage.EntryDigest;
+import dev.minidynamo.store.storage.MerkleLeafEntry;
 
 import java.util.ArrayDeque;
 import java.util.BitSet;
@@ -20,7 +20,7 @@ public final class OwnershipHandoff {
     private static final int AT_ONCE = 256;
     private static final long PAUSE_MILLIS = 20;
 
-    private final RepairContext node;
+    private final ReplicaAccess node;
     private final MerkleTree tree;
     private final Deque<Long> tokens = new ArrayDeque<>();
     private int cursor;
@@ -32,7 +32,7 @@ public final class OwnershipHandoff {
     /** The number of copies that this node has handed over and deleted since it started. */
     public long handedOver;
 
-    public OwnershipHandoff(RepairContext node, MerkleTree tree) {
+    public OwnershipHandoff(ReplicaAccess node, MerkleTree tree) {
         this.node = node;
         this.tree = tree;
     }
@@ -55,19 +55,19 @@ public final class OwnershipHandoff {
             int partition = leaf / MerkleTree.LEAVES_PER_PARTITION;
             if (strays.get(partition)
                     && node.owners(partition).stream().allMatch(node.failureDetector()::isUp)) {
-                node.store().leaf(leaf).stream().map(EntryDigest::token).forEach(tokens::add);
+                node.store().leaf(leaf).stream().map(MerkleLeafEntry::token).forEach(tokens::add);
             }
         }
         progressed = false;
         underWay = 1;
-        next(new ReadPacer(node));
+        next(new DiskReadPacer(node));
     }
 
     private int batchSize() {
         return Math.min(AT_ONCE, node.options().maxKeysPerSecond());
     }
 
-    private void next(ReadPacer pacer) {
+    private void next(DiskReadPacer pacer) {
         Long token = tokens.poll();
         if (token == null || stopped) {
             ended(false);
@@ -77,7 +77,7 @@ public final class OwnershipHandoff {
             underWay++;
             node.askAll(
                     node.owners(stored.key()),
-                    _ -> RepairContext.write(stored),
+                    _ -> ReplicaAccess.write(stored),
                     replies -> dropIf(replies.values().stream().allMatch(Reply::isStored), stored));
         }
         pacer.next(() -> next(pacer));

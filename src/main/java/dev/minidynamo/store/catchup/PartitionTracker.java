@@ -2,7 +2,7 @@ package dev.minidynamo.store.catchup;
 
 import dev.minidynamo.store.merkle.MerkleSync;
 import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.RepairContext;
+import dev.minidynamo.store.merkle.ReplicaAccess;
 import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.ring.PartitionSets;
 import dev.minidynamo.store.ring.Ring;
@@ -20,7 +20,7 @@ import java.util.Collection;
  */
 public final class PartitionTracker {
 
-    private final RepairContext node;
+    private final ReplicaAccess node;
     private final MerkleTree tree;
     private final CompletePartitionsFile complete;
 
@@ -43,7 +43,7 @@ public final class PartitionTracker {
 
     private boolean writing;
 
-    PartitionTracker(RepairContext node, MerkleTree tree) {
+    PartitionTracker(ReplicaAccess node, MerkleTree tree) {
         this.node = node;
         this.tree = tree;
         this.complete = node.store().completePartitions();

@@ -2,7 +2,7 @@ package dev.minidynamo.store.catchup;
 
 import dev.minidynamo.store.merkle.MerkleSync;
 import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.RepairContext;
+import dev.minidynamo.store.merkle.ReplicaAccess;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.PartitionSets;
 
@@ -29,7 +29,7 @@ final class PartitionTransfer {
 
     private static final long RETRY_MILLIS = 1_000;
 
-    private final RepairContext node;
+    private final ReplicaAccess node;
     private final MerkleTree tree;
     private final PartitionTracker partitions;
     private final Runnable roundEnded;
@@ -56,7 +56,7 @@ final class PartitionTransfer {
      * @param roundEnded runs when {@link #proceed} should be called again
      */
     PartitionTransfer(
-            RepairContext node, MerkleTree tree, PartitionTracker partitions, Runnable roundEnded) {
+            ReplicaAccess node, MerkleTree tree, PartitionTracker partitions, Runnable roundEnded) {
         this.node = node;
         this.tree = tree;
         this.partitions = partitions;

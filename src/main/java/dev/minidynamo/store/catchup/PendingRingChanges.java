@@ -2,7 +2,7 @@ package dev.minidynamo.store.catchup;
 
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.merkle.MerkleSync;
-import dev.minidynamo.store.merkle.RepairContext;
+import dev.minidynamo.store.merkle.ReplicaAccess;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
@@ -30,7 +30,7 @@ public final class PendingRingChanges {
 
     private static final BitSet NONE = new BitSet();
 
-    private final RepairContext node;
+    private final ReplicaAccess node;
     private final EarlierRingsFile file;
     private List<Ring> rings;
 
@@ -49,7 +49,7 @@ public final class PendingRingChanges {
     /** Whether the file lists a ring, or will do so when the last job has run. */
     private boolean onDisk;
 
-    PendingRingChanges(RepairContext node) {
+    PendingRingChanges(ReplicaAccess node) {
         this.node = node;
         this.file = new EarlierRingsFile(node.ports().disk());
         EarlierRingsFile.Contents last = file.read();

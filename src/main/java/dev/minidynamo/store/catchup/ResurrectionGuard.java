@@ -1,10 +1,10 @@
 package dev.minidynamo.store.catchup;
 
-import dev.minidynamo.store.hints.HandoffSource;
-import dev.minidynamo.store.merkle.ClusterSurvey;
+import dev.minidynamo.store.hints.HandoffCellSource;
+import dev.minidynamo.store.merkle.KeyCopySearch;
 import dev.minidynamo.store.merkle.MerkleSync;
 import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.RepairContext;
+import dev.minidynamo.store.merkle.ReplicaAccess;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
@@ -15,8 +15,8 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Inspected;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.storage.EntryPage;
 import dev.minidynamo.store.storage.IndexEntry;
+import dev.minidynamo.store.storage.IndexEntryPage;
 
 import org.jspecify.annotations.Nullable;
 
@@ -62,9 +62,9 @@ public final class ResurrectionGuard {
         UNKNOWN
     }
 
-    private final RepairContext node;
+    private final ReplicaAccess node;
     private final MerkleTree tree;
-    private final Supplier<List<? extends HandoffSource>> hints;
+    private final Supplier<List<? extends HandoffCellSource>> hints;
     private long firstMillis = -1;
 
     /** Whether all cells of the current pass could be checked so far. */
@@ -77,7 +77,9 @@ public final class ResurrectionGuard {
     public long dropped;
 
     public ResurrectionGuard(
-            RepairContext node, MerkleTree tree, Supplier<List<? extends HandoffSource>> hints) {
+            ReplicaAccess node,
+            MerkleTree tree,
+            Supplier<List<? extends HandoffCellSource>> hints) {
         this.node = node;
         this.tree = tree;
         this.hints = hints;
@@ -103,14 +105,14 @@ public final class ResurrectionGuard {
      */
     void drop(Consumer<Boolean> done) {
         firstMillis = firstMillis < 0 ? node.monotonicMillis() : firstMillis;
-        List<HandoffSource> all = new ArrayList<>(hints.get());
+        List<HandoffCellSource> all = new ArrayList<>(hints.get());
         all.add(new StoredCopies());
         decided = true;
         check(all, node.reapedBeforeMillis(), () -> done.accept(decided));
     }
 
     /** The copies that this node no longer owns, and those that the other owners lack. */
-    private final class StoredCopies implements HandoffSource {
+    private final class StoredCopies implements HandoffCellSource {
 
         @Override
         public @Nullable NodeId target() {
@@ -118,12 +120,12 @@ public final class ResurrectionGuard {
         }
 
         @Override
-        public EntryPage writtenBefore(long millis, int fromLeaf, int limit) {
+        public IndexEntryPage writtenBefore(long millis, int fromLeaf, int limit) {
             if (tree.notOwned() == 0 && lacked.isEmpty()) {
-                return EntryPage.NONE;
+                return IndexEntryPage.NONE;
             }
-            EntryPage page = node.store().writtenBefore(millis, fromLeaf, limit);
-            return new EntryPage(
+            IndexEntryPage page = node.store().writtenBefore(millis, fromLeaf, limit);
+            return new IndexEntryPage(
                     page.entries().stream()
                             .filter(cell ->
                                     !node.isOwner(cell.key())
@@ -155,12 +157,12 @@ public final class ResurrectionGuard {
         }
     }
 
-    private void check(List<HandoffSource> left, long beforeMillis, Runnable done) {
+    private void check(List<HandoffCellSource> left, long beforeMillis, Runnable done) {
         if (left.isEmpty()) {
             done.run();
             return;
         }
-        HandoffSource cells = left.getFirst();
+        HandoffCellSource cells = left.getFirst();
         node.eachPage(
                 0,
                 leaf -> cells.writtenBefore(beforeMillis, leaf, AT_ONCE),
@@ -169,7 +171,7 @@ public final class ResurrectionGuard {
                 () -> check(left.subList(1, left.size()), beforeMillis, done));
     }
 
-    private void judge(IndexEntry cell, HandoffSource cells, Runnable end) {
+    private void judge(IndexEntry cell, HandoffCellSource cells, Runnable end) {
         Consumer<Boolean> judged =
                 is -> {
                     decided &= is;
@@ -216,7 +218,7 @@ public final class ResurrectionGuard {
                         askOwners(cell, up, done);
                     }
                 };
-        new ClusterSurvey(node, up, new Request.Inspect(key), saysNo).run(judge);
+        new KeyCopySearch(node, up, new Request.Inspect(key), saysNo).run(judge);
     }
 
     private boolean mayHold(Inspected held, IndexEntry cell) {

@@ -1,7 +1,7 @@
 package dev.minidynamo.store.catchup;
 
 import dev.minidynamo.store.heartbeat.FailureDetector;
-import dev.minidynamo.store.merkle.RepairContext;
+import dev.minidynamo.store.merkle.ReplicaAccess;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
@@ -20,7 +20,7 @@ import java.util.TreeMap;
  */
 final class RingChangeProgress {
 
-    private final RepairContext node;
+    private final ReplicaAccess node;
     private final FailureDetector peers;
 
     /** What the members have last reported on the current ring. */
@@ -28,7 +28,7 @@ final class RingChangeProgress {
 
     private boolean asking;
 
-    RingChangeProgress(RepairContext node) {
+    RingChangeProgress(ReplicaAccess node) {
         this.node = node;
         this.peers = node.failureDetector();
     }

@@ -3,9 +3,9 @@ package dev.minidynamo.store.catchup;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.RepairContext;
+import dev.minidynamo.store.merkle.ReplicaAccess;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.store.protocol.DataWatermark;
+import dev.minidynamo.store.protocol.RecordCountWatermark;
 import dev.minidynamo.store.replica.ReadEligibility;
 
 import org.jspecify.annotations.Nullable;
@@ -21,16 +21,16 @@ public final class StaleDataCheck {
     /** The time for which this node asks its peers how much data it had before its start. */
     static final long ASKING_MILLIS = 3_000;
 
-    private final RepairContext node;
+    private final ReplicaAccess node;
     private final FailureDetector peers;
-    private final DataWatermark reachedAtStart;
+    private final RecordCountWatermark reachedAtStart;
     private final long startedMillis;
     private ReadEligibility mayAnswer;
     private @Nullable Moment lastBlank;
 
     private record Moment(long monotonicMillis, long wallMillis) {}
 
-    public StaleDataCheck(RepairContext node) {
+    public StaleDataCheck(ReplicaAccess node) {
         this.node = node;
         this.peers = node.failureDetector();
         this.reachedAtStart = node.dataMark();
@@ -129,7 +129,7 @@ public final class StaleDataCheck {
     }
 
     private boolean sawMore(NodeId peer) {
-        DataWatermark seen = peers.peer(peer).markSeen();
+        RecordCountWatermark seen = peers.peer(peer).markSeen();
         return seen != null && !reachedAtStart.covers(seen);
     }
 

@@ -2,9 +2,9 @@ package dev.minidynamo.store.catchup;
 
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
-import dev.minidynamo.store.merkle.RepairContext;
+import dev.minidynamo.store.merkle.ReplicaAccess;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.store.protocol.DataWatermark;
+import dev.minidynamo.store.protocol.RecordCountWatermark;
 
 import java.util.List;
 import java.util.Set;
@@ -35,7 +35,7 @@ final class SyncSourceSelector {
      */
     private static final long ALONE_MILLIS = 10_000;
 
-    private final RepairContext node;
+    private final ReplicaAccess node;
     private final StaleDataCheck start;
     private final FailureDetector peers;
 
@@ -45,7 +45,7 @@ final class SyncSourceSelector {
      */
     private final Set<NodeId> wereBehind = new TreeSet<>();
 
-    SyncSourceSelector(RepairContext node, StaleDataCheck start) {
+    SyncSourceSelector(ReplicaAccess node, StaleDataCheck start) {
         this.node = node;
         this.start = start;
         this.peers = node.failureDetector();
@@ -140,6 +140,6 @@ final class SyncSourceSelector {
     }
 
     private boolean remembersThisNode(NodeId peer) {
-        return !DataWatermark.NONE.equals(peers.peer(peer).markSeen());
+        return !RecordCountWatermark.NONE.equals(peers.peer(peer).markSeen());
     }
 }

@@ -7,7 +7,7 @@ import dev.minidynamo.store.protocol.Request;
 import java.util.List;
 
 /**
- * One step of an {@link KeyOperation}: a request to the replicas of a key, and the replies so far.
+ * One step of a {@link KeyOperation}: a request to the replicas of a key, and the replies so far.
  */
 abstract class RequestRound {
 

@@ -1,6 +1,6 @@
 package dev.minidynamo.store.heartbeat;
 
-import dev.minidynamo.store.protocol.DataWatermark;
+import dev.minidynamo.store.protocol.RecordCountWatermark;
 
 /**
  * Detects that two processes send messages under the name of one node. This happens if the node's
@@ -41,9 +41,10 @@ final class DuplicateNodeDetector {
      * @param process the name of the process that sent the message, or empty
      * @return whether a second process is detected now, and was not before
      */
-    boolean observe(String process, DataWatermark before, DataWatermark now, long nowNanos) {
+    boolean observe(
+            String process, RecordCountWatermark before, RecordCountWatermark now, long nowNanos) {
         boolean isBack = isBack(process);
-        if (!isBack && (now.equals(DataWatermark.NONE) || now.covers(before))) {
+        if (!isBack && (now.equals(RecordCountWatermark.NONE) || now.covers(before))) {
             return false;
         }
         changes = isRecent(nowNanos) ? changes + 1 : 1;

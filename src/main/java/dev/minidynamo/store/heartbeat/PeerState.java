@@ -3,7 +3,7 @@ package dev.minidynamo.store.heartbeat;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.BatchHeader;
-import dev.minidynamo.store.protocol.DataWatermark;
+import dev.minidynamo.store.protocol.RecordCountWatermark;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Failure;
 
@@ -31,7 +31,7 @@ public final class PeerState {
     private static final int REFUSALS_MEAN_DOWN = 2;
 
     final NodeId id;
-    final PeerClock clock = new PeerClock();
+    final PeerClockEstimator clock = new PeerClockEstimator();
     private final DuplicateNodeDetector second = new DuplicateNodeDetector();
     private final long startNanos;
 
@@ -51,8 +51,8 @@ public final class PeerState {
     boolean mayAnswer;
     private long markTimestamp;
     private long ringFingerprint;
-    private DataWatermark mark = DataWatermark.NONE;
-    private @Nullable DataWatermark markSeen;
+    private RecordCountWatermark mark = RecordCountWatermark.NONE;
+    private @Nullable RecordCountWatermark markSeen;
     private boolean blank;
     private boolean seenBlank;
 
@@ -75,10 +75,11 @@ public final class PeerState {
         }
         // Messages with the same timestamp may arrive in the wrong order. Then the data seems to
         // shrink although there is no second process.
-        DataWatermark before = header.timestamp() > markTimestamp ? mark : DataWatermark.NONE;
+        RecordCountWatermark before =
+                header.timestamp() > markTimestamp ? mark : RecordCountWatermark.NONE;
         markTimestamp = header.timestamp();
         ringFingerprint = header.ringFingerprint();
-        mayAnswer = !header.mark().equals(DataWatermark.NONE);
+        mayAnswer = !header.mark().equals(RecordCountWatermark.NONE);
         mark = mayAnswer ? header.mark() : mark;
         return second.observe(process, before, header.mark(), nowNanos);
     }
@@ -88,8 +89,10 @@ public final class PeerState {
         return ringFingerprint;
     }
 
-    /** Returns how much data the peer last reported; {@link DataWatermark#NONE} before that. */
-    public DataWatermark mark() {
+    /**
+     * Returns how much data the peer last reported; {@link RecordCountWatermark#NONE} before that.
+     */
+    public RecordCountWatermark mark() {
         return mark;
     }
 
@@ -97,7 +100,7 @@ public final class PeerState {
      * Returns the last mark that the peer has received from this node; null until it answers a
      * heartbeat. A node that may not answer sends no marks, so this one is from before its start.
      */
-    public @Nullable DataWatermark markSeen() {
+    public @Nullable RecordCountWatermark markSeen() {
         return markSeen;
     }
 

@@ -11,8 +11,8 @@ import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport.Priority;
-import dev.minidynamo.store.storage.EntryPage;
 import dev.minidynamo.store.storage.IndexEntry;
+import dev.minidynamo.store.storage.IndexEntryPage;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Delivers the hints for one target, one {@link DeliveryWindow} at a time.
+ * Delivers the hints for one target, one {@link HintRateLimiter} at a time.
  *
  * <p>While the target is up, each hint is sent to it. Some hints cannot be delivered, because the
  * target has left the ring or the write is too old. This node moves such hints to its own store,
@@ -35,7 +35,7 @@ final class HintDelivery {
 
     private static final long TIMEOUT_MILLIS = 2_000;
 
-    final DeliveryWindow window = new DeliveryWindow();
+    final HintRateLimiter window = new HintRateLimiter();
     private final TargetHintQueue hints;
     private final HintManager manager;
     private final HintPorts node;
@@ -94,8 +94,8 @@ final class HintDelivery {
         }
         boolean up =
                 !manager.paused && node.failureDetector().liveness(hints.target) == Liveness.UP;
-        EntryPage page = hints.page(up, leaf, window.size());
-        boolean more = page.nextLeaf() != EntryPage.END;
+        IndexEntryPage page = hints.page(up, leaf, window.size());
+        boolean more = page.nextLeaf() != IndexEntryPage.END;
         leaf = more ? page.nextLeaf() : 0;
         List<Key> due =
                 page.entries().stream()

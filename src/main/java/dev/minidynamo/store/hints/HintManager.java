@@ -289,7 +289,7 @@ public final class HintManager {
         return logs;
     }
 
-    public List<HandoffSource> all() {
+    public List<HandoffCellSource> all() {
         return List.copyOf(targets.values());
     }
 

@@ -10,9 +10,9 @@ import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.storage.CellLog;
-import dev.minidynamo.store.storage.EntryPage;
 import dev.minidynamo.store.storage.HintRecord;
 import dev.minidynamo.store.storage.IndexEntry;
+import dev.minidynamo.store.storage.IndexEntryPage;
 import dev.minidynamo.store.storage.wal.LogOptions;
 import dev.minidynamo.store.version.CellMerge;
 import dev.minidynamo.store.version.LastWriteWinsRule;
@@ -28,7 +28,7 @@ import java.util.function.Consumer;
  * The hints for one target, and their delivery. The cells are in a log like that of the store, in
  * {@code hints/<target>/}.
  */
-final class TargetHintQueue implements HandoffSource {
+final class TargetHintQueue implements HandoffCellSource {
 
     /** The way in which a node disposes of a hint. */
     enum Disposal {
@@ -182,7 +182,7 @@ final class TargetHintQueue implements HandoffSource {
      * Returns the next hints to handle. If the target is down, returns only hints that may be too
      * old to be delivered, or that an operator has dropped.
      */
-    EntryPage page(boolean targetUp, int fromLeaf, int limit) {
+    IndexEntryPage page(boolean targetUp, int fromLeaf, int limit) {
         long before =
                 targetUp || hasLeft()
                         ? Long.MAX_VALUE
@@ -196,7 +196,7 @@ final class TargetHintQueue implements HandoffSource {
     }
 
     @Override
-    public EntryPage writtenBefore(long millis, int fromLeaf, int limit) {
+    public IndexEntryPage writtenBefore(long millis, int fromLeaf, int limit) {
         return cells.page(millis, fromLeaf, limit);
     }
 

@@ -4,7 +4,7 @@ import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.hints.HintManager;
-import dev.minidynamo.store.merkle.RepairContext;
+import dev.minidynamo.store.merkle.ReplicaAccess;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
@@ -46,7 +46,7 @@ public final class RingGossip {
     private final RingFile file;
     private final Function<Membership, Ring> maker;
     final Ring ring;
-    final RepairContext own;
+    final ReplicaAccess own;
     final HintManager hints;
     private final AntiEntropyScheduler antiEntropy;
     private final RingChangeCoordinator changes;
@@ -78,7 +78,7 @@ public final class RingGossip {
     public RingGossip(
             ClusterConfig config,
             Function<Membership, Ring> maker,
-            RepairContext own,
+            ReplicaAccess own,
             HintManager hints,
             AntiEntropyScheduler antiEntropy) {
         this.self = own.self();

@@ -6,7 +6,7 @@ import dev.minidynamo.store.protocol.Reply.LeafEntry;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.ring.PartitionSets;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.storage.EntryDigest;
+import dev.minidynamo.store.storage.MerkleLeafEntry;
 import dev.minidynamo.store.version.LastWriteWinsRule;
 
 import org.jspecify.annotations.Nullable;
@@ -74,7 +74,7 @@ public final class MerkleWalk {
          * this node has several, they belong to different keys. Keys with the same token are
          * fetched together.
          */
-        private void compare(List<EntryDigest> own, LeafEntry theirs) {
+        private void compare(List<MerkleLeafEntry> own, LeafEntry theirs) {
             missing.remove(theirs.token());
             if (own.stream().noneMatch(entry -> entry.hash() == theirs.hash())) {
                 count++;
@@ -84,7 +84,7 @@ public final class MerkleWalk {
             }
         }
 
-        private static boolean mayReplace(LeafEntry theirs, EntryDigest held) {
+        private static boolean mayReplace(LeafEntry theirs, MerkleLeafEntry held) {
             return held.siblings()
                     || LastWriteWinsRule.mayReplace(theirs.timestamp(), held.timestamp());
         }
@@ -92,7 +92,7 @@ public final class MerkleWalk {
 
     private final NodeId peer;
     private final MerkleTree tree;
-    private final IntFunction<List<EntryDigest>> ownEntries;
+    private final IntFunction<List<MerkleLeafEntry>> ownEntries;
 
     /** The partitions that both nodes own. Hashes cover only these. */
     private final BitSet hashed;
@@ -116,7 +116,7 @@ public final class MerkleWalk {
     public MerkleWalk(
             MerkleTree tree,
             NodeId peer,
-            IntFunction<List<EntryDigest>> ownEntries,
+            IntFunction<List<MerkleLeafEntry>> ownEntries,
             BitSet wanted) {
         this.tree = tree;
         this.peer = peer;
@@ -194,10 +194,10 @@ public final class MerkleWalk {
 
     private @Nullable Differences compareEntries(List<LeafEntry> theirs) {
         BitSet partitions = new BitSet();
-        Map<Long, List<EntryDigest>> own = new HashMap<>();
+        Map<Long, List<MerkleLeafEntry>> own = new HashMap<>();
         for (int leaf : leaves) {
             partitions.set(leaf / MerkleTree.LEAVES_PER_PARTITION);
-            for (EntryDigest entry : ownEntries.apply(leaf)) {
+            for (MerkleLeafEntry entry : ownEntries.apply(leaf)) {
                 own.computeIfAbsent(entry.token(), _ -> new ArrayList<>(1)).add(entry);
             }
         }

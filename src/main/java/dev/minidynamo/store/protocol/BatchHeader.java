@@ -10,8 +10,12 @@ import dev.minidynamo.store.model.NodeId;
  * @param timestamp the sender's hybrid logical time
  * @param wallMillis the majority's time as the sender estimates it. It shows the age of a message
  *     even if the clock of the sender or the receiver is wrong
- * @param mark how much data the sender has, or {@link DataWatermark#NONE} while the sender's
+ * @param mark how much data the sender has, or {@link RecordCountWatermark#NONE} while the sender's
  *     replica does not count in read quorums
  */
 public record BatchHeader(
-        NodeId sender, long ringFingerprint, long timestamp, long wallMillis, DataWatermark mark) {}
+        NodeId sender,
+        long ringFingerprint,
+        long timestamp,
+        long wallMillis,
+        RecordCountWatermark mark) {}

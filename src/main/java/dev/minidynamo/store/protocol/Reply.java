@@ -84,10 +84,14 @@ public sealed interface Reply {
      * @param synchronised whether the replica of the node counts in read quorums
      * @param blankMillisAgo how long ago the node was last blank, which means without data and not
      *     synchronised; 0 if it is blank now, -1 if it was never blank since it started
-     * @param markSeen the latest {@link DataWatermark} that the node has received from the peer,
-     *     not counting {@link DataWatermark#NONE}
+     * @param markSeen the latest {@link RecordCountWatermark} that the node has received from the
+     *     peer, not counting {@link RecordCountWatermark#NONE}
      */
-    record Pong(long wallMillis, boolean synchronised, long blankMillisAgo, DataWatermark markSeen)
+    record Pong(
+            long wallMillis,
+            boolean synchronised,
+            long blankMillisAgo,
+            RecordCountWatermark markSeen)
             implements Reply {}
 
     record Hashes(List<Long> hashes) implements Reply {}

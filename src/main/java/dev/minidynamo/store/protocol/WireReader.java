@@ -166,8 +166,8 @@ final class WireReader {
         return new Version(i64(), node(), i32());
     }
 
-    DataWatermark mark() {
-        return new DataWatermark(i32(), i64());
+    RecordCountWatermark mark() {
+        return new RecordCountWatermark(i32(), i64());
     }
 
     Cell cell() {

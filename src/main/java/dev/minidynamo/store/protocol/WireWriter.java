@@ -134,7 +134,7 @@ final class WireWriter {
         return i64(version.timestamp()).node(version.writer()).i32(version.incarnation());
     }
 
-    WireWriter mark(DataWatermark mark) {
+    WireWriter mark(RecordCountWatermark mark) {
         return i32(mark.incarnation()).i64(mark.records());
     }
 

@@ -10,11 +10,11 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.storage.IndexBucket.Slot;
 import dev.minidynamo.store.storage.KeyIndex.Place;
-import dev.minidynamo.store.storage.wal.LogLayout;
-import dev.minidynamo.store.storage.wal.LogLayoutBuilder;
 import dev.minidynamo.store.storage.wal.LogOpenRequest;
 import dev.minidynamo.store.storage.wal.LogOptions;
 import dev.minidynamo.store.storage.wal.LogPosition;
+import dev.minidynamo.store.storage.wal.LogSpaceMap;
+import dev.minidynamo.store.storage.wal.LogSpaceMapBuilder;
 import dev.minidynamo.store.storage.wal.LogStatus;
 import dev.minidynamo.store.storage.wal.SegmentedLog;
 import dev.minidynamo.store.storage.wal.SpaceReserve;
@@ -67,7 +67,7 @@ public final class CellLog {
             NodePorts node,
             DiskWorker writer,
             DiskWorker reader,
-            IndexMemory memory,
+            IndexMemoryBudget memory,
             SpaceReserve space) {}
 
     /**
@@ -216,7 +216,7 @@ public final class CellLog {
      * Returns a page of the entries that were written before {@code beforeMillis}. For the other
      * parameters, see {@link WalStore#tombstones}.
      */
-    public EntryPage page(long beforeMillis, int fromLeaf, int limit) {
+    public IndexEntryPage page(long beforeMillis, int fromLeaf, int limit) {
         return index.page(slot -> slot.wallMillis() < beforeMillis, fromLeaf, limit);
     }
 
@@ -297,7 +297,7 @@ public final class CellLog {
                 impossible -> {});
     }
 
-    /** Whether the memory has no room for one more entry; see {@link IndexMemory#isFull}. */
+    /** Whether the memory has no room for one more entry; see {@link IndexMemoryBudget#isFull}. */
     public boolean isMemoryFull(boolean urgent) {
         return ports.memory.isFull(urgent);
     }
@@ -329,8 +329,8 @@ public final class CellLog {
     }
 
     /** Returns where the live records lie. The cost does not grow with the number of keys. */
-    public LogLayout layout() {
-        LogLayoutBuilder layout = new LogLayoutBuilder(log);
+    public LogSpaceMap layout() {
+        LogSpaceMapBuilder layout = new LogSpaceMapBuilder(log);
         if (index.entries > MAX_LOCATED_RECORDS) {
             long average = index.liveBytes / index.entries;
             layout.addSegments(segment -> index.recordsIn(segment) * average);

@@ -231,7 +231,7 @@ final class IndexBucket {
             return (int) (number(SIZES) >>> 16) & 0xff_ffff;
         }
 
-        /** Returns the number of the writer in the {@link WriterTable}. */
+        /** Returns the number of the writer in the {@link WriterIdTable}. */
         int writer() {
             int upper = bucket.rows[index * ROW + FLAGS] >>> 4 & 0xf;
             return upper << 16 | ((int) number(SIZES) & 0xffff);

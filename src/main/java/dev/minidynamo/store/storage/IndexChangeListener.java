@@ -5,8 +5,8 @@ package dev.minidynamo.store.storage;
 public interface IndexChangeListener {
 
     /**
-     * Called with the {@link EntryDigest#hash} of an entry before and after a change. A hash is 0
-     * if there is no entry or its record is damaged.
+     * Called with the {@link MerkleLeafEntry#hash} of an entry before and after a change. A hash is
+     * 0 if there is no entry or its record is damaged.
      */
     void changed(int leaf, long hashBefore, long hashAfter);
 }

@@ -36,7 +36,7 @@ final class KeyIndex {
 
     private final IndexBucket[] buckets = new IndexBucket[LEAVES];
     private final BitSet occupied = new BitSet(LEAVES);
-    final WriterTable writers = new WriterTable();
+    final WriterIdTable writers = new WriterIdTable();
     private final List<IndexChangeListener> listeners = new ArrayList<>();
     private final Map<Long, Integer> recordsBySegment = new HashMap<>();
     private final ExpiryCounts expiries = new ExpiryCounts();
@@ -106,12 +106,12 @@ final class KeyIndex {
         return buckets[leaf].slots();
     }
 
-    List<EntryDigest> entries(int leaf) {
-        List<EntryDigest> entries = new ArrayList<>();
+    List<MerkleLeafEntry> entries(int leaf) {
+        List<MerkleLeafEntry> entries = new ArrayList<>();
         for (Slot slot : slots(leaf)) {
             if (!slot.damaged()) {
                 entries.add(
-                        new EntryDigest(
+                        new MerkleLeafEntry(
                                 slot.token(), slot.timestamp(), slot.hash(), slot.siblings()));
             }
         }
@@ -131,7 +131,7 @@ final class KeyIndex {
      * Returns a page of about {@code limit} wanted entries, beginning at a leaf. A page can be
      * shorter, because it covers a limited number of leaves.
      */
-    EntryPage page(Predicate<Slot> wanted, int fromLeaf, int limit) {
+    IndexEntryPage page(Predicate<Slot> wanted, int fromLeaf, int limit) {
         List<IndexEntry> found = new ArrayList<>();
         int end = Math.min(LEAVES, fromLeaf + PAGE_LEAVES);
         int leaf = Math.min(end, nextLeaf(fromLeaf));
@@ -143,7 +143,7 @@ final class KeyIndex {
             }
             leaf = Math.min(end, nextLeaf(leaf + 1));
         }
-        return new EntryPage(found, leaf == LEAVES ? EntryPage.END : leaf);
+        return new IndexEntryPage(found, leaf == LEAVES ? IndexEntryPage.END : leaf);
     }
 
     @Nullable Slot find(Key key) {

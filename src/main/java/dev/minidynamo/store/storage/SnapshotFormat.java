@@ -110,14 +110,14 @@ final class SnapshotFormat {
         }
     }
 
-    static byte[] tail(WriterTable writers, long entries) {
+    static byte[] tail(WriterIdTable writers, long entries) {
         int size = 16;
-        for (WriterTable.Writer writer : writers.all()) {
+        for (WriterIdTable.Writer writer : writers.all()) {
             size += 5 + writer.node().value().length();
         }
         ByteBuffer out = ByteBuffer.allocate(size);
         out.putInt(END).putLong(entries).putInt(writers.all().size());
-        for (WriterTable.Writer writer : writers.all()) {
+        for (WriterIdTable.Writer writer : writers.all()) {
             byte[] name = writer.node().value().getBytes(StandardCharsets.UTF_8);
             out.put((byte) name.length).put(name).putInt(writer.incarnation());
         }

@@ -41,7 +41,7 @@ final class StoreOpener {
      */
     record Found(
             NodeIdentityFile identity,
-            ClockRecord clock,
+            ClockFileContent clock,
             LogPosition snapshotMark,
             CellLog cells,
             DamageMap damage,
@@ -60,7 +60,7 @@ final class StoreOpener {
         long begun = ports.clock().monotonicNanos();
         boolean hasLog = disk.exists(directory + "/manifest") || hasSegments();
         NodeIdentityFile identity = hasLog ? identity() : newIdentity();
-        ClockRecord clock = hasLog ? clock() : blankClock();
+        ClockFileContent clock = hasLog ? clock() : blankClock();
         if (!hasLog) {
             for (String name : List.of("damage", "complete", "snapshot")) {
                 setAside(directory + "/" + name);
@@ -102,7 +102,7 @@ final class StoreOpener {
      */
     private boolean hasSegments() throws IOException {
         long segments = disk.list(directory).stream().filter(name -> name.endsWith(".seg")).count();
-        return segments > 1 || (segments == 1 && disk.exists(ClockRecord.PATH));
+        return segments > 1 || (segments == 1 && disk.exists(ClockFileContent.PATH));
     }
 
     // ---- identity and clock
@@ -134,20 +134,20 @@ final class StoreOpener {
         return NodeIdentityFile.of(options.cluster(), options.node().value(), incarnation);
     }
 
-    private ClockRecord clock() throws IOException {
-        ClockRecord found = ClockRecord.read(disk);
-        if (found == null && disk.exists(ClockRecord.PATH)) {
+    private ClockFileContent clock() throws IOException {
+        ClockFileContent found = ClockFileContent.read(disk);
+        if (found == null && disk.exists(ClockFileContent.PATH)) {
             notes.add(
                     "The clock file was damaged; its timestamps are taken from the data, and the"
                             + " node counts as not synchronised.");
         }
-        return found == null ? ClockRecord.NONE : found;
+        return found == null ? ClockFileContent.NONE : found;
     }
 
     /** Marks the directory as new in the clock file, before the log is created. */
-    private ClockRecord blankClock() throws IOException {
-        ClockRecord.write(disk, ClockRecord.BLANK.encode());
-        return ClockRecord.BLANK;
+    private ClockFileContent blankClock() throws IOException {
+        ClockFileContent.write(disk, ClockFileContent.BLANK.encode());
+        return ClockFileContent.BLANK;
     }
 
     // ---- snapshot and small files

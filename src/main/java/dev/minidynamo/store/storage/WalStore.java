@@ -41,12 +41,12 @@ public final class WalStore {
     private final CellLog cells;
     private final SegmentedLog log;
     private final KeyIndex index;
-    private final IndexMemory memory;
+    private final IndexMemoryBudget memory;
     private final DamageMap damage;
     private final StateFileWriter damageFile;
     private final CompletePartitionsFile complete;
     private final StateFileWriter clockFile;
-    private ClockRecord clock;
+    private ClockFileContent clock;
     private LongSupplier expiryMillis;
     final SlowDiskGuard patientReads;
     private final Snapshotter snapshotter;
@@ -64,7 +64,7 @@ public final class WalStore {
                         ports,
                         ports.logWorker(),
                         ports.readWorker(),
-                        new IndexMemory(options.indexBytes()),
+                        new IndexMemoryBudget(options.indexBytes()),
                         new SpaceReserve(ports, options.log()));
         ports.logWorker()
                 .submit(
@@ -95,7 +95,7 @@ public final class WalStore {
         this.clockFile =
                 new StateFileWriter(
                         cells.ports,
-                        record -> ClockRecord.write(ports.disk(), record),
+                        record -> ClockFileContent.write(ports.disk(), record),
                         () -> clock.withDurable(log.durable()).encode());
         this.patientReads = new SlowDiskGuard(cells, clockFile);
         this.snapshotter = new Snapshotter(cells, options, found.snapshotMark());
@@ -245,7 +245,7 @@ public final class WalStore {
         if (memory.isFull(!cell.hasValue())
                 && index.find(key) == null
                 && cells.cellWriter.queued(key) == null) {
-            done.accept(IndexMemory.FULL);
+            done.accept(IndexMemoryBudget.FULL);
         } else {
             cells.apply(key, cell, done);
         }
@@ -255,7 +255,7 @@ public final class WalStore {
         return !memory.isFull(false) || !index.find(token).isEmpty();
     }
 
-    IndexMemory memory() {
+    IndexMemoryBudget memory() {
         return memory;
     }
 
@@ -281,7 +281,7 @@ public final class WalStore {
     }
 
     /** Returns the undamaged entries of a leaf of the Merkle tree, in unsigned token order. */
-    public List<EntryDigest> leaf(int leaf) {
+    public List<MerkleLeafEntry> leaf(int leaf) {
         return index.entries(leaf);
     }
 
@@ -300,10 +300,11 @@ public final class WalStore {
     /**
      * Returns a page of the cells that were deleted or expired before {@code deadBeforeMillis}.
      *
-     * @param fromLeaf 0 for the first page, then the {@link EntryPage#nextLeaf} of the last page
+     * @param fromLeaf 0 for the first page, then the {@link IndexEntryPage#nextLeaf} of the last
+     *     page
      * @param limit the approximate number of entries; a leaf is never split between pages
      */
-    public EntryPage tombstones(long deadBeforeMillis, int fromLeaf, int limit) {
+    public IndexEntryPage tombstones(long deadBeforeMillis, int fromLeaf, int limit) {
         return index.page(slot -> slot.deadSinceMillis() < deadBeforeMillis, fromLeaf, limit);
     }
 
@@ -311,12 +312,12 @@ public final class WalStore {
      * Returns a page of cells with siblings whose last write was before {@code beforeMillis}, or
      * whose version vector may have more than 50 entries.
      */
-    public EntryPage siblings(long beforeMillis, int fromLeaf, int limit) {
+    public IndexEntryPage siblings(long beforeMillis, int fromLeaf, int limit) {
         return index.page(slot -> slot.isWorthPruning(beforeMillis), fromLeaf, limit);
     }
 
     /** Returns a page of all cells whose last write was before {@code millis}. */
-    public EntryPage writtenBefore(long millis, int fromLeaf, int limit) {
+    public IndexEntryPage writtenBefore(long millis, int fromLeaf, int limit) {
         return index.page(slot -> slot.wallMillis() < millis, fromLeaf, limit);
     }
 

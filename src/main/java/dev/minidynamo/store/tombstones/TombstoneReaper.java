@@ -2,7 +2,7 @@ package dev.minidynamo.store.tombstones;
 
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.RepairContext;
+import dev.minidynamo.store.merkle.ReplicaAccess;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
@@ -12,8 +12,8 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.KeyVersion;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.storage.EntryPage;
 import dev.minidynamo.store.storage.IndexEntry;
+import dev.minidynamo.store.storage.IndexEntryPage;
 import dev.minidynamo.store.storage.WalStore;
 import dev.minidynamo.store.tombstones.TombstonePurgeRule.TombstoneReply;
 
@@ -51,7 +51,7 @@ public final class TombstoneReaper {
     private static final int MAX_PARTITIONS_SHOWN = 100;
     private static final int MAX_TOMBSTONES_SHOWN = 10_000;
 
-    private final RepairContext node;
+    private final ReplicaAccess node;
     private final WalStore store;
     private final BiPredicate<Key, Version> holdsOlderHint;
 
@@ -69,7 +69,7 @@ public final class TombstoneReaper {
      * @param holdsOlderHint whether a hint of this node may still deliver a value of the key that
      *     is older than a delete with this version
      */
-    public TombstoneReaper(RepairContext node, BiPredicate<Key, Version> holdsOlderHint) {
+    public TombstoneReaper(ReplicaAccess node, BiPredicate<Key, Version> holdsOlderHint) {
         this.node = node;
         this.store = node.store();
         this.holdsOlderHint = holdsOlderHint;
@@ -155,7 +155,7 @@ public final class TombstoneReaper {
                     leaf ->
                             running
                                     ? store.tombstones(deadBeforeMillis(), leaf, BATCH)
-                                    : EntryPage.NONE,
+                                    : IndexEntryPage.NONE,
                     this::reapOwn,
                     this::pruneVectors);
         }
@@ -172,7 +172,10 @@ public final class TombstoneReaper {
                 new VectorPruner(node, Math.max(before, now - VectorPruner.MIN_AGE_MILLIS));
         node.eachPage(
                 0,
-                leaf -> running ? store.siblings(before, leaf, PRUNED_AT_ONCE) : EntryPage.NONE,
+                leaf ->
+                        running
+                                ? store.siblings(before, leaf, PRUNED_AT_ONCE)
+                                : IndexEntryPage.NONE,
                 (keys, next) -> Scheduler.forEach(keys, pruning::prune, next),
                 () -> passing = false);
     }
@@ -309,8 +312,8 @@ public final class TombstoneReaper {
         Map<Integer, List<IndexEntry>> byPartition = new TreeMap<>();
         long now = node.clock().wallMillis();
         int held = 0;
-        for (int leaf = 0; leaf != EntryPage.END && held < MAX_TOMBSTONES_SHOWN; ) {
-            EntryPage page = store.tombstones(now, leaf, MAX_TOMBSTONES_SHOWN);
+        for (int leaf = 0; leaf != IndexEntryPage.END && held < MAX_TOMBSTONES_SHOWN; ) {
+            IndexEntryPage page = store.tombstones(now, leaf, MAX_TOMBSTONES_SHOWN);
             for (IndexEntry dead : page.entries()) {
                 byPartition
                         .computeIfAbsent(partitionOf(dead.key()), _ -> new ArrayList<>())

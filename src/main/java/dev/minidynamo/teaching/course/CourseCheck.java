@@ -5,8 +5,8 @@ import java.util.Optional;
 /** One repeatable test of a student's class. */
 interface CourseCheck {
 
-    /** Throws a {@link BrokenPromise} if the class fails. */
-    void run(StudentCode code, RunObserver observer);
+    /** Throws a {@link BrokenPromiseError} if the class fails. */
+    void run(StudentCodeInvoker code, CourseRunObserver observer);
 
     /** Returns the number of actions. A check without a story to watch counts as the longest. */
     default int length() {
@@ -14,20 +14,21 @@ interface CourseCheck {
     }
 
     /** Returns this check with as few actions as possible, so that it still fails. */
-    default CourseCheck shortened(StudentCode code) {
+    default CourseCheck shortened(StudentCodeInvoker code) {
         return this;
     }
 
-    default Optional<BrokenPromise> failure(StudentCode code, RunObserver observer) {
+    default Optional<BrokenPromiseError> failure(
+            StudentCodeInvoker code, CourseRunObserver observer) {
         try {
             run(code, observer);
             return Optional.empty();
-        } catch (BrokenPromise broken) {
+        } catch (BrokenPromiseError broken) {
             return Optional.of(broken);
         }
     }
 
-    default boolean fails(StudentCode code) {
-        return failure(code, RunObserver.NONE).isPresent();
+    default boolean fails(StudentCodeInvoker code) {
+        return failure(code, CourseRunObserver.NONE).isPresent();
     }
 }

@@ -17,18 +17,18 @@ final class CourseCluster {
 
     final SimLoop loop = new SimLoop();
     final CourseNetwork network = new CourseNetwork(this);
-    final RequestHistory history = new RequestHistory();
-    final DiskChecker disks = new DiskChecker(this);
+    final CourseRequestHistory history = new CourseRequestHistory();
+    final DiskPromiseChecker disks = new DiskPromiseChecker(this);
     final CourseStep step;
-    final StudentCode code;
+    final StudentCodeInvoker code;
     final List<String> names;
     final List<SimulatedMachine> machines;
     private final Map<String, List<SimulatedMachine>> preferenceLists = new HashMap<>();
-    RunObserver observer = RunObserver.NONE;
+    CourseRunObserver observer = CourseRunObserver.NONE;
     private boolean ended;
 
     /** Makes the machines, and starts their nodes. */
-    CourseCluster(CourseStep step, int size, StudentCode code) {
+    CourseCluster(CourseStep step, int size, StudentCodeInvoker code) {
         this.step = step;
         this.code = code;
         names = IntStream.rangeClosed(1, size).mapToObj(i -> "n" + i).toList();

@@ -37,7 +37,7 @@ final class CourseCommand {
               --port=N  the port of your dashboard, for the link to a failure; 8080 if you name none
             """;
 
-    private final StudentCode code;
+    private final StudentCodeInvoker code;
     private final int seeds;
     private final PrintStream out;
     private final Path replayFile;
@@ -48,7 +48,7 @@ final class CourseCommand {
     private volatile boolean showsStudentOutput;
 
     CourseCommand(Supplier<CourseNode> factory, int seeds, PrintStream out, Path replayFile) {
-        this.code = new StudentCode(factory);
+        this.code = new StudentCodeInvoker(factory);
         this.seeds = seeds;
         this.out = out;
         this.replayFile = replayFile;
@@ -128,9 +128,9 @@ final class CourseCommand {
         Optional<CourseCheck> failed;
         try {
             failed = code.supervise(() -> shortestFailure(step));
-        } catch (BrokenPromise stuck) { // it cannot be repeated, because it does not end
+        } catch (BrokenPromiseError stuck) { // it cannot be repeated, because it does not end
             out.println("FAIL  " + step.title);
-            new StoryPrinter(out).finish(stuck);
+            new FailedRunPrinter(out).finish(stuck);
             return false;
         }
         out.println((failed.isEmpty() ? "ok    " : "FAIL  ") + step.title);
@@ -154,23 +154,23 @@ final class CourseCommand {
     }
 
     private void explain(CourseCheck check) throws InterruptedException {
-        StoryPrinter printer = new StoryPrinter(out);
+        FailedRunPrinter printer = new FailedRunPrinter(out);
         try {
-            Optional<BrokenPromise> broken = code.supervise(() -> showRun(check, printer));
+            Optional<BrokenPromiseError> broken = code.supervise(() -> showRun(check, printer));
             printer.finish(broken.orElseGet(CourseCommand::notRepeatable));
-            if (broken.isPresent() && check instanceof ClusterCheck run) {
-                code.supervise(() -> RunRecorder.replayOf(run, code))
+            if (broken.isPresent() && check instanceof CourseClusterCheck run) {
+                code.supervise(() -> FailedRunRecorder.replayOf(run, code))
                         .map(RecordFields::json)
                         .filter(json -> json.length() <= MAX_REPLAY_CHARACTERS)
                         .ifPresent(this::save);
             }
-        } catch (BrokenPromise stuck) {
+        } catch (BrokenPromiseError stuck) {
             printer.finish(stuck);
         }
     }
 
     /** Repeats the run that is shown. docs/course.md names this method for a breakpoint. */
-    private Optional<BrokenPromise> showRun(CourseCheck check, StoryPrinter printer) {
+    private Optional<BrokenPromiseError> showRun(CourseCheck check, FailedRunPrinter printer) {
         showsStudentOutput = true;
         try {
             return check.failure(code, printer);
@@ -179,7 +179,7 @@ final class CourseCommand {
         }
     }
 
-    private static BrokenPromise notRepeatable() {
+    private static BrokenPromiseError notRepeatable() {
         return REPEATABILITY.broken(
                 "This run has failed once, but passes when it is repeated. Use no static fields"
                         + " that change, no random numbers and no real clocks.");

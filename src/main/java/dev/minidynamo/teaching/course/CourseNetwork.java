@@ -37,8 +37,8 @@ final class CourseNetwork {
     record Transfer(
             SimulatedMachine from,
             SimulatedMachine to,
-            MessageContent content,
-            @Nullable MessageContent answerTo) {}
+            StudentMessage content,
+            @Nullable StudentMessage answerTo) {}
 
     private record Link(int lower, int higher) {
         Link(SimulatedMachine one, SimulatedMachine other) {
@@ -87,7 +87,7 @@ final class CourseNetwork {
     <A extends @Nullable Object> void ask(
             SimulatedMachine from, String to, Record body, Consumer<A> answered, Runnable silent) {
         SimulatedMachine peer = cluster.machine(to);
-        MessageContent request = new MessageContent(body);
+        StudentMessage request = new StudentMessage(body);
         Scheduler asker = from.scheduler();
         Runnable timeOut =
                 () ->
@@ -101,7 +101,7 @@ final class CourseNetwork {
                 new Transfer(from, peer, request, null),
                 peer.scheduler(),
                 node -> {
-                    MessageContent answer = new MessageContent(node.answer(body));
+                    StudentMessage answer = new StudentMessage(node.answer(body));
                     send(
                             new Transfer(peer, from, answer, request),
                             asker,

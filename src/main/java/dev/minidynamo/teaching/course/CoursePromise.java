@@ -34,8 +34,8 @@ enum CoursePromise {
      * @param sentence what went wrong, with {@code %s} for each of the values
      */
     @SuppressWarnings("AnnotateFormatMethod") // the annotation is in a library
-    BrokenPromise broken(String sentence, Object... values) {
-        BrokenPromise broken = new BrokenPromise(title, sentence.formatted(values));
+    BrokenPromiseError broken(String sentence, Object... values) {
+        BrokenPromiseError broken = new BrokenPromiseError(title, sentence.formatted(values));
         broken.needsMessages = this == CONVERGENCE || this == HANDOFF || this == RIGHT_PLACES;
         return broken;
     }

@@ -50,7 +50,8 @@ enum CourseStep {
      */
     List<CourseCheck> scriptedChecks() {
         return switch (this) {
-            case RING -> IntStream.range(3, 9).<CourseCheck>mapToObj(RingCheck::new).toList();
+            case RING ->
+                    IntStream.range(3, 9).<CourseCheck>mapToObj(StudentRingCheck::new).toList();
             case QUORUM ->
                     List.of(
                             script(PUT.at(0)),
@@ -118,13 +119,13 @@ enum CourseStep {
     }
 
     private CourseCheck script(CourseAction... actions) {
-        return new ClusterCheck(this, List.of(actions), false);
+        return new CourseClusterCheck(this, List.of(actions), false);
     }
 
     /** Returns runs of random actions, one for each seed from 0 on. */
     Stream<CourseCheck> randomChecks(int seeds) {
         return IntStream.range(0, this == RING ? 0 : seeds)
-                .mapToObj(seed -> new ClusterCheck(this, randomActions(seed), true));
+                .mapToObj(seed -> new CourseClusterCheck(this, randomActions(seed), true));
     }
 
     private List<CourseAction> randomActions(long seed) {

@@ -14,7 +14,7 @@ record RepairCostCheck() implements CourseCheck {
     private static final String MISSING = "key7";
 
     @Override
-    public void run(StudentCode code, RunObserver observer) {
+    public void run(StudentCodeInvoker code, CourseRunObserver observer) {
         CourseCluster cluster = new CourseCluster(CourseStep.ANTI_ENTROPY, CourseNode.N, code);
         for (SimulatedMachine machine : cluster.machines) {
             for (int key = 0; key < KEYS; key++) {

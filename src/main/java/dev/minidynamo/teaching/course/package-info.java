@@ -3,9 +3,9 @@
  * is the only public class here and is released.
  *
  * <p>{@code CourseCommand} looks for the shortest {@code CourseCheck} of each {@code CourseStep}
- * that fails. Most checks run actions on a {@code CourseCluster}, while {@code ClientRequest} and
- * {@code DiskChecker} watch the promises. {@code StoryPrinter} describes a failed run in the
- * terminal, and {@code RunRecorder} for the player of the lessons.
+ * that fails. Most checks run actions on a {@code CourseCluster}, while {@code CourseClientRequest}
+ * and {@code DiskPromiseChecker} watch the promises. {@code FailedRunPrinter} describes a failed
+ * run in the terminal, and {@code FailedRunRecorder} for the player of the lessons.
  *
  * <p>This package uses no library, so that {@code target/classes} is its whole class path.
  */

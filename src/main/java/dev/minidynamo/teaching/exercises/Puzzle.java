@@ -1,13 +1,13 @@
 package dev.minidynamo.teaching.exercises;
 
-import dev.minidynamo.teaching.lessons.Intervention;
 import dev.minidynamo.teaching.lessons.Lesson;
 import dev.minidynamo.teaching.lessons.LessonScript;
 import dev.minidynamo.teaching.lessons.LessonSetup;
-import dev.minidynamo.teaching.lessons.RunOverrides;
+import dev.minidynamo.teaching.lessons.VisitorAction;
+import dev.minidynamo.teaching.lessons.VisitorChanges;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.recording.RunVerdict;
-import dev.minidynamo.teaching.simulator.Feature;
+import dev.minidynamo.teaching.simulator.OptionalStoreFeature;
 
 import java.util.List;
 import java.util.Set;
@@ -16,7 +16,7 @@ import java.util.function.Function;
 
 /**
  * A task for visitors: to bring a simulated cluster into a certain state with a few {@link
- * Intervention}s.
+ * VisitorAction}s.
  *
  * @param acts the maximum number of acts
  * @param moral the explanation with references to the paper, shown once the goal is reached
@@ -38,17 +38,18 @@ public record Puzzle(
      * @param without the parts of the nodes that are disabled, such as hints
      * @param before the script that runs before the visitor takes over
      */
-    record Setup(LessonSetup stage, Set<Feature> without, Consumer<LessonScript> before) {}
+    record Setup(
+            LessonSetup stage, Set<OptionalStoreFeature> without, Consumer<LessonScript> before) {}
 
     /** Records a run with the acts of a visitor, and checks whether they reach the goal. */
-    public Recording play(List<Intervention> deeds) {
+    public Recording play(List<VisitorAction> deeds) {
         if (deeds.size() > acts) {
             throw new IllegalArgumentException(
                     "This puzzle allows " + acts + " acts. Take one back first.");
         }
         Lesson life = Lesson.of(name, "", scene.stage, scene.before);
         Recording played =
-                LessonScript.tellOpen(life, new RunOverrides(deeds, scene.without), goal);
+                LessonScript.tellOpen(life, new VisitorChanges(deeds, scene.without), goal);
         return played.with(judge.apply(new RecordingQueries(played)));
     }
 }

@@ -3,7 +3,7 @@ package dev.minidynamo.teaching.exercises;
 import dev.minidynamo.teaching.exercises.Puzzle.Setup;
 import dev.minidynamo.teaching.lessons.LessonScript;
 import dev.minidynamo.teaching.lessons.LessonSetup;
-import dev.minidynamo.teaching.simulator.Feature;
+import dev.minidynamo.teaching.simulator.OptionalStoreFeature;
 
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,8 @@ public final class PuzzleCatalog {
                                     + " fetch what they lack, even if nobody reads the key"
                                     + " (§4.7).",
                             "merkle-trees",
-                            new Setup(THREE, Set.of(Feature.HINTS), PuzzleCatalog::soup),
+                            new Setup(
+                                    THREE, Set.of(OptionalStoreFeature.HINTS), PuzzleCatalog::soup),
                             PuzzleGoals::caughtUp),
                     new Puzzle(
                             "back",
@@ -62,7 +63,10 @@ public final class PuzzleCatalog {
                                     + " all of them have it. The Dynamo paper does not describe"
                                     + " this.",
                             "delete",
-                            new Setup(THREE, Set.of(Feature.TOMBSTONES), PuzzleCatalog::soup),
+                            new Setup(
+                                    THREE,
+                                    Set.of(OptionalStoreFeature.TOMBSTONES),
+                                    PuzzleCatalog::soup),
                             PuzzleGoals::back),
                     new Puzzle(
                             "lost",

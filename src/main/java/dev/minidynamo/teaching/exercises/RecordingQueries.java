@@ -1,7 +1,7 @@
 package dev.minidynamo.teaching.exercises;
 
-import dev.minidynamo.teaching.lessons.Intervention;
-import dev.minidynamo.teaching.recording.ClientView;
+import dev.minidynamo.teaching.lessons.VisitorAction;
+import dev.minidynamo.teaching.recording.ClientObservations;
 import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.recording.RecordedNodeState;
 import dev.minidynamo.teaching.recording.Recording;
@@ -62,11 +62,11 @@ record RecordingQueries(Recording life) {
                 .toList();
     }
 
-    private Recording.Message question(ClientView.Request request) {
+    private Recording.Message question(ClientObservations.Request request) {
         return life.messages().get(request.question());
     }
 
-    private Write write(ClientView.Request request) {
+    private Write write(ClientObservations.Request request) {
         Recording.Message question = question(request);
         if (request.answer() == Recording.NEVER) {
             int never = Recording.NEVER;
@@ -123,7 +123,7 @@ record RecordingQueries(Recording life) {
     }
 
     private static List<String> values(String held) {
-        return Intervention.split(held, " +");
+        return VisitorAction.split(held, " +");
     }
 
     boolean hasReads() {

@@ -3,7 +3,7 @@ package dev.minidynamo.teaching.exercises;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.lessons.LessonScript;
 import dev.minidynamo.teaching.lessons.PlanRecorder;
-import dev.minidynamo.teaching.lessons.RunOverrides;
+import dev.minidynamo.teaching.lessons.VisitorChanges;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.recording.RunVerdict;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
@@ -99,7 +99,7 @@ public enum RuleExercise {
      * Records the run with this number, which starts at 1. If the run breaks a promise of the
      * store, the recording says how.
      */
-    public Recording run(int number, RunOverrides overrides) {
+    public Recording run(int number, VisitorChanges overrides) {
         long seed = number <= telling.size() ? telling.get(number - 1) : number;
         Key key = Key.utf8(this == MERGE ? ClusterSpec.SIBLINGS + "ann" : LessonScript.KEY);
         Recording played = new PlanRecorder(scenario.apply(seed), key, overrides).record();

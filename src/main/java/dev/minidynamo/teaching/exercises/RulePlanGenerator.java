@@ -24,7 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Generates short random scenarios with one key and a few writes, whose result depends on a {@link
+ * Generates short random plans with one key and a few writes, whose result depends on a {@link
  * RuleExercise}. They are small, so that a person can follow what went wrong.
  */
 final class RulePlanGenerator {

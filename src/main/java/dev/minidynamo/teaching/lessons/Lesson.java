@@ -1,6 +1,6 @@
 package dev.minidynamo.teaching.lessons;
 
-import dev.minidynamo.teaching.simulator.Feature;
+import dev.minidynamo.teaching.simulator.OptionalStoreFeature;
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,12 +25,12 @@ public record Lesson(
         @Nullable Trial trial) {
 
     /**
-     * A suggestion to repeat the lesson while one {@link Feature} of all nodes, such as read
-     * repair, is disabled.
+     * A suggestion to repeat the lesson while one {@link OptionalStoreFeature} of all nodes, such
+     * as read repair, is disabled.
      *
-     * @param acts additional {@link Intervention}s, as in URLs; usually empty
+     * @param acts additional {@link VisitorAction}s, as in URLs; usually empty
      */
-    public record Trial(Feature part, String sentence, String acts) {}
+    public record Trial(OptionalStoreFeature part, String sentence, String acts) {}
 
     public static Lesson of(
             String name, String section, LessonSetup setup, Consumer<LessonScript> script) {
@@ -54,7 +54,7 @@ public record Lesson(
      * Suggests to repeat the lesson while {@code part} is disabled; {@code sentence} describes the
      * effect.
      */
-    Lesson without(Feature part, String sentence, String... acts) {
+    Lesson without(OptionalStoreFeature part, String sentence, String... acts) {
         Trial last = new Trial(part, sentence, String.join(",", acts));
         return new Lesson(name, title, about, section, live, knobs, stage, script, last);
     }

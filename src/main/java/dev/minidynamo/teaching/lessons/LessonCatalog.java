@@ -1,7 +1,7 @@
 package dev.minidynamo.teaching.lessons;
 
 import dev.minidynamo.teaching.recording.MessageTopic;
-import dev.minidynamo.teaching.simulator.Feature;
+import dev.minidynamo.teaching.simulator.OptionalStoreFeature;
 
 import java.util.List;
 
@@ -21,7 +21,7 @@ public final class LessonCatalog {
                     .live("/?key=" + LessonScript.KEY + "&value=soup#console")
                     .knobs("vnodes")
                     .without(
-                            Feature.HINTS,
+                            OptionalStoreFeature.HINTS,
                             "What if an owner is down during the write, and no node keeps a hint"
                                     + " for it?",
                             "0ms:kill:n5");
@@ -65,7 +65,7 @@ public final class LessonCatalog {
                     .live("/?scenario=quorum-loss#scenario-quorum-loss")
                     .knobs("n", "r", "w")
                     .without(
-                            Feature.HINTS,
+                            OptionalStoreFeature.HINTS,
                             "What if an owner is down during the write, and no node keeps a hint"
                                     + " for it?",
                             "2ms:kill:n5,60ms:start:n5");
@@ -122,7 +122,7 @@ public final class LessonCatalog {
                                     + " down.")
                     .live("/?scenario=handoff#scenario-handoff")
                     .without(
-                            Feature.HINTS,
+                            OptionalStoreFeature.HINTS,
                             "Without hints, the node keeps its old copy until the nodes compare"
                                     + " their copies.");
 
@@ -166,7 +166,8 @@ public final class LessonCatalog {
                                     + " gets, or does not get.")
                     .live("/?scenario=gray-failure#scenario-gray-failure")
                     .without(
-                            Feature.HEARTBEATS, "Without failure detection, no node notices this.");
+                            OptionalStoreFeature.HEARTBEATS,
+                            "Without failure detection, no node notices this.");
 
     private static void failureDetection(LessonScript script) {
         script.step(
@@ -207,7 +208,7 @@ public final class LessonCatalog {
                             "The write with the later timestamp wins. What if a clock is ahead?")
                     .live("/?scenario=shopping-cart#scenario-shopping-cart")
                     .without(
-                            Feature.FIRST_ROUND,
+                            OptionalStoreFeature.FIRST_ROUND,
                             "Without the first round of a strict write, Bob's second cake is lost"
                                     + " too.");
 
@@ -263,7 +264,7 @@ public final class LessonCatalog {
                                     + " moves.")
                     .live("/?scenario=grow-and-shrink#scenario-grow-and-shrink")
                     .without(
-                            Feature.ANTI_ENTROPY,
+                            OptionalStoreFeature.ANTI_ENTROPY,
                             "Without anti-entropy, the new node never gets its data.");
 
     private static void join(LessonScript script) {

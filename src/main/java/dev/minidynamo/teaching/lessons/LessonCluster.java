@@ -64,7 +64,7 @@ public class LessonCluster {
      * Starts the nodes, waits until they have exchanged heartbeats, and writes some keys besides
      * the lesson's key.
      */
-    LessonCluster(LessonSetup setup, RunOverrides overrides) {
+    LessonCluster(LessonSetup setup, VisitorChanges overrides) {
         ClusterSpec spec = setup.spec();
         Key key = Key.utf8(setup.key());
         cluster =
@@ -89,14 +89,14 @@ public class LessonCluster {
         recorder =
                 new ClusterRecorder(
                         cluster,
-                        InterventionRunner.keys(List.of(key), overrides.interventions()),
+                        VisitorActionRunner.keys(List.of(key), overrides.interventions()),
                         setup.topics());
         mode = overrides.mode(true, true);
         client = new LessonClient(cluster, recorder, key);
         beganNanos = cluster.loop.nowNanos();
         cluster.observe(recorder);
         recorder.look();
-        new InterventionRunner(cluster, recorder, overrides).plan();
+        new VisitorActionRunner(cluster, recorder, overrides).plan();
     }
 
     /**

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * Runs the script of a lesson and records it as steps. Each step has a text, and shows the events
  * that happen during the step.
  *
- * <p>With a {@link RunOverrides} of a visitor, the events can differ from those that the texts
+ * <p>With a {@link VisitorChanges} of a visitor, the events can differ from those that the texts
  * describe. So the lesson is also run without the change. If something that happens there is
  * missing in a step of the changed run, the text of the step is replaced by a description of the
  * difference.
@@ -64,7 +64,7 @@ public final class LessonScript extends LessonCluster {
     private LessonScript(
             Lesson lesson,
             LessonSetup setup,
-            RunOverrides overrides,
+            VisitorChanges overrides,
             @Nullable LessonScript usual) {
         super(setup, overrides);
         this.usual = usual;
@@ -81,10 +81,10 @@ public final class LessonScript extends LessonCluster {
         }
     }
 
-    public static Recording tell(Lesson lesson, LessonSetup setup, RunOverrides overrides) {
+    public static Recording tell(Lesson lesson, LessonSetup setup, VisitorChanges overrides) {
         boolean asUsual = overrides.isNothing() || lesson.equals(LessonCatalog.OWN);
         LessonScript usual =
-                asUsual ? null : new LessonScript(lesson, setup, RunOverrides.NOTHING, null);
+                asUsual ? null : new LessonScript(lesson, setup, VisitorChanges.NOTHING, null);
         LessonScript script = new LessonScript(lesson, setup, overrides, usual);
         return script.recorder.recording(script.steps);
     }
@@ -93,7 +93,7 @@ public final class LessonScript extends LessonCluster {
      * Records a run that a visitor continues after the end of the script. The recording has one
      * step, and one more for each act.
      */
-    public static Recording tellOpen(Lesson lesson, RunOverrides overrides, String text) {
+    public static Recording tellOpen(Lesson lesson, VisitorChanges overrides, String text) {
         LessonScript script = new LessonScript(lesson, lesson.stage(), overrides, null);
         ClusterRecorder recorder = script.recorder;
         List<Integer> ends = new ArrayList<>(List.of(recorder.lastEvent()));
@@ -315,7 +315,7 @@ public final class LessonScript extends LessonCluster {
      * Adds a step after the end of the lesson. If a visitor has changed something, the nodes
      * continue in this step, and hint delivery and anti-entropy are enabled again.
      */
-    private void goOn(RunOverrides overrides, String text) {
+    private void goOn(VisitorChanges overrides, String text) {
         maxWaitMillis = null;
         int from = beginEvent();
         if (!overrides.isNothing()) {

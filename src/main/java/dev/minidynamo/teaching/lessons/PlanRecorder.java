@@ -38,8 +38,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Records a scenario as the test suite runs it: clients send requests during faults; then all
- * faults end, and the copies must become equal.
+ * Records a plan as the test suite runs it: clients send requests during faults; then all faults
+ * end, and the copies must become equal.
  */
 public final class PlanRecorder implements SimClients.Invoker {
 
@@ -65,21 +65,21 @@ public final class PlanRecorder implements SimClients.Invoker {
 
     private @Nullable String chapter;
 
-    public PlanRecorder(SimulationPlan plan, RunOverrides overrides) {
+    public PlanRecorder(SimulationPlan plan, VisitorChanges overrides) {
         this(plan, ClusterSpec.key(0), overrides);
     }
 
     /**
-     * @param first the scenario's first key
+     * @param first the plan's first key
      */
-    public PlanRecorder(SimulationPlan plan, Key first, RunOverrides overrides) {
+    public PlanRecorder(SimulationPlan plan, Key first, VisitorChanges overrides) {
         this.plan = plan;
         cluster = new SimCluster(plan, overrides.nodeFactory());
         cluster.keys.set(0, first);
         recorder =
                 new ClusterRecorder(
                         cluster,
-                        InterventionRunner.keys(cluster.keys, overrides.interventions()),
+                        VisitorActionRunner.keys(cluster.keys, overrides.interventions()),
                         Set.of(MessageTopic.DATA)) {
                     @Override
                     public void ready(SimNode node) {
@@ -95,7 +95,7 @@ public final class PlanRecorder implements SimClients.Invoker {
         injector = new FaultInjector(cluster);
         cluster.observe(recorder);
         leastMillis = overrides.isNothing() ? 0 : overrides.endMillis();
-        new InterventionRunner(cluster, recorder, overrides).plan();
+        new VisitorActionRunner(cluster, recorder, overrides).plan();
     }
 
     public Recording record() {

@@ -1,7 +1,7 @@
 package dev.minidynamo.teaching.lessons;
 
 import dev.minidynamo.teaching.recording.MessageTopic;
-import dev.minidynamo.teaching.simulator.Feature;
+import dev.minidynamo.teaching.simulator.OptionalStoreFeature;
 
 import java.util.List;
 
@@ -14,7 +14,9 @@ final class RepairLessons {
             Lesson.of("read-repair", "5", LessonSetup.of(3), RepairLessons::readRepair)
                     .about("A read that repairs", "A read finds old copies and updates them.")
                     .live("/?scenario=read-repair#scenario-read-repair")
-                    .without(Feature.READ_REPAIR, "Without read repair, the old copy stays.");
+                    .without(
+                            OptionalStoreFeature.READ_REPAIR,
+                            "Without read repair, the old copy stays.");
 
     private static void readRepair(LessonScript script) {
         script.step("{owners} store “lunch”. Its value is soup.");
@@ -55,7 +57,7 @@ final class RepairLessons {
                             "How two nodes find the one key that differs, with very few messages.")
                     .live("/?scenario=cold-keys#scenario-cold-keys")
                     .without(
-                            Feature.ANTI_ENTROPY,
+                            OptionalStoreFeature.ANTI_ENTROPY,
                             "Without anti-entropy, no node finds the difference.");
 
     private static void merkleTrees(LessonScript script) {
@@ -102,7 +104,9 @@ final class RepairLessons {
                             "A delete that stays deleted",
                             "Why a store must remember which keys were deleted.")
                     .live("/?scenario=tombstone#scenario-tombstone")
-                    .without(Feature.TOMBSTONES, "Without tombstones, soup comes back.");
+                    .without(
+                            OptionalStoreFeature.TOMBSTONES,
+                            "Without tombstones, soup comes back.");
 
     private static void delete(LessonScript script) {
         script.step("{owners} store “lunch”. Its value is soup.");
@@ -145,7 +149,7 @@ final class RepairLessons {
                             "Two people write at the same time, and neither write may be lost.")
                     .live("/?scenario=shopping-cart#scenario-shopping-cart")
                     .without(
-                            Feature.SIBLINGS,
+                            OptionalStoreFeature.SIBLINGS,
                             "If only the later write is kept, the milk or the bread is lost.");
 
     private static void cart(LessonScript script) {
@@ -205,7 +209,7 @@ final class RepairLessons {
                                     + " stay.")
                     .live("/?key=cart/ann&value=milk#console")
                     .without(
-                            Feature.SIBLINGS,
+                            OptionalStoreFeature.SIBLINGS,
                             "If only the later write is kept, D3 is lost without an error.");
 
     private static void vectorClocks(LessonScript script) {

@@ -123,19 +123,19 @@ public final class ClientHistory {
         }
     }
 
-    public ClientView clientView() {
+    public ClientObservations clientView() {
         Map<LinearizabilityChecker.Timed, LinearizabilityChecker.Contradiction> found =
                 new LinkedHashMap<>();
         all.contradictions().forEach(one -> found.put(one.answered(), one));
         strict.contradictions().forEach(one -> found.put(one.answered(), one));
-        return new ClientView(
+        return new ClientObservations(
                 requests.stream()
-                        .map(one -> new ClientView.Request(one.question, one.answer))
+                        .map(one -> new ClientObservations.Request(one.question, one.answer))
                         .toList(),
                 found.values().stream().map(this::describe).toList());
     }
 
-    private ClientView.Contradiction describe(LinearizabilityChecker.Contradiction found) {
+    private ClientObservations.Contradiction describe(LinearizabilityChecker.Contradiction found) {
         Request before = (Request) found.before();
         Request answered = (Request) found.answered();
         boolean broken = strict.contradictions().contains(found);
@@ -148,7 +148,7 @@ public final class ClientHistory {
                         + " was already “"
                         + before.value()
                         + "”. ";
-        return new ClientView.Contradiction(
+        return new ClientObservations.Contradiction(
                 before.place, answered.place, broken, what + why(broken));
     }
 

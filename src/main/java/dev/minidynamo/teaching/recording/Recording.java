@@ -19,7 +19,7 @@ public record Recording(
         List<Message> messages,
         List<Comparison> comparisons,
         List<Step> steps,
-        ClientView told,
+        ClientObservations told,
         RunVerdict finding) {
 
     /** The number that stands for the client where a node is expected. */

@@ -4,8 +4,8 @@ import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.teaching.recording.ClientHistory;
+import dev.minidynamo.teaching.recording.ClientObservations;
 import dev.minidynamo.teaching.recording.ClientResult;
-import dev.minidynamo.teaching.recording.ClientView;
 import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.recording.VersionTable;
@@ -106,7 +106,7 @@ final class ClientRequestTracker {
 
     private record TimedChange(long micros, Runnable change) {}
 
-    ClientView clientView() {
+    ClientObservations clientView() {
         List<TimedChange> turns = new ArrayList<>();
         for (Request one : requests) {
             turns.add(new TimedChange(one.began - MARGIN_MICROS, () -> ask(one)));

@@ -112,7 +112,7 @@ public final class RecordingBuilder {
         if (!begun.isEmpty()) {
             String text =
                     begun.stream()
-                            .map(chapter -> Narrator.of(chapter.what()))
+                            .map(chapter -> ReplayNarrator.of(chapter.what()))
                             .reduce((one, next) -> one + " " + next)
                             .orElseThrow();
             boolean request =

@@ -74,7 +74,7 @@ final class RepetitionCollapser {
                 if (beginsAnotherSituation(one.what())) {
                     described.clear();
                 }
-            } else if (!ShownKeys.isTraffic(key)
+            } else if (!ReplayKeySelector.isTraffic(key)
                     && requests.getOrDefault(key, 0) <= MAX_SINGLE_REQUESTS) {
                 single.set(i);
             } else if (described.addAll(kinds(key, one.what()))) {

@@ -19,7 +19,7 @@ final class RepetitionSummary {
     static String of(ReplayEvent.Repeated repeated) {
         if (repeated.chapters().size() == 1
                 && repeated.chapters().getFirst().what() instanceof ReplayEvent.Request only) {
-            return Narrator.of(only);
+            return ReplayNarrator.of(only);
         }
         Map<String, List<ReplayEvent>> byKey = new LinkedHashMap<>();
         for (ReplayChapter one : repeated.chapters()) {
@@ -51,7 +51,8 @@ final class RepetitionSummary {
                 counts.add(verb + " " + (counts.isEmpty() ? key : "it") + " " + times(count));
             }
         }
-        List<String> sentences = new ArrayList<>(List.of("Clients " + Narrator.list(counts) + "."));
+        List<String> sentences =
+                new ArrayList<>(List.of("Clients " + ReplayNarrator.list(counts) + "."));
         long failed = all.stream().filter(one -> !one.isSuccessful()).count();
         if (failed > 0) {
             sentences.add("This fails, or has no answer, " + times(failed) + ".");
@@ -75,7 +76,7 @@ final class RepetitionSummary {
         List<String> sentences = new ArrayList<>();
         keepers.forEach((target, nodes) -> {
             String keep = nodes.size() == 1 ? " keeps a hint for " : " keep hints for ";
-            sentences.add(Narrator.list(List.copyOf(nodes)) + keep + target + ".");
+            sentences.add(ReplayNarrator.list(List.copyOf(nodes)) + keep + target + ".");
         });
         return sentences;
     }

@@ -41,7 +41,7 @@ public final class ReplayBuilder {
 
     private final MergedHistory history;
     private final List<CollectedNotes.Event> processEvents;
-    private final List<RingHistory.TimedRing> rings;
+    private final List<RingAdoptionFinder.TimedRing> rings;
     private final List<NodeId> nodes;
     private final List<String> names;
     private final List<Key> keys;
@@ -58,7 +58,7 @@ public final class ReplayBuilder {
     /**
      * What a replay shows.
      *
-     * @param key the key, or null for those that {@link ShownKeys} chooses
+     * @param key the key, or null for those that {@link ReplayKeySelector} chooses
      * @param requestMicros the last request by this time has its own step, even if its key is busy
      */
     public record Choice(@Nullable Key key, long fromMicros, long toMicros, long requestMicros) {}
@@ -66,9 +66,9 @@ public final class ReplayBuilder {
     private ReplayBuilder(MergedHistory history, List<Key> keys, Membership usual) {
         this.history = history;
         this.keys = keys;
-        this.processEvents = ProcessEventAligner.corrected(history);
-        List<RingHistory.TimedRing> known = RingHistory.of(history);
-        this.rings = known.isEmpty() ? List.of(new RingHistory.TimedRing(0, usual)) : known;
+        this.processEvents = ProcessEventTimeAligner.corrected(history);
+        List<RingAdoptionFinder.TimedRing> known = RingAdoptionFinder.of(history);
+        this.rings = known.isEmpty() ? List.of(new RingAdoptionFinder.TimedRing(0, usual)) : known;
         this.nodes = nodes(rings, history);
         this.copies = new ValueTimeline(history);
         copies.cells().forEach(one -> versions.learn(one.key(), one.cell()));
@@ -80,7 +80,8 @@ public final class ReplayBuilder {
         this.clients = new ClientRequestTracker(names, rings.getLast().members(), builder);
     }
 
-    private static List<NodeId> nodes(List<RingHistory.TimedRing> rings, MergedHistory history) {
+    private static List<NodeId> nodes(
+            List<RingAdoptionFinder.TimedRing> rings, MergedHistory history) {
         Set<NodeId> nodes = new LinkedHashSet<>();
         rings.forEach(ring -> nodes.addAll(ring.members().config().ids()));
         history.runs().forEach(run -> nodes.add(run.node()));
@@ -96,7 +97,7 @@ public final class ReplayBuilder {
      */
     public static Replay of(CollectedNotes collected, Choice choice, Membership usual) {
         MergedHistory all = MergedHistory.of(collected, _ -> true);
-        ShownKeys shown = ShownKeys.of(all, choice);
+        ReplayKeySelector shown = ReplayKeySelector.of(all, choice);
         Set<Key> keys = new HashSet<>(shown.keys());
         ReplayBuilder replay =
                 new ReplayBuilder(MergedHistory.of(collected, keys::contains), shown.keys(), usual);
@@ -208,7 +209,7 @@ public final class ReplayBuilder {
 
     private Replay make(long fromMicros, Choice choice) {
         long toMicros = choice.toMicros();
-        List<ReplayChapter> chapters = EventExtractor.of(history, processEvents, copies);
+        List<ReplayChapter> chapters = ReplayEventExtractor.of(history, processEvents, copies);
         plan();
         cues.sort(Comparator.comparingLong(TimedChange::micros));
         long earliest = cues.get(Math.max(0, cues.size() - MAX_CUES)).micros();
@@ -239,7 +240,7 @@ public final class ReplayBuilder {
         builder.step(
                 empty
                         ? "The nodes have noted nothing about this in the last minutes."
-                        : BoundaryText.opening(names, state.look()),
+                        : ReplayIntroAndOutro.opening(names, state.look()),
                 0,
                 null,
                 false);
@@ -252,7 +253,9 @@ public final class ReplayBuilder {
                 builder.next(micros - begin, state.look());
             }
         }
-        builder.end(builder.events.size() - 1, empty ? "" : BoundaryText.rest(names, state.look()));
+        builder.end(
+                builder.events.size() - 1,
+                empty ? "" : ReplayIntroAndOutro.rest(names, state.look()));
     }
 
     private Recording recording() {

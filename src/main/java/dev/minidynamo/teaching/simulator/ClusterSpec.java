@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The parameters of a scenario, such as the number of nodes. They apply to the whole run, except
- * that a {@link PlanStep.NewRing} can replace {@code vnodes}, {@code n}, {@code r} and {@code w}.
+ * The parameters of a plan, such as the number of nodes. They apply to the whole run, except that a
+ * {@link PlanStep.NewRing} can replace {@code vnodes}, {@code n}, {@code r} and {@code w}.
  *
  * @param nodes the number of nodes, 3 to 7, including those that join later
  * @param patient whether clients wait for a node that is down, and send their request when it is

@@ -86,7 +86,7 @@ public enum FaultKind {
     COMPACT(FaultGroup.DISKS),
     /**
      * Like {@link #DISK_FULL}, but long enough for the node to deliver the hints that filled the
-     * disk. Only scenarios about hints on a full disk use this fault.
+     * disk. Only plans about hints on a full disk use this fault.
      */
     FILLED_BY_HINTS(FaultGroup.DISKS),
     /** The next message of a link takes {@code amount} milliseconds longer. */

@@ -6,7 +6,7 @@ import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.ports.NodePorts;
-import dev.minidynamo.store.protocol.DataWatermark;
+import dev.minidynamo.store.protocol.RecordCountWatermark;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
@@ -20,10 +20,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Builds nodes in which some {@link Feature}s are disabled, for example read repair. A request to a
- * disabled part gets a fake success or a refusal.
+ * Builds nodes in which some {@link OptionalStoreFeature}s are disabled, for example read repair. A
+ * request to a disabled part gets a fake success or a refusal.
  */
-public record PartialNodeFactory(Set<Feature> parts) implements NodeFactory {
+public record PartialNodeFactory(Set<OptionalStoreFeature> parts) implements NodeFactory {
 
     private static final long ANSWER_MILLIS = 200;
     private static final Reply OFF = new Reply.Refused(Reason.UNSUPPORTED, "this part is disabled");
@@ -31,7 +31,7 @@ public record PartialNodeFactory(Set<Feature> parts) implements NodeFactory {
     @Override
     public NodeAssembly assembly(NodeOptions options, NodePorts ports) {
         NodePorts lacking = NodeFactory.withRemote(ports, sendingThrough(ports));
-        if (!parts.contains(Feature.SIBLINGS)) {
+        if (!parts.contains(OptionalStoreFeature.SIBLINGS)) {
             return new PartialNode(options, lacking);
         }
         ClusterConfig c = options.cluster();
@@ -57,9 +57,10 @@ public record PartialNodeFactory(Set<Feature> parts) implements NodeFactory {
     private Transport sendingThrough(NodePorts ports) {
         return (to, request, priority, timeout, onReply) -> {
             Reply instead = instead(request);
-            if (request instanceof Request.Ping && parts.contains(Feature.HEARTBEATS)) {
+            if (request instanceof Request.Ping
+                    && parts.contains(OptionalStoreFeature.HEARTBEATS)) {
                 long now = ports.clock().wallMillis();
-                Reply alive = new Reply.Pong(now, true, -1L, DataWatermark.NONE);
+                Reply alive = new Reply.Pong(now, true, -1L, RecordCountWatermark.NONE);
                 ports.scheduler().after(ANSWER_MILLIS, () -> onReply.accept(alive));
             } else if (instead == null) {
                 ports.remote().send(to, request, priority, timeout, onReply);
@@ -77,7 +78,7 @@ public record PartialNodeFactory(Set<Feature> parts) implements NodeFactory {
         return switch (request) {
             case Request.Write write -> instead(write);
             case Request.TreeHashes _, Request.LeafList _, Request.Fetch _ ->
-                    parts.contains(Feature.ANTI_ENTROPY) ? OFF : null;
+                    parts.contains(OptionalStoreFeature.ANTI_ENTROPY) ? OFF : null;
             default -> null;
         };
     }
@@ -85,12 +86,16 @@ public record PartialNodeFactory(Set<Feature> parts) implements NodeFactory {
     private @Nullable Reply instead(Request.Write write) {
         if (write.hintFor() != null) {
             boolean forgotten =
-                    write.cell() instanceof Cell.Tombstone && parts.contains(Feature.TOMBSTONES);
-            return parts.contains(Feature.HINTS) ? OFF : forgotten ? new Reply.Written() : null;
+                    write.cell() instanceof Cell.Tombstone
+                            && parts.contains(OptionalStoreFeature.TOMBSTONES);
+            return parts.contains(OptionalStoreFeature.HINTS)
+                    ? OFF
+                    : forgotten ? new Reply.Written() : null;
         }
         return switch (write.cause()) {
-            case READ_REPAIR -> parts.contains(Feature.READ_REPAIR) ? new Reply.Written() : null;
-            case ANTI_ENTROPY -> parts.contains(Feature.ANTI_ENTROPY) ? OFF : null;
+            case READ_REPAIR ->
+                    parts.contains(OptionalStoreFeature.READ_REPAIR) ? new Reply.Written() : null;
+            case ANTI_ENTROPY -> parts.contains(OptionalStoreFeature.ANTI_ENTROPY) ? OFF : null;
             default -> null;
         };
     }
@@ -119,7 +124,7 @@ public record PartialNodeFactory(Set<Feature> parts) implements NodeFactory {
          */
         private Consumer<Reply> forgetting(
                 WalStore held, Request request, Consumer<Reply> onReply) {
-            if (!parts.contains(Feature.TOMBSTONES)
+            if (!parts.contains(OptionalStoreFeature.TOMBSTONES)
                     || !(request instanceof Request.Write write)
                     || !(write.cell() instanceof Cell.Tombstone delete)) {
                 return onReply;

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
 
-/** One event of a scenario, at a moment of virtual time. */
+/** One event of a plan, at a moment of virtual time. */
 public sealed interface PlanStep {
 
     long atMillis();
@@ -20,7 +20,7 @@ public sealed interface PlanStep {
     /**
      * A client's request.
      *
-     * @param id unique within the scenario; part of the value, so that each value is unique
+     * @param id unique within the plan; part of the value, so that each value is unique
      * @param quorum the r of a get, or the w of a put or delete; 0 for the default of the cluster
      * @param after the id of the client's previous request, which must end before this one is sent;
      *     0 for none

@@ -69,7 +69,7 @@ public final class SimOptions {
      * Returns the options of one node.
      *
      * @param comparison how often replicas are compared; if never, hints and tombstones outlive
-     *     every scenario
+     *     every plan
      */
     static NodeOptions node(
             NodeId self, ClusterConfig config, Comparison comparison, ClusterSpec spec) {

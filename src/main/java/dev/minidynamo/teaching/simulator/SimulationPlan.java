@@ -6,7 +6,7 @@ import java.util.List;
  * The complete input of a simulation: a seed, a shape, and a list of timed steps.
  *
  * <p>All randomness during the run comes from the seed. Requests and faults are listed as steps, so
- * that a failing scenario can be shrunk by leaving out steps.
+ * that a failing plan can be shrunk by leaving out steps.
  */
 public record SimulationPlan(long seed, ClusterSpec spec, List<PlanStep> steps) {
 

@@ -18,9 +18,9 @@ public final class CachedProgram {
     public static synchronized List<String> options() {
         if (options == null) {
             String packed = RealProcess.jar().toString();
-            Path jar = Objects.requireNonNull(ProgramFolders.unpackedJar(packed));
+            Path jar = Objects.requireNonNull(UnpackedProgramCache.unpackedJar(packed));
             try {
-                new StartCache(jar).create();
+                new JvmClassCache(jar).create();
             } catch (IOException | InterruptedException e) {
                 throw new IllegalStateException("The start cache was not created.", e);
             }

@@ -19,7 +19,7 @@ class NodeCommandLineTest {
         assertThat(NodeCommandLine.program(halfCopied, "own.jar"))
                 .containsExactly("-jar", "own.jar");
         assertThat(NodeCommandLine.program(halfCopied, "classes"))
-                .containsExactly("-cp", "classes", ServerLoader.class.getName());
+                .containsExactly("-cp", "classes", UnpackedProgramLoader.class.getName());
     }
 
     @ParameterizedTest

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpServer;
 
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.dashboard.process.LaunchPlan;
+import dev.minidynamo.dashboard.process.NodeLaunchSpec;
 import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.server.config.CommandLineFlags;
@@ -59,7 +59,7 @@ class NodeProcessLauncherTest {
         NodeProcessLauncher nodes =
                 new NodeProcessLauncher(
                         new CommandLineFlags(Map.of(), List.of()), settings(), cluster);
-        nodes.add(new LaunchPlan(N1, address, () -> List.of("sleep", "60")));
+        nodes.add(new NodeLaunchSpec(N1, address, () -> List.of("sleep", "60")));
         try (ProcessSupervisor supervisor = nodes.start(new NodeClient(null, null, null), null)) {
             await().until(() -> supervisor.views().getFirst().state() == ProcessState.UP);
             assertThat(output).contains("n1 is starting").doesNotContain("is up");

@@ -96,14 +96,14 @@ class ConsoleFormTest {
         "a b,            a%20b"
     })
     void aKeyThatALinkCarriesKeepsItsBytes(String shown, String encoded) {
-        assertThat(KeyText.of(Map.of("key", shown, "keyEncoded", encoded)).encoded())
+        assertThat(EncodedKey.of(Map.of("key", shown, "keyEncoded", encoded)).encoded())
                 .isEqualTo(encoded);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "%00%FF", "dog", "%4", "k&w=9", "%"})
     void aKeyThatIsTypedCountsWhateverWasCarriedBefore(String carried) {
-        KeyText key = KeyText.of(Map.of("key", "a&b", "keyEncoded", carried));
+        EncodedKey key = EncodedKey.of(Map.of("key", "a&b", "keyEncoded", carried));
 
         assertThat(key.encoded()).isEqualTo("a%26b");
     }
@@ -113,7 +113,7 @@ class ConsoleFormTest {
             strings = {"1.10", "12345678901234567890123.5", "1e2", "", "{\"half\":", "no json"})
     void whatAParserWouldChangeIsShownAsItIsStored(String stored) {
         byte[] bytes = stored.getBytes(StandardCharsets.UTF_8);
-        assertThat(ValueFormat.JSON.show(bytes, null)).isEqualTo(stored);
+        assertThat(ValueDisplayFormat.JSON.show(bytes, null)).isEqualTo(stored);
     }
 
     @Test
@@ -121,7 +121,7 @@ class ConsoleFormTest {
         byte[] bytes =
                 "{\"a\":[1, 2.50],\"b c\":\"\\\"d e\\\"\",\"a\":{}}"
                         .getBytes(StandardCharsets.UTF_8);
-        assertThat(ValueFormat.JSON.show(bytes, null).lines().map(String::strip))
+        assertThat(ValueDisplayFormat.JSON.show(bytes, null).lines().map(String::strip))
                 .startsWith("{")
                 .anyMatch(line -> line.contains("2.50"))
                 .anyMatch(line -> line.startsWith("\"b c\""))
@@ -131,7 +131,7 @@ class ConsoleFormTest {
     @Test
     void noTextIsNoJson() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> ValueFormat.JSON.parse(" "))
+                .isThrownBy(() -> ValueDisplayFormat.JSON.parse(" "))
                 .withMessage("The value is not valid JSON: it is empty.");
     }
 }

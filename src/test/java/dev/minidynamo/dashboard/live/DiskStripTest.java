@@ -6,7 +6,7 @@ import dev.minidynamo.client.CopiesReport;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 import dev.minidynamo.store.storage.StoreStatus;
-import dev.minidynamo.store.storage.wal.LogLayout;
+import dev.minidynamo.store.storage.wal.LogSpaceMap;
 import dev.minidynamo.store.storage.wal.RecoveryResult;
 
 import org.junit.jupiter.api.Test;
@@ -22,9 +22,9 @@ class DiskStripTest {
             new RecoveryResult(12, 0, List.of(), List.of(), List.of());
 
     /** A log of 20 slices, half of it dead, with a snapshot in the middle. */
-    private static LogLayout log(long records, long slice, long unsynced) {
+    private static LogSpaceMap log(long records, long slice, long unsynced) {
         long bytes = 20 * slice;
-        return new LogLayout(
+        return new LogSpaceMap(
                 bytes,
                 records,
                 records / 2,
@@ -37,7 +37,7 @@ class DiskStripTest {
     }
 
     private static DiskStrip strip(
-            NodeSnapshot node, LogLayout log, RecoveryResult found, long slice) {
+            NodeSnapshot node, LogSpaceMap log, RecoveryResult found, long slice) {
         StoreStatus.Start start = new StoreStatus.Start(9, 5L, found, List.of());
         return DiskStrip.of(node, new CopiesReport(1, List.of(), true, 0, log, start), slice);
     }

@@ -33,12 +33,12 @@ class NodeProcessTest {
 
     private final List<String> lines = new CopyOnWriteArrayList<>();
     private final List<AgentEvent> events = new CopyOnWriteArrayList<>();
-    private final ProcessOperations system = new ProcessOperations();
+    private final OsProcessOperations system = new OsProcessOperations();
     private final NodeProcess node = process("echo hello; exec sleep 600");
 
     private NodeProcess process(String script) {
         return new NodeProcess(
-                new LaunchPlan(
+                new NodeLaunchSpec(
                         new NodeId("n1"), "127.0.0.1:1", () -> List.of("/bin/sh", "-c", script)),
                 surroundings(NodeProcess.MAX_PAUSE));
     }
@@ -48,14 +48,14 @@ class NodeProcessTest {
     }
 
     private NodeProcess.Dependencies surroundings(
-            ProcessOperations system, Predicate<String> answers, Duration longestPause) {
+            OsProcessOperations system, Predicate<String> answers, Duration longestPause) {
         return new NodeProcess.Dependencies(
                 system, answers, longestPause, (id, line) -> lines.add(line), events::add);
     }
 
     /** A process that ends at the end of its input. */
-    private static LaunchPlan patient() {
-        return new LaunchPlan(new NodeId("n2"), "127.0.0.1:1", () -> List.of("cat"));
+    private static NodeLaunchSpec patient() {
+        return new NodeLaunchSpec(new NodeId("n2"), "127.0.0.1:1", () -> List.of("cat"));
     }
 
     @BeforeAll
@@ -211,7 +211,7 @@ class NodeProcessTest {
     void aNodeThatRefusesItsFirstStartIsNotStartedAgain() {
         NodeProcess refusing =
                 new NodeProcess(
-                        new LaunchPlan(
+                        new NodeLaunchSpec(
                                 new NodeId("n1"),
                                 "127.0.0.1:1",
                                 () -> List.of("/bin/sh", "-c", "exit 2")),
@@ -233,7 +233,7 @@ class NodeProcessTest {
     void aPauseThatNobodyEndsEndsByItself() {
         NodeProcess paused =
                 new NodeProcess(
-                        new LaunchPlan(
+                        new NodeLaunchSpec(
                                 new NodeId("n2"), "127.0.0.1:1", () -> List.of("sleep", "600")),
                         surroundings(Duration.ZERO));
         paused.start();
@@ -278,8 +278,8 @@ class NodeProcessTest {
     /** As on Windows: to end a process is to kill it, and nothing can stop one for a while. */
     @Test
     void withoutSignalsANodeEndsAtTheEndOfItsInputAndCannotBePaused() {
-        ProcessOperations windows =
-                new ProcessOperations() {
+        OsProcessOperations windows =
+                new OsProcessOperations() {
                     @Override
                     Process spawn(List<String> command) throws IOException {
                         return new WindowsProcess(super.spawn(command));
@@ -309,8 +309,8 @@ class NodeProcessTest {
     @Test
     void whereTheSystemDoesNotTellWhoIsStoppedTheSignalsAndTheAnswersDo() throws IOException {
         AtomicBoolean answers = new AtomicBoolean(true);
-        ProcessOperations silent =
-                new ProcessOperations() {
+        OsProcessOperations silent =
+                new OsProcessOperations() {
                     @Override
                     Optional<Boolean> stopped(long pid) {
                         return Optional.empty();
@@ -339,7 +339,7 @@ class NodeProcessTest {
     void aProgramThatDoesNotExistIsACrashWithItsReason() {
         NodeProcess missing =
                 new NodeProcess(
-                        new LaunchPlan(
+                        new NodeLaunchSpec(
                                 new NodeId("n2"), "127.0.0.1:1", () -> List.of("/no/such/program")),
                         surroundings(NodeProcess.MAX_PAUSE));
         missing.start();

@@ -27,7 +27,7 @@ class OrphanTest {
         private SmallAgent() {}
 
         public static void main(String[] args) throws IOException, InterruptedException {
-            Process node = new ProcessOperations().spawn(List.of("sleep", "600"));
+            Process node = new OsProcessOperations().spawn(List.of("sleep", "600"));
             System.out.println(node.pid());
             node.waitFor();
         }
@@ -36,7 +36,7 @@ class OrphanTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aNodeDiesWithItsAgentEvenWhileItIsPaused(boolean paused) throws IOException {
-        assumeTrue(ProcessOperations.diesWithParent(), "setpriv and setsid are needed for this");
+        assumeTrue(OsProcessOperations.diesWithParent(), "setpriv and setsid are needed for this");
         Process agent =
                 new ProcessBuilder(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -49,9 +49,9 @@ class OrphanTest {
             ProcessHandle node = ProcessHandle.of(firstNumber(agent)).orElseThrow();
             await().atMost(SOON).until(() -> runsItsProgram(node));
             if (paused) {
-                new ProcessOperations().signal("STOP", node.pid());
+                new OsProcessOperations().signal("STOP", node.pid());
                 await().atMost(SOON)
-                        .until(() -> new ProcessOperations().stopped(node.pid()).orElse(false));
+                        .until(() -> new OsProcessOperations().stopped(node.pid()).orElse(false));
             }
             assertThat(node.isAlive()).isTrue();
 
@@ -70,7 +70,7 @@ class OrphanTest {
 
     @Test
     void theInputOfANodeIsAPipeThatItCanWatch() throws IOException {
-        Process node = new ProcessOperations().spawn(List.of("cat"));
+        Process node = new OsProcessOperations().spawn(List.of("cat"));
         try {
             node.getOutputStream().close();
             await().atMost(SOON).until(() -> !node.isAlive());

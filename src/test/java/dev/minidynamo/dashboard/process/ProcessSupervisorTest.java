@@ -23,21 +23,21 @@ class ProcessSupervisorTest {
     private static final NodeClient HTTP = new NodeClient(null, null, null);
 
     /** Plans processes that never answer. */
-    private static final NodePlanner PLANNER =
-            new NodePlanner() {
+    private static final NewNodePlanner PLANNER =
+            new NewNodePlanner() {
                 @Override
                 public NodeId nextName(ClusterConfig members) {
                     return new NodeId("n" + (members.nodes().size() + 1));
                 }
 
                 @Override
-                public LaunchPlan plan(ClusterConfig members, NodeId id) {
+                public NodeLaunchSpec plan(ClusterConfig members, NodeId id) {
                     return sleeping(id);
                 }
             };
 
-    private static LaunchPlan sleeping(NodeId id) {
-        return new LaunchPlan(id, "127.0.0.1:1", () -> List.of("sleep", "600"));
+    private static NodeLaunchSpec sleeping(NodeId id) {
+        return new NodeLaunchSpec(id, "127.0.0.1:1", () -> List.of("sleep", "600"));
     }
 
     private static ClusterConfig cluster(String... ids) {
@@ -69,7 +69,7 @@ class ProcessSupervisorTest {
 
     @Test
     void aNodeThatHasYetToJoinIsKeptAndOneThatLeftIsEnded() {
-        List<LaunchPlan> plans = List.of(sleeping(new NodeId("n1")));
+        List<NodeLaunchSpec> plans = List.of(sleeping(new NodeId("n1")));
         try (ProcessSupervisor supervisor =
                 ProcessSupervisor.ofProcesses(
                         cluster("n1"), plans, HTTP, (node, line) -> {}, PLANNER)) {
@@ -90,8 +90,8 @@ class ProcessSupervisorTest {
     @Test
     void anErrorDoesNotEndTheWatchOverANode() {
         List<String> crash = List.of("sh", "-c", "exit 3");
-        List<LaunchPlan> plans =
-                List.of(new LaunchPlan(new NodeId("n1"), "127.0.0.1:1", () -> crash));
+        List<NodeLaunchSpec> plans =
+                List.of(new NodeLaunchSpec(new NodeId("n1"), "127.0.0.1:1", () -> crash));
         try (ProcessSupervisor supervisor =
                 ProcessSupervisor.ofProcesses(
                         cluster("n1"), plans, HTTP, (node, line) -> {}, PLANNER)) {

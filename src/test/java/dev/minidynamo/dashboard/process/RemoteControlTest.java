@@ -211,8 +211,8 @@ class RemoteControlTest {
     void healingDoesNotBlameANodeThatIsJustStarting() {
         server.stubFor(delete("/admin/links").willReturn(aResponse().withStatus(500)));
 
-        List<LaunchPlan> n2 =
-                List.of(new LaunchPlan(N2, "127.0.0.1:1", () -> List.of("sleep", "60")));
+        List<NodeLaunchSpec> n2 =
+                List.of(new NodeLaunchSpec(N2, "127.0.0.1:1", () -> List.of("sleep", "60")));
         try (ProcessSupervisor supervisor =
                 ProcessSupervisor.ofProcesses(cluster(), n2, HTTP, (node, line) -> {}, null)) {
             supervisor.follow(cluster());

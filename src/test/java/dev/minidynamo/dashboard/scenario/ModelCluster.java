@@ -349,7 +349,7 @@ final class ModelCluster extends ScenarioDriver {
                                     Map.of(
                                             "totalPulled",
                                             bug == Bug.PULLS_ALL_THE_SAME
-                                                    ? KeyBatch.OF_ONE_NODE
+                                                    ? ScenarioKeySet.OF_ONE_NODE
                                                     : 0,
                                             "peers",
                                             List.of(Map.of("rounds", rounds, "differing", 0))),

@@ -22,7 +22,7 @@ import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
-import dev.minidynamo.store.storage.wal.LogLayout;
+import dev.minidynamo.store.storage.wal.LogSpaceMap;
 import dev.minidynamo.teaching.simulator.ClusterObserver;
 import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
@@ -180,7 +180,7 @@ class CopiesReaderTest {
         await(node().store()::snapshot);
         put("lunch", "fish");
         put("lunch", "cake");
-        LogLayout before = report().log();
+        LogSpaceMap before = report().log();
         assertThat(List.of(before.records(), before.liveRecords(), before.replayRecords()))
                 .containsExactly(12L, 1L, 2L);
         assertThat(before.snapshotBytes()).isEqualTo(before.bytes() * 10 / 12);
@@ -192,7 +192,7 @@ class CopiesReaderTest {
         assertThat(report().start().recovery().records()).isEqualTo(2);
 
         await(node().store()::compact);
-        LogLayout after = report().log();
+        LogSpaceMap after = report().log();
         assertThat(List.of(after.records(), after.replayRecords())).containsExactly(1L, 1L);
         assertThat(after.bytes()).isEqualTo(before.bytes() / 12);
         restart();
@@ -219,9 +219,9 @@ class CopiesReaderTest {
             put("k%03d".formatted(i % 600), "value");
         }
 
-        LogLayout log = report().log();
+        LogSpaceMap log = report().log();
 
-        assertThat(log.liveBytes()).hasSizeLessThanOrEqualTo(LogLayout.MAX_SLICES);
+        assertThat(log.liveBytes()).hasSizeLessThanOrEqualTo(LogSpaceMap.MAX_SLICES);
         assertThat(log.liveBytes().stream().mapToDouble(live -> live).sum() / log.bytes())
                 .isBetween(0.49, 0.51);
     }

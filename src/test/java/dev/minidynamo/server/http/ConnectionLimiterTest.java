@@ -26,12 +26,13 @@ class ConnectionLimiterTest {
         ConnectionLimiter connections =
                 new ConnectionLimiter(new SystemClock(), 1, TestNode.OPTIONS.times());
         Server server = new Server();
-        LoopConnector connector = new LoopConnector(server, new ServerConnector(server), null);
+        EventLoopConnector connector =
+                new EventLoopConnector(server, new ServerConnector(server), null);
         try (Selector selector = Selector.open();
                 SocketChannel channel = SocketChannel.open()) {
             channel.configureBlocking(false);
             SelectionKey key = channel.register(selector, 0);
-            LoopConnector.Client endPoint = connector.new Client(channel, key);
+            EventLoopConnector.Client endPoint = connector.new Client(channel, key);
             connections.onOpened(connection(endPoint));
             connections.sweep(); // sees its first request
             key.cancel();
@@ -39,7 +40,7 @@ class ConnectionLimiterTest {
         }
     }
 
-    private static Connection connection(LoopConnector.Client endPoint) {
+    private static Connection connection(EventLoopConnector.Client endPoint) {
         return (Connection)
                 Proxy.newProxyInstance(
                         ConnectionLimiterTest.class.getClassLoader(),

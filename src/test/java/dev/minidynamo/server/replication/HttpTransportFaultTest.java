@@ -23,7 +23,7 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.BatchAnswer;
 import dev.minidynamo.store.protocol.BatchCodec;
 import dev.minidynamo.store.protocol.BatchHeader;
-import dev.minidynamo.store.protocol.DataWatermark;
+import dev.minidynamo.store.protocol.RecordCountWatermark;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Failure;
 import dev.minidynamo.store.protocol.Reply.Reason;
@@ -77,7 +77,11 @@ class HttpTransportFaultTest {
     private static ResponseDefinitionBuilder replies(NodeId sender, Reply... replies) {
         BatchHeader header =
                 new BatchHeader(
-                        sender, FINGERPRINT, 1, System.currentTimeMillis(), DataWatermark.NONE);
+                        sender,
+                        FINGERPRINT,
+                        1,
+                        System.currentTimeMillis(),
+                        RecordCountWatermark.NONE);
         byte[] body = BatchCodec.encode(new BatchAnswer.Replies(header, List.of(replies)), 1 << 20);
         return aResponse().withStatus(200).withHeader("Content-Type", TYPE).withBody(body);
     }
@@ -94,10 +98,10 @@ class HttpTransportFaultTest {
 
     @Test
     void aReplyComesBack() throws InterruptedException {
-        peerAnswers(replies(N2, new Reply.Pong(9, true, -1, DataWatermark.NONE)));
+        peerAnswers(replies(N2, new Reply.Pong(9, true, -1, RecordCountWatermark.NONE)));
 
         assertThat(first(node.ping(N2, 5_000)))
-                .isEqualTo(new Reply.Pong(9, true, -1, DataWatermark.NONE));
+                .isEqualTo(new Reply.Pong(9, true, -1, RecordCountWatermark.NONE));
         peer.verify(
                 postRequestedFor(urlEqualTo("/internal/batch"))
                         .withHeader("Authorization", equalTo("Bearer s3cret")));

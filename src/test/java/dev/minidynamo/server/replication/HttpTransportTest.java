@@ -16,8 +16,8 @@ import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.BatchAnswer;
 import dev.minidynamo.store.protocol.BatchCodec;
-import dev.minidynamo.store.protocol.DataWatermark;
 import dev.minidynamo.store.protocol.MalformedMessageException;
+import dev.minidynamo.store.protocol.RecordCountWatermark;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Failure;
 import dev.minidynamo.store.protocol.Request;
@@ -86,7 +86,7 @@ class HttpTransportTest {
             for (RequestBatch.Item item : batch.items()) {
                 long wallMillis =
                         item.request() instanceof Request.Ping ping ? ping.wallMillis() : 0;
-                replies.add(new Reply.Pong(wallMillis, true, -1, DataWatermark.NONE));
+                replies.add(new Reply.Pong(wallMillis, true, -1, RecordCountWatermark.NONE));
             }
             return BatchCodec.encode(
                     new BatchAnswer.Replies(TransportFixture.identity(N2).header(), replies),
@@ -126,7 +126,7 @@ class HttpTransportTest {
         }
         for (int i = 0; i < 1_000; i++) {
             assertThat(first(replies.get(i)))
-                    .isEqualTo(new Reply.Pong(i, true, -1, DataWatermark.NONE));
+                    .isEqualTo(new Reply.Pong(i, true, -1, RecordCountWatermark.NONE));
         }
     }
 

@@ -11,8 +11,8 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.BatchAnswer;
 import dev.minidynamo.store.protocol.BatchCodec;
 import dev.minidynamo.store.protocol.BatchHeader;
-import dev.minidynamo.store.protocol.DataWatermark;
 import dev.minidynamo.store.protocol.MalformedMessageException;
+import dev.minidynamo.store.protocol.RecordCountWatermark;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
@@ -76,7 +76,7 @@ class ReplicationControllerTest {
     }
 
     private static BatchHeader header(NodeId sender, long fingerprint, long wallMillis) {
-        return new BatchHeader(sender, fingerprint, 0, wallMillis, DataWatermark.NONE);
+        return new BatchHeader(sender, fingerprint, 0, wallMillis, RecordCountWatermark.NONE);
     }
 
     private static BatchHeader good() {

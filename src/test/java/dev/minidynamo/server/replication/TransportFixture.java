@@ -5,8 +5,8 @@ import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.BatchHeader;
 import dev.minidynamo.store.protocol.BatchHeaderSource;
-import dev.minidynamo.store.protocol.DataWatermark;
 import dev.minidynamo.store.protocol.LinkFaults;
+import dev.minidynamo.store.protocol.RecordCountWatermark;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport.Priority;
@@ -50,7 +50,11 @@ final class TransportFixture implements AutoCloseable {
             @Override
             public BatchHeader header() {
                 return new BatchHeader(
-                        self, FINGERPRINT, 7, System.currentTimeMillis(), DataWatermark.NONE);
+                        self,
+                        FINGERPRINT,
+                        7,
+                        System.currentTimeMillis(),
+                        RecordCountWatermark.NONE);
             }
 
             @Override

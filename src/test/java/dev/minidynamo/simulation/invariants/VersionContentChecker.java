@@ -4,8 +4,8 @@ import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.store.storage.EntryDigest;
 import dev.minidynamo.store.storage.IndexEntry;
+import dev.minidynamo.store.storage.MerkleLeafEntry;
 import dev.minidynamo.teaching.simulator.SimClock;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
@@ -85,7 +85,7 @@ final class VersionContentChecker {
         Key key = meta.key();
         Version version = meta.version();
         long token = key.token();
-        for (EntryDigest entry : running.store().leaf((int) (token >>> 48))) {
+        for (MerkleLeafEntry entry : running.store().leaf((int) (token >>> 48))) {
             if (entry.token() == token) {
                 Contents now = new Contents(entry.hash(), meta.tombstone(), meta.deadSinceMillis());
                 Contents first = contents.get(key).putIfAbsent(version, now);

@@ -12,7 +12,7 @@ import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.hints.HintManager;
-import dev.minidynamo.store.merkle.RepairContext;
+import dev.minidynamo.store.merkle.ReplicaAccess;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.ForwardingDisk;
@@ -156,7 +156,7 @@ final class HintMutants {
         }
 
         @Override
-        protected AntiEntropyScheduler antiEntropy(RepairContext own, HintManager hints) {
+        protected AntiEntropyScheduler antiEntropy(ReplicaAccess own, HintManager hints) {
             return new AntiEntropyScheduler(own, List::of);
         }
     }

@@ -26,7 +26,7 @@ public final class MutantCatalog {
      * A bug.
      *
      * @param name what the code would do wrong, in one sentence
-     * @param mayShowIn whether it may do anything wrong in a scenario
+     * @param mayShowIn whether it may do anything wrong in a plan
      */
     public record Mutant(String name, NodeFactory blueprint, Predicate<SimulationPlan> mayShowIn) {
 

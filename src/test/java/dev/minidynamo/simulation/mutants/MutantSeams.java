@@ -12,7 +12,7 @@ import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.DiskFile;
 import dev.minidynamo.store.ports.ForwardingDisk;
 import dev.minidynamo.store.ports.NodePorts;
-import dev.minidynamo.store.protocol.DataWatermark;
+import dev.minidynamo.store.protocol.RecordCountWatermark;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.RequestHandler;
@@ -86,7 +86,7 @@ final class MutantSeams {
                         pong.wallMillis(),
                         pong.synchronised(),
                         pong.blankMillisAgo(),
-                        DataWatermark.NONE)
+                        RecordCountWatermark.NONE)
                 : reply;
     }
 

@@ -33,7 +33,7 @@ class MutantTest {
     /** Within how many seeds a mutant must be caught. */
     private static final int SEEDS = 500;
 
-    /** The seed offset of each kind of scenario. A search takes the kinds in turn. */
+    /** The seed offset of each kind of plan. A search takes the kinds in turn. */
     private static final List<Long> KINDS =
             List.of(
                     0L,

@@ -13,7 +13,7 @@ import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.merkle.AntiEntropyOptions;
-import dev.minidynamo.store.merkle.RepairContext;
+import dev.minidynamo.store.merkle.ReplicaAccess;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
@@ -208,13 +208,13 @@ final class RepairMutants {
         }
 
         @Override
-        protected AntiEntropyScheduler antiEntropy(RepairContext own, HintManager hints) {
+        protected AntiEntropyScheduler antiEntropy(ReplicaAccess own, HintManager hints) {
             ClusterConfig c = options.cluster();
             ClusterConfig all =
                     new ClusterConfig(
                             c.cluster(), c.nodes(), c.vnodes(), c.nodes().size(), c.r(), c.w());
             return super.antiEntropy(
-                    new RepairContext(
+                    new ReplicaAccess(
                             own.self(),
                             SimCluster.ring(all),
                             own.store(),
@@ -252,7 +252,7 @@ final class RepairMutants {
         }
 
         @Override
-        protected AntiEntropyScheduler antiEntropy(RepairContext own, HintManager hints) {
+        protected AntiEntropyScheduler antiEntropy(ReplicaAccess own, HintManager hints) {
             own.store().setSynchronised(true, () -> {});
             ports.scheduler().execute(() -> {});
             return super.antiEntropy(own, hints);

@@ -8,7 +8,7 @@ import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.coordinator.CoordinatorPorts;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.hints.HintManager;
-import dev.minidynamo.store.merkle.RepairContext;
+import dev.minidynamo.store.merkle.ReplicaAccess;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
@@ -146,7 +146,7 @@ public final class SizeMutants {
         }
 
         @Override
-        protected AntiEntropyScheduler antiEntropy(RepairContext own, HintManager hints) {
+        protected AntiEntropyScheduler antiEntropy(ReplicaAccess own, HintManager hints) {
             return new AntiEntropyScheduler(own, hints::all) {
                 @Override
                 public boolean isRingChanging() {
@@ -160,7 +160,7 @@ public final class SizeMutants {
     private static final class HintingAtOnce extends NodeFactory.Production {
 
         private final CoordinatorOptions unlimited;
-        private RepairContext own;
+        private ReplicaAccess own;
 
         HintingAtOnce(NodeOptions options, NodePorts ports) {
             super(options, ports);
@@ -170,7 +170,7 @@ public final class SizeMutants {
         }
 
         @Override
-        protected AntiEntropyScheduler antiEntropy(RepairContext node, HintManager hints) {
+        protected AntiEntropyScheduler antiEntropy(ReplicaAccess node, HintManager hints) {
             own = node;
             return super.antiEntropy(node, hints);
         }

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Makes a failing scenario small: it leaves out steps for as long as the same invariant still
- * breaks (Zeller and Hildebrandt, "Simplifying and isolating failure-inducing input", TSE 2002).
+ * Makes a failing plan small: it leaves out steps for as long as the same invariant still breaks
+ * (Zeller and Hildebrandt, "Simplifying and isolating failure-inducing input", TSE 2002).
  */
 public final class PlanShrinker {
 
@@ -25,7 +25,7 @@ public final class PlanShrinker {
         this.runsLeft = mostRuns;
     }
 
-    /** The smallest scenario found within {@code mostRuns} that breaks the same invariant. */
+    /** The smallest plan found within {@code mostRuns} that breaks the same invariant. */
     public static SimulationPlan shrink(
             SimulationPlan failing,
             InvariantViolation violation,

@@ -167,9 +167,7 @@ public final class SeedRunner {
         }
     }
 
-    /**
-     * What to tell about a failure: the promise, the command that replays it, the small scenario.
-     */
+    /** What to tell about a failure: the promise, the command that replays it, the small plan. */
     private String report(Simulation.Verdict verdict) {
         SimulationPlan small =
                 PlanShrinker.shrink(

@@ -23,14 +23,14 @@ import dev.minidynamo.teaching.simulator.SimulationPlan;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One run of one scenario in which clients use keys that keep siblings. */
+/** One run of one plan in which clients use keys that keep siblings. */
 public final class SiblingSimulation {
 
     private static final long QUIET_MILLIS = 90_000;
     private static final long STEP_MILLIS = 500;
     private static final long MAX_MILLIS = 3_000;
 
-    /** The size of the largest cart that the scenarios can produce. */
+    /** The size of the largest cart that the plans can produce. */
     private static final long CART_BYTES = 64 << 10;
 
     /** Every so many seeds go on until deletes are forgotten, which takes most of the time. */

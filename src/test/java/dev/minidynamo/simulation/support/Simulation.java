@@ -21,8 +21,8 @@ import dev.minidynamo.teaching.simulator.SimulationPlan;
 import java.util.List;
 
 /**
- * One run of one scenario: the active phase with faults and requests, then healing, then the wait
- * for convergence, then the last checks.
+ * One run of one plan: the active phase with faults and requests, then healing, then the wait for
+ * convergence, then the last checks.
  *
  * <p>Safety is checked after every event, liveness after the heal (as TigerBeetle's simulator
  * does).

@@ -9,7 +9,7 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Transport.Priority;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.storage.EntryDigest;
+import dev.minidynamo.store.storage.MerkleLeafEntry;
 import dev.minidynamo.teaching.simulator.SimLoop;
 import dev.minidynamo.teaching.simulator.SimRandom;
 
@@ -118,12 +118,12 @@ public final class ReplicaClusterFixture {
     public boolean converged() {
         for (int leaf = 0; leaf < MerkleTree.LEAVES; leaf++) {
             int partition = leaf / MerkleTree.LEAVES_PER_PARTITION;
-            List<EntryDigest> expected =
+            List<MerkleLeafEntry> expected =
                     nodes.get(ring.preferenceList(partition).primaries().getFirst())
                             .store
                             .leaf(leaf);
             for (ReplicaNode node : nodes.values()) {
-                List<EntryDigest> own = node.store.leaf(leaf);
+                List<MerkleLeafEntry> own = node.store.leaf(leaf);
                 if (!own.equals(
                         ring.preferenceList(partition).isPrimary(node.id) ? expected : List.of())) {
                     return false;

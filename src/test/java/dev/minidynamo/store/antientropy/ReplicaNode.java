@@ -2,7 +2,7 @@ package dev.minidynamo.store.antientropy;
 
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.RepairContext;
+import dev.minidynamo.store.merkle.ReplicaAccess;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
@@ -120,8 +120,8 @@ public final class ReplicaNode implements Transport {
     private void opened(WalStore opened, NodePorts ports) {
         store = opened;
         failureDetector = new FailureDetector(id, net.ids, ports.clock(), ports.scheduler(), this);
-        RepairContext node =
-                new RepairContext(
+        ReplicaAccess node =
+                new ReplicaAccess(
                         id,
                         net.ring,
                         store,

@@ -7,7 +7,7 @@ import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.BatchHeader;
-import dev.minidynamo.store.protocol.DataWatermark;
+import dev.minidynamo.store.protocol.RecordCountWatermark;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Failure;
 import dev.minidynamo.store.protocol.Reply.Reason;
@@ -62,7 +62,7 @@ class FailureDetectorTest {
     }
 
     private static void tells(HeartbeatFixture net, long timestamp, int incarnation, long records) {
-        DataWatermark mark = new DataWatermark(incarnation, records);
+        RecordCountWatermark mark = new RecordCountWatermark(incarnation, records);
         BatchHeader header = new BatchHeader(net.node(2).id, 1, timestamp, 1, mark);
         net.node(1).failureDetector.observe(header, "");
     }
@@ -95,7 +95,7 @@ class FailureDetectorTest {
         List<NodeId> twice = new ArrayList<>();
         net.startAll();
         net.node(1).failureDetector.onSecondProcess(twice::add);
-        DataWatermark same = new DataWatermark(7, 100);
+        RecordCountWatermark same = new RecordCountWatermark(7, 100);
         BatchHeader header = new BatchHeader(net.node(2).id, 1, 10, 1, same);
         for (String process : List.of("a", "b", "a", "b", "c", "d", "d")) {
             net.node(1).failureDetector.observe(header, process); // restarts, one message overtaken

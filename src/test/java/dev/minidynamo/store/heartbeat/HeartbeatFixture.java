@@ -4,7 +4,7 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.BatchHeader;
-import dev.minidynamo.store.protocol.DataWatermark;
+import dev.minidynamo.store.protocol.RecordCountWatermark;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
@@ -104,7 +104,8 @@ final class HeartbeatFixture {
         }
 
         private BatchHeader header() {
-            DataWatermark mark = synchronised ? new DataWatermark(1, 1) : DataWatermark.NONE;
+            RecordCountWatermark mark =
+                    synchronised ? new RecordCountWatermark(1, 1) : RecordCountWatermark.NONE;
             return new BatchHeader(id, 1, 1, 1, mark);
         }
 
@@ -162,7 +163,7 @@ final class HeartbeatFixture {
                                             target.wallMillis(),
                                             target.synchronised,
                                             target.blankMillisAgo,
-                                            DataWatermark.NONE);
+                                            RecordCountWatermark.NONE);
                             if (!lost()) {
                                 loop.at(
                                         loop.nowNanos() + delay(),

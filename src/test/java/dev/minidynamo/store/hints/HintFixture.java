@@ -11,13 +11,13 @@ import dev.minidynamo.store.model.SiblingLimits;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.NodePorts;
-import dev.minidynamo.store.protocol.DataWatermark;
+import dev.minidynamo.store.protocol.RecordCountWatermark;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Failure;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.storage.CellLog;
-import dev.minidynamo.store.storage.IndexMemory;
+import dev.minidynamo.store.storage.IndexMemoryBudget;
 import dev.minidynamo.store.storage.wal.LogOptions;
 import dev.minidynamo.store.storage.wal.SpaceReserve;
 import dev.minidynamo.store.storage.wal.SyncMode;
@@ -58,7 +58,7 @@ final class HintFixture implements Clock, Transport {
     long syncs;
     SimProcess process = new SimProcess();
     NodePorts ports;
-    IndexMemory memory;
+    IndexMemoryBudget memory;
     SpaceReserve space;
     @Nullable FailureDetector failureDetector;
     @Nullable HintManager manager;
@@ -219,7 +219,7 @@ final class HintFixture implements Clock, Transport {
         ports =
                 SimPorts.of(
                         loop, process, disk, this, new SimRandom(1), fatal::add, progress -> {});
-        memory = new IndexMemory(memoryBytes);
+        memory = new IndexMemoryBudget(memoryBytes);
         space = new SpaceReserve(ports, LogOptions.defaults("", 1).withReserve(reserveBytes));
         loop.at(
                 loop.nowNanos(),
@@ -350,7 +350,8 @@ final class HintFixture implements Clock, Transport {
         }
         return switch (request) {
             case Request.Ping ping ->
-                    new Reply.Pong(WALL_START + loop.nowMillis(), true, -1, DataWatermark.NONE);
+                    new Reply.Pong(
+                            WALL_START + loop.nowMillis(), true, -1, RecordCountWatermark.NONE);
             case Request.Write write ->
                     target.refusal == null ? take(target, write) : target.refusal;
             default -> throw new IllegalStateException("unexpected " + request);

@@ -8,7 +8,7 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.storage.EntryDigest;
+import dev.minidynamo.store.storage.MerkleLeafEntry;
 import dev.minidynamo.teaching.simulator.SimRandom;
 
 import org.junit.jupiter.api.DisplayName;
@@ -33,21 +33,21 @@ class MerkleWalkTest {
     /** The entries of one node with its tree, without a store. */
     private static final class Side1 {
         final MerkleTree tree;
-        final Map<Long, EntryDigest> entries = new TreeMap<>(Long::compareUnsigned);
+        final Map<Long, MerkleLeafEntry> entries = new TreeMap<>(Long::compareUnsigned);
 
         Side1(NodeId self) {
             tree = new MerkleTree(self, RING);
         }
 
-        void put(EntryDigest entry) {
-            EntryDigest before = entries.put(entry.token(), entry);
+        void put(MerkleLeafEntry entry) {
+            MerkleLeafEntry before = entries.put(entry.token(), entry);
             tree.changed(
                     MerkleTree.leafOf(entry.token()),
                     before == null ? 0 : before.hash(),
                     entry.hash());
         }
 
-        List<EntryDigest> leaf(int leaf) {
+        List<MerkleLeafEntry> leaf(int leaf) {
             return entries.values().stream()
                     .filter(e -> MerkleTree.leafOf(e.token()) == leaf)
                     .toList();
@@ -109,8 +109,8 @@ class MerkleWalkTest {
         Found found = new Found();
         for (long token : tokens) {
             int partition = Ring.partitionOf(token);
-            EntryDigest a = own.entries.get(token);
-            EntryDigest b = peer.entries.get(token);
+            MerkleLeafEntry a = own.entries.get(token);
+            MerkleLeafEntry b = peer.entries.get(token);
             boolean shared =
                     RING.preferenceList(partition).primaries().containsAll(List.of(N1, N2));
             if (!shared || (a != null && a.equals(b))) {
@@ -133,8 +133,8 @@ class MerkleWalkTest {
         int keys = 1 + random.nextInt(400);
         int change = 1 + random.nextInt(20);
         for (int i = 0; i < keys; i++) {
-            EntryDigest entry =
-                    new EntryDigest(
+            MerkleLeafEntry entry =
+                    new MerkleLeafEntry(
                             random.nextLong(), 1 + random.nextInt(9), random.nextLong() | 1, false);
             int fate = random.nextInt(change);
             if (fate != 1) {
@@ -142,7 +142,7 @@ class MerkleWalkTest {
             }
             if (fate == 2) {
                 peer.put(
-                        new EntryDigest(
+                        new MerkleLeafEntry(
                                 entry.token(),
                                 1 + random.nextInt(9),
                                 random.nextLong() | 1,
@@ -161,8 +161,8 @@ class MerkleWalkTest {
 
     @Test
     void twoEqualTreesCostOneHash() {
-        peer.put(new EntryDigest(42, 1, 7, false));
-        own.put(new EntryDigest(42, 1, 7, false));
+        peer.put(new MerkleLeafEntry(42, 1, 7, false));
+        own.put(new MerkleLeafEntry(42, 1, 7, false));
         assertThat(descend(all())).isEqualTo(new Found());
         assertThat(hashesAsked).isEqualTo(1);
     }
@@ -172,8 +172,10 @@ class MerkleWalkTest {
         int partition = own.tree.shared(N2).nextSetBit(1_000);
         int other = own.tree.shared(N2).nextSetBit(partition + 1);
         long token = (long) partition << (Long.SIZE - Ring.PARTITION_BITS);
-        own.put(new EntryDigest(token, 1, 7, false));
-        own.put(new EntryDigest((long) other << (Long.SIZE - Ring.PARTITION_BITS), 1, 7, false));
+        own.put(new MerkleLeafEntry(token, 1, 7, false));
+        own.put(
+                new MerkleLeafEntry(
+                        (long) other << (Long.SIZE - Ring.PARTITION_BITS), 1, 7, false));
         BitSet wanted = new BitSet();
         wanted.set(partition);
         assertThat(descend(wanted).missing).containsExactly(token);
@@ -181,7 +183,7 @@ class MerkleWalkTest {
 
     @Test
     void anAnswerThatDoesNotFitEndsTheWalk() {
-        own.put(new EntryDigest(42, 1, 7, false));
+        own.put(new MerkleLeafEntry(42, 1, 7, false));
         MerkleWalk descent = new MerkleWalk(own.tree, N2, own::leaf, all());
         descent.next();
         assertThat(descent.answered(new Reply.Hashes(List.of(1L, 2L)))).isNull();
@@ -192,15 +194,15 @@ class MerkleWalkTest {
     @Test
     void keysThatShareATokenAreNotTakenForEachOther() {
         long token = sharedToken();
-        own.put(new EntryDigest(token, 1, 100, false));
-        peer.put(new EntryDigest(token, 9, 200, false));
+        own.put(new MerkleLeafEntry(token, 1, 100, false));
+        peer.put(new MerkleLeafEntry(token, 9, 200, false));
         assertThat(descend(all()).newer).containsExactly(token);
     }
 
     @Test
     void aPeerThatDoesNotAnswerForAPartitionSaysSo() {
         MerkleWalk walk = new MerkleWalk(own.tree, N2, own::leaf, all());
-        own.put(new EntryDigest(sharedToken(), 1, 7, false));
+        own.put(new MerkleLeafEntry(sharedToken(), 1, 7, false));
         Request request = walk.next();
         while (request instanceof Request.TreeHashes) {
             walk.answered(answer(request));

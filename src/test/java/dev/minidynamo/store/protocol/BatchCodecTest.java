@@ -182,7 +182,7 @@ class BatchCodecTest {
                 0x0102030405060708L,
                 0x1112131415161718L,
                 1_767_225_600_000L,
-                new DataWatermark(0x61626364, 11));
+                new RecordCountWatermark(0x61626364, 11));
     }
 
     private static Version goldenVersion() {
@@ -229,7 +229,7 @@ class BatchCodecTest {
                         new Reply.Same(),
                         new Reply.Missing(),
                         new Reply.Refused(Reason.CLOCK_AHEAD, "too far"),
-                        new Reply.Pong(8, true, 9, new DataWatermark(0x51525354, 10)),
+                        new Reply.Pong(8, true, 9, new RecordCountWatermark(0x51525354, 10)),
                         new Reply.Hashes(List.of(1L, 2L)),
                         new Reply.LeafEntries(List.of(new Reply.LeafEntry(1, 2, 3))),
                         new Reply.Cells(List.of(new Reply.KeyCell(key, cell))),

@@ -48,8 +48,8 @@ final class MessageGenerator {
                 header(), list(20, () -> reply(random.nextInt(KINDS_OF_REPLIES))));
     }
 
-    private DataWatermark mark() {
-        return new DataWatermark(random.nextInt(), random.nextLong());
+    private RecordCountWatermark mark() {
+        return new RecordCountWatermark(random.nextInt(), random.nextLong());
     }
 
     Request request(int kind) {

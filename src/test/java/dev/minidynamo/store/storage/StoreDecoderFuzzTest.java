@@ -95,9 +95,9 @@ class StoreDecoderFuzzTest {
         if (complete != null) {
             assertThat(CompletePartitionsFile.decode(complete.toByteArray())).isEqualTo(complete);
         }
-        ClockRecord clock = ClockRecord.decode(bytes);
+        ClockFileContent clock = ClockFileContent.decode(bytes);
         if (clock != null) {
-            assertThat(ClockRecord.decode(clock.encode())).isEqualTo(clock);
+            assertThat(ClockFileContent.decode(clock.encode())).isEqualTo(clock);
         }
         String text = new String(bytes, StandardCharsets.UTF_8);
         NodeIdentityFile identity = NodeIdentityFile.decode(text);
@@ -119,7 +119,7 @@ class StoreDecoderFuzzTest {
         SimRandom random = new SimRandom(12);
         Cell live = new Cell.Live(StoreFixture.version(9), new byte[30], "text/plain", 77);
         byte[] cell = CellRecord.encode(StoreFixture.key("some key"), live);
-        byte[] clock = new ClockRecord(1, 2, true, false, new LogPosition(3, 4, 5)).encode();
+        byte[] clock = new ClockFileContent(1, 2, true, false, new LogPosition(3, 4, 5)).encode();
         byte[] node = NodeIdentityFile.of("a", "n1", 5).encode().getBytes(StandardCharsets.UTF_8);
         assertThat(cell(cell)).isTrue();
         for (int i = 0; i < 50_000; i++) {

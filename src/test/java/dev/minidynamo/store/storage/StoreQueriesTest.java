@@ -90,7 +90,7 @@ class StoreQueriesTest {
         fixture.apply("k3", tombstone(5000));
         fixture.giveUp("k3", version(5000));
         for (int leaf = 0; leaf < KeyIndex.LEAVES; leaf++) {
-            long sum = fixture.store().leaf(leaf).stream().mapToLong(EntryDigest::hash).sum();
+            long sum = fixture.store().leaf(leaf).stream().mapToLong(MerkleLeafEntry::hash).sum();
             assertThat(sums.getOrDefault(leaf, 0L)).isEqualTo(sum);
         }
     }
@@ -104,7 +104,7 @@ class StoreQueriesTest {
         long before = fixture.store().leaf(leafOf("a")).getFirst().hash();
         assertThat(fixture.store().tombstones(expiry, 0, 10).entries()).isEmpty();
         fixture.loop.runFor(10_000);
-        EntryPage page = fixture.store().tombstones(expiry + 1, 0, 10);
+        IndexEntryPage page = fixture.store().tombstones(expiry + 1, 0, 10);
         for (int leaf = page.nextLeaf(); page.entries().isEmpty(); leaf = page.nextLeaf()) {
             page = fixture.store().tombstones(expiry + 1, leaf, 10);
         }

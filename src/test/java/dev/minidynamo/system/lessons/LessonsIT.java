@@ -18,10 +18,10 @@ import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.RealFolder;
 import dev.minidynamo.system.support.RealProcess;
 import dev.minidynamo.teaching.exercises.PuzzleCatalog;
-import dev.minidynamo.teaching.lessons.ClientViewTest;
+import dev.minidynamo.teaching.lessons.ClientObservationsTest;
 import dev.minidynamo.teaching.lessons.Lesson;
 import dev.minidynamo.teaching.lessons.LessonCatalog;
-import dev.minidynamo.teaching.simulator.Feature;
+import dev.minidynamo.teaching.simulator.OptionalStoreFeature;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -165,7 +165,7 @@ class LessonsIT {
         Page page =
                 open(
                         "?lesson=own&without=TOMBSTONES&do="
-                                + ClientViewTest.DELETED_WHILE_ONE_IS_DOWN);
+                                + ClientObservationsTest.DELETED_WHILE_ONE_IS_DOWN);
         page.locator("#told button").last().click();
         seen(page.locator("#verdict[data-level=broken]")).containsText("breaks promise P5");
         assertThat(violations(page)).isEmpty();
@@ -319,13 +319,13 @@ class LessonsIT {
         seen(page.locator("#usually")).containsText("takes the write instead of");
         seen(page.locator("#pins")).containsText("Hints");
         page.locator("#change").click();
-        for (Feature part : Feature.values()) {
+        for (OptionalStoreFeature part : OptionalStoreFeature.values()) {
             seen(page.locator("#menu label:has([value=" + part + "])")).hasText(part.sentence());
         }
         page.locator("#menu [value=READ_REPAIR]").uncheck();
         Locator pins = page.locator("#pins button");
         seen(pins).hasCount(2);
-        seen(pins.last()).containsText(Feature.READ_REPAIR.sentence());
+        seen(pins.last()).containsText(OptionalStoreFeature.READ_REPAIR.sentence());
         pins.first().click();
         seen(pins).hasCount(1);
     }

@@ -2,7 +2,7 @@ package dev.minidynamo.teaching.exercises;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.teaching.lessons.RunOverrides;
+import dev.minidynamo.teaching.lessons.VisitorChanges;
 import dev.minidynamo.teaching.recording.RunVerdict;
 
 import org.junit.jupiter.api.Tag;
@@ -34,7 +34,7 @@ class RuleExerciseTest {
         IntStream.rangeClosed(first, last)
                 .parallel()
                 .forEach(run -> {
-                    RunVerdict finding = rule.run(run, RunOverrides.NOTHING).finding();
+                    RunVerdict finding = rule.run(run, VisitorChanges.NOTHING).finding();
                     String address =
                             "http://localhost:8080/simulate?rule=%s&run=%d&event=%d"
                                     .formatted(rule.address(), run, finding.event());

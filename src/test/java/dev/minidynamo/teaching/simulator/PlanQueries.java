@@ -7,7 +7,7 @@ import dev.minidynamo.store.model.SiblingLimits;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** What tests have to know of a scenario. */
+/** What tests have to know of a plan. */
 public final class PlanQueries {
 
     private PlanQueries() {}

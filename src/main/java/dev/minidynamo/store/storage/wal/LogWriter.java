@@ -3,7 +3,7 @@ package dev.minidynamo.store.storage.wal;
 import dev.minidynamo.store.ports.DiskFile;
 import dev.minidynamo.store.ports.DiskFullException;
 import dev.minidynamo.store.ports.NodePorts;
-import dev.minidynamo.store.storage.wal.BatchQueue.Waiting;
+import dev.minidynamo.store.storage.wal.GroupCommitQueue.Waiting;
 
 import org.jspecify.annotations.Nullable;
 

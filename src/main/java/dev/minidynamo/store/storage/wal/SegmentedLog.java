@@ -6,7 +6,7 @@ import dev.minidynamo.store.ports.Invariants;
 import dev.minidynamo.store.ports.LatencyWindow;
 import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.ports.Scheduler;
-import dev.minidynamo.store.storage.wal.BatchQueue.Waiting;
+import dev.minidynamo.store.storage.wal.GroupCommitQueue.Waiting;
 
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +40,7 @@ public final class SegmentedLog {
     private final RecoveryResult recovery;
     private final Map<Long, SegmentReader> readers;
     private final SpaceReserve space;
-    private final BatchQueue queue;
+    private final GroupCommitQueue queue;
     private final LatencyWindow syncs = new LatencyWindow();
     private final List<Runnable> afterRotation = new ArrayList<>();
     private final List<Runnable> afterSync = new ArrayList<>();
@@ -94,7 +94,7 @@ public final class SegmentedLog {
         this.end = ready.end();
         this.durable = ready.end();
         this.writer = new LogWriter(ports.node, options, space, ready);
-        this.queue = new BatchQueue(options);
+        this.queue = new GroupCommitQueue(options);
     }
 
     /** Starts the periodic sync, if there is one. From now on, only the event loop uses the log. */

@@ -7,8 +7,8 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.storage.CellLog;
-import dev.minidynamo.store.storage.EntryPage;
 import dev.minidynamo.store.storage.IndexEntry;
+import dev.minidynamo.store.storage.IndexEntryPage;
 import dev.minidynamo.store.storage.WalStore;
 import dev.minidynamo.store.version.CellMerge;
 
@@ -65,8 +65,8 @@ final class CopyNoteTaker {
     void lookAtHints() {
         for (CellLog log : hints.logs().values()) {
             int leaf = 0;
-            while (leaf != EntryPage.END && keys.size() < MAX_KEYS) {
-                EntryPage page = log.page(Long.MAX_VALUE, leaf, MAX_KEYS - keys.size());
+            while (leaf != IndexEntryPage.END && keys.size() < MAX_KEYS) {
+                IndexEntryPage page = log.page(Long.MAX_VALUE, leaf, MAX_KEYS - keys.size());
                 page.entries().forEach(hint -> look(hint.key(), null));
                 leaf = page.nextLeaf();
             }

@@ -6,7 +6,7 @@ import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.coordinator.CoordinatorPorts;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.hints.HintManager;
-import dev.minidynamo.store.merkle.RepairContext;
+import dev.minidynamo.store.merkle.ReplicaAccess;
 import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.ring.Ring;
@@ -38,7 +38,7 @@ public final class NoteTakingAssembly extends NodeAssembly {
 
     /** Set when the node is built, before the methods that use it are called. */
     @SuppressWarnings("NullAway.Init")
-    private RepairContext own;
+    private ReplicaAccess own;
 
     /**
      * Creates the assembly of a node.
@@ -58,7 +58,7 @@ public final class NoteTakingAssembly extends NodeAssembly {
     }
 
     @Override
-    protected AntiEntropyScheduler antiEntropy(RepairContext node, HintManager hints) {
+    protected AntiEntropyScheduler antiEntropy(ReplicaAccess node, HintManager hints) {
         own = node;
         node.failureDetector()
                 .onChange((peer, liveness) ->

@@ -7,7 +7,7 @@ import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
-import dev.minidynamo.store.merkle.RepairContext;
+import dev.minidynamo.store.merkle.ReplicaAccess;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.recording.ClientResult;
@@ -26,7 +26,7 @@ final class NoteTakingCoordinator extends QuorumCoordinator {
     private final Runnable lookAround;
 
     NoteTakingCoordinator(
-            RepairContext node,
+            ReplicaAccess node,
             CoordinatorPorts ports,
             CoordinatorOptions options,
             NoteBuffer buffer,

@@ -39,7 +39,7 @@ public record MergedHistory(
     /** Orders the notes about the keys for which {@code isShown} is true, and those about none. */
     public static MergedHistory of(CollectedNotes collected, Predicate<Key> isShown) {
         List<CollectedNotes.Notes> processes = collected.processes();
-        CallMatcher calls = new CallMatcher(processes, isShown);
+        SenderReceiverNoteMatcher calls = new SenderReceiverNoteMatcher(processes, isShown);
         List<MessageTimes> flights = new ArrayList<>(readings(processes));
         flights.addAll(calls.flights());
         long[] corrections = ClockSkewEstimator.corrections(processes.size() + 1, flights);
@@ -50,7 +50,7 @@ public record MergedHistory(
             long correction = corrections[i + 1];
             for (NotePage.Entry entry : of.entries()) {
                 Note note = entry.note();
-                if (!CallMatcher.isMessage(note)
+                if (!SenderReceiverNoteMatcher.isMessage(note)
                         && (note.key() == null || isShown.test(note.key()))) {
                     notes.add(new TimedNote(entry.micros() + correction, of.node(), i, note));
                 }

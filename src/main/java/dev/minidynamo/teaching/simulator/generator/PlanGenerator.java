@@ -21,11 +21,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Generates a scenario from a seed: a theme and a shape, a random subset of all faults at random
- * rates (Groce et al., "Swarm testing", ISSTA 2012), and the requests of the clients.
+ * Generates a plan from a seed: a theme and a shape, a random subset of all faults at random rates
+ * (Groce et al., "Swarm testing", ISSTA 2012), and the requests of the clients.
  *
  * <p>At most W−1 disks are destroyed, so that all promises in {@code docs/promises.md} hold in
- * every scenario. Disks with read errors count as destroyed, because the store replaces unreadable
+ * every plan. Disks with read errors count as destroyed, because the store replaces unreadable
  * records by other replicas' data. Disks of nodes that are removed from the ring count as destroyed
  * too.
  */
@@ -47,24 +47,24 @@ public final class PlanGenerator {
 
     private static final Set<FaultKind> ENDS_PROCESS = EnumSet.of(KILL, POWER_LOSS);
 
-    /** The first seed of the scenarios in which members join and leave while the nodes run. */
+    /** The first seed of the plans in which members join and leave while the nodes run. */
     public static final long MEMBERS = 1_000_000_000;
 
     /**
-     * The first seed of the scenarios in which nodes restart with a new {@code nodes.json}, or
-     * restart while they are cut off.
+     * The first seed of the plans in which nodes restart with a new {@code nodes.json}, or restart
+     * while they are cut off.
      */
     public static final long FILES = 2_000_000_000;
 
     /**
-     * The first seed of the scenarios in which a node is restored from a backup that is older than
-     * the grace period.
+     * The first seed of the plans in which a node is restored from a backup that is older than the
+     * grace period.
      */
     public static final long BACKUPS = 3_000_000_000L;
 
     /**
-     * The first seed of the scenarios in which disks and links have different speeds. In half of
-     * them, members join and leave.
+     * The first seed of the plans in which disks and links have different speeds. In half of them,
+     * members join and leave.
      */
     public static final long SPEEDS = 4_000_000_000L;
 
@@ -89,13 +89,13 @@ public final class PlanGenerator {
     }
 
     /**
-     * Generates a scenario whose random faults are all in {@code menu}. If {@code menu} also
-     * contains all random faults of the scenario's theme, the faults that belong to the theme are
-     * added. They can be of any kind.
+     * Generates a plan whose random faults are all in {@code menu}. If {@code menu} also contains
+     * all random faults of the plan's theme, the faults that belong to the theme are added. They
+     * can be of any kind.
      */
     public static SimulationPlan of(long seed, Set<FaultKind> menu) {
-        return seed >= TightPlanGenerator.FIRST_SEED
-                ? TightPlanGenerator.of(seed, menu)
+        return seed >= SmallLimitsPlanGenerator.FIRST_SEED
+                ? SmallLimitsPlanGenerator.of(seed, menu)
                 : new PlanGenerator(seed).generate(menu);
     }
 
@@ -140,7 +140,7 @@ public final class PlanGenerator {
             losePower(spec);
         }
         if (seed >= SPEEDS) {
-            SpeedGenerator speeds = new SpeedGenerator(late, spec, steps);
+            DiskAndLinkDelayGenerator speeds = new DiskAndLinkDelayGenerator(late, spec, steps);
             speeds.add();
             if (theme != SOME_DOWN && theme != FULL_DISK) { // there, some nodes must be healthy
                 speeds.addLateOperations();
@@ -157,8 +157,8 @@ public final class PlanGenerator {
     }
 
     /**
-     * Adds power losses if nodes sync at intervals. Scenarios with an old backup get none, because
-     * a node recognises that its data is old only with the help of a peer that has not restarted.
+     * Adds power losses if nodes sync at intervals. Plans with an old backup get none, because a
+     * node recognises that its data is old only with the help of a peer that has not restarted.
      */
     private void losePower(ClusterSpec spec) {
         boolean backup =

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The theme of a scenario. Most scenarios are fully random; the others create situations that would
- * rarely occur by chance.
+ * The theme of a plan. Most plans are fully random; the others create situations that would rarely
+ * occur by chance.
  */
 @SuppressWarnings("ImmutableEnumChecker") // nobody changes the menus
 enum PlanTheme {
@@ -37,8 +37,8 @@ enum PlanTheme {
 
     /**
      * A node misses deletes until the hints for them have expired. It is back before the grace
-     * period is over, so it answers reads immediately. Some scenarios instead delay the messages of
-     * a link until the tombstones of later deletes have been removed. Replicas are compared only
+     * period is over, so it answers reads immediately. Some plans instead delay the messages of a
+     * link until the tombstones of later deletes have been removed. Replicas are compared only
      * after all faults have ended.
      */
     FORGETTING(KILL, POWER_LOSS, ISOLATE, CUT, PAUSE, DUPLICATE, COMPACT),

@@ -12,8 +12,8 @@ import dev.minidynamo.teaching.simulator.SimulationPlan;
 import java.util.List;
 
 /**
- * The requests of a scenario's clients. They are sent evenly, in bursts, or one after the other. In
- * a third of the scenarios, some requests have their own r or w.
+ * The requests of a plan's clients. They are sent evenly, in bursts, or one after the other. In a
+ * third of the plans, some requests have their own r or w.
  */
 final class RequestGenerator {
 

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Adds the faults that belong to the theme of a scenario. */
+/** Adds the faults that belong to the theme of a plan. */
 final class ThemeFaults {
 
     /**
@@ -90,8 +90,8 @@ final class ThemeFaults {
     }
 
     /**
-     * In longer scenarios, cuts off the last node until all other nodes, which hold hints for it,
-     * have restarted.
+     * In longer plans, cuts off the last node until all other nodes, which hold hints for it, have
+     * restarted.
      */
     private void restartHolders() {
         if (spec.activeMillis() < HOLDERS_RESTART_MILLIS) {

@@ -8,7 +8,7 @@ import dev.minidynamo.teaching.exercises.RuleExercise;
 import dev.minidynamo.teaching.lessons.LessonCatalog;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.simulator.FaultGroup;
-import dev.minidynamo.teaching.simulator.Feature;
+import dev.minidynamo.teaching.simulator.OptionalStoreFeature;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.HttpStatus;
@@ -72,7 +72,7 @@ public class LessonsController {
                 "faults",
                 FaultGroup.values(),
                 "parts",
-                Feature.values());
+                OptionalStoreFeature.values());
     }
 
     @GetMapping("/simulate/recording")

@@ -1,7 +1,7 @@
 package dev.minidynamo.teaching.web.replay;
 
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
-import dev.minidynamo.dashboard.console.KeyText;
+import dev.minidynamo.dashboard.console.EncodedKey;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.replay.Replay;
 import dev.minidynamo.teaching.replay.ReplayBuilder;
@@ -50,7 +50,7 @@ final class ReplayController {
             @RequestParam(defaultValue = "0") long from,
             @RequestParam(required = false) @Nullable Long to,
             @RequestParam(defaultValue = "0") long at) {
-        Key key = key(KeyText.of(parameters));
+        Key key = key(EncodedKey.of(parameters));
         Replay replay = make(key, from, to == null ? Long.MAX_VALUE : to, at);
         int step = at == 0 ? replay.latestFaultStep() : replay.requestAt(at);
         return show(replay, new Origin(key, from, at, replay.lastStepMillis()), step);
@@ -88,7 +88,7 @@ final class ReplayController {
         return view;
     }
 
-    private static @Nullable Key key(KeyText typed) {
+    private static @Nullable Key key(EncodedKey typed) {
         try {
             return typed.text().isEmpty() ? null : typed.key();
         } catch (IllegalArgumentException e) {

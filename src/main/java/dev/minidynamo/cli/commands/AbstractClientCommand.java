@@ -1,0 +1,123 @@
+package dev.minidynamo.cli.commands;
+
+import dev.minidynamo.server.config.CommandException;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+
+/**
+ * A command that sends requests to running servers. Subclasses pass each result both as text, to
+ * {@link #line}, and as JSON, to {@link #json}; only the requested format is printed.
+ */
+@Command(mixinStandardHelpOptions = true)
+abstract class AbstractClientCommand implements Callable<Integer> {
+
+    static final int OK = 0;
+
+    /** The exit status if the key does not exist or the operation failed. */
+    static final int FAILED = 1;
+
+    /** The exit status if no server could be reached. */
+    static final int UNREACHABLE = 3;
+
+    @Option(names = "--json", description = "Print the result as JSON.")
+    boolean json;
+
+    @Spec private @Nullable CommandSpec spec;
+
+    /** Runs the command and returns its exit status. */
+    abstract int run() throws IOException, InterruptedException;
+
+    @Override
+    public final Integer call() throws IOException, InterruptedException {
+        try {
+            int status = run();
+            requireWritten(out());
+            return status;
+        } catch (CommandException refused) {
+            json(Map.of("problem", Map.of("detail", refused.sentence())));
+            throw refused;
+        }
+    }
+
+    /**
+     * Fails if an earlier write to the standard output failed. Print streams do not throw such
+     * errors, but only record them.
+     */
+    static void requireWritten(PrintWriter out) {
+        if (out.checkError() || System.out.checkError()) {
+            throw new CommandException(FAILED, "the standard output could not be written.");
+        }
+    }
+
+    private PrintWriter out() {
+        return Objects.requireNonNull(spec).commandLine().getOut();
+    }
+
+    /** Prints a line of text, unless JSON was requested. */
+    final void line(String text) {
+        if (!json) {
+            out().println(text);
+        }
+    }
+
+    /** Prints a value as JSON, if JSON was requested. */
+    final void json(Object value) {
+        if (json) {
+            ObjectWriter indented = forOutput().with(SerializationFeature.INDENT_OUTPUT);
+            out().println(indented.writeValueAsString(value));
+        }
+    }
+
+    /**
+     * Returns a JSON writer for the standard output. If the output is not UTF-8, the writer escapes
+     * everything outside ASCII, so that terminals and PowerShell handle it correctly.
+     */
+    static ObjectWriter forOutput() {
+        boolean utf8 = System.out.charset().equals(StandardCharsets.UTF_8);
+        ObjectWriter writer = JsonMapper.shared().writer();
+        return utf8 ? writer : writer.with(JsonWriteFeature.ESCAPE_NON_ASCII);
+    }
+
+    static ObjectNode object() {
+        return JsonMapper.shared().createObjectNode();
+    }
+
+    final void error(String text) {
+        Objects.requireNonNull(spec).commandLine().getErr().println("mini-dynamo: " + text);
+    }
+
+    /** Whether the user has given this option. Otherwise it has its default value. */
+    final boolean isGiven(String option) {
+        return Objects.requireNonNull(spec).commandLine().getParseResult().hasMatchedOption(option);
+    }
+
+    /** Reports a server's error answer, and returns the exit status. */
+    final int refused(FailoverClient.ServerResponse answer) {
+        CommandException refusal = answer.refusal();
+        if (json) {
+            ObjectNode failure = object().put("url", answer.url()).put("status", answer.status());
+            json(failure.set("problem", answer.json()));
+        } else {
+            error(refusal.sentence());
+        }
+        return refusal.exitStatus();
+    }
+}

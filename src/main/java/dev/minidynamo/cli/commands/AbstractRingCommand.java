@@ -1,0 +1,111 @@
+package dev.minidynamo.cli.commands;
+
+import dev.minidynamo.client.MembersReport;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Mixin;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A command that shows or changes the ring of a cluster. */
+abstract class AbstractRingCommand extends AbstractClientCommand {
+
+    static final String RING = "/admin/ring";
+    private static final long LOOK_AGAIN_MILLIS = 500;
+
+    @Mixin final ClientOptions nodes = new ClientOptions();
+    @Mixin final ClientOptions.Secret secret = new ClientOptions.Secret();
+
+    final FailoverClient client() {
+        return new FailoverClient(nodes.urls, nodes.timeout, secret.token());
+    }
+
+    /**
+     * The data that still has to move after a change of the ring.
+     *
+     * @param partitions the number of partitions that new owners still have to compare with other
+     *     replicas
+     * @param keys the number of keys that former owners still have to hand over
+     */
+    record Left(long partitions, long keys) {
+
+        static Left of(List<MembersReport.Node> nodes) {
+            return new Left(
+                    nodes.stream().mapToLong(node -> orNone(node.partitionsToCompare())).sum(),
+                    nodes.stream().mapToLong(node -> orNone(node.keysToHandOver())).sum());
+        }
+
+        private static long orNone(@Nullable Number count) {
+            return count == null ? 0 : count.longValue();
+        }
+
+        String words() {
+            String compare = partitions > 0 ? partitions + " partitions to compare" : "";
+            String handOver = keys > 0 ? keys + " keys to hand over" : "";
+            String both = compare + (partitions > 0 && keys > 0 ? ", " : "") + handOver;
+            return both.isEmpty() ? "-" : both;
+        }
+    }
+
+    /**
+     * Asks a node for the current members. Returns an empty list if the answer does not contain
+     * them.
+     */
+    static List<MembersReport.Node> members(FailoverClient client) {
+        MembersReport ring = client.get(RING).as(MembersReport.class);
+        return ring == null ? List.of() : ring.nodes();
+    }
+
+    /**
+     * Shows the progress of a change of the ring until all data has moved; returns the exit status.
+     */
+    final int awaitMoved(FailoverClient client) throws InterruptedException {
+        ProgressLine progress = ProgressLine.onTerminal();
+        long partitions = 1;
+        long keys = 1;
+        while (true) {
+            FailoverClient.ServerResponse answer = client.get(RING);
+            MembersReport ring = answer.as(MembersReport.class);
+            progress.clear();
+            if (!answer.ok() || ring == null) {
+                return refused(answer);
+            }
+            if (ring.settled()) {
+                return OK;
+            }
+            Left left = Left.of(ring.nodes());
+            partitions = Math.max(partitions, left.partitions);
+            keys = Math.max(keys, left.keys);
+            double open = (double) left.partitions / partitions + (double) left.keys / keys;
+            progress.bar(1 - open / 2, left.words());
+            Thread.sleep(LOOK_AGAIN_MILLIS);
+        }
+    }
+
+    /** Prints how much data a planned change of the ring would move; returns the exit status. */
+    final int plan(FailoverClient.ServerResponse answer) {
+        MembersReport.Change plan = answer.as(MembersReport.Change.class);
+        if (!answer.ok() || plan == null) {
+            return refused(answer);
+        }
+        json(answer.json());
+        String row =
+                columnOf(plan.moves().stream().map(MembersReport.Move::from), 6)
+                        + "to "
+                        + columnOf(plan.moves().stream().map(MembersReport.Move::to), 6)
+                        + "%6d partitions, about %d keys";
+        for (MembersReport.Move move : plan.moves()) {
+            line(row.formatted(move.from(), move.to(), move.partitions(), move.keys()));
+        }
+        line("Nothing was changed.");
+        return OK;
+    }
+
+    /** Returns the format of a left-aligned column that is wide enough for all its cells. */
+    static String columnOf(Stream<?> cells, int leastWidth) {
+        int width = cells.mapToInt(cell -> cell.toString().length()).reduce(leastWidth, Math::max);
+        return "%-" + width + "s ";
+    }
+}

@@ -1,0 +1,48 @@
+package dev.minidynamo.cli.launch;
+
+import dev.minidynamo.server.config.CommandLineFlags;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IVersionProvider;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.Unmatched;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+
+/** A command that starts a server. Its flags become Spring properties. */
+@Command(mixinStandardHelpOptions = true, versionProvider = AbstractServerCommand.Version.class)
+abstract class AbstractServerCommand implements Callable<Integer> {
+
+    /** The result of a command that has started a server. The process then keeps running. */
+    static final int RUNNING = -1;
+
+    @Spec private @Nullable CommandSpec spec;
+
+    /** Properties of Spring Boot, such as {@code --server.port=8090}, and mistyped flags. */
+    @Unmatched private List<String> others = new ArrayList<>();
+
+    /** Prints the version of the program, which the build writes into the jar, and of Java. */
+    static final class Version implements IVersionProvider {
+
+        @Override
+        public String[] getVersion() {
+            String version = Version.class.getPackage().getImplementationVersion();
+            String known = version == null ? "development" : version;
+            return new String[] {"Mini Dynamo " + known + ", Java " + Runtime.version()};
+        }
+    }
+
+    abstract void start(CommandLineFlags flags);
+
+    @Override
+    public final Integer call() {
+        start(CommandLineFlags.of(Objects.requireNonNull(spec), others));
+        return RUNNING;
+    }
+}

@@ -1,0 +1,188 @@
+package dev.minidynamo.cli.launch;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.FileSystemUtils;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The unpacked versions of the program in the user's cache folder. Servers run from there, so a
+ * build or a new version can overwrite the original at any time.
+ *
+ * <p>A folder is named by the checksum of its program. It appears by an atomic rename and its jars
+ * never change, so processes share it without a lock. The time of a folder says when it was last
+ * used; running servers renew it.
+ */
+record UnpackedProgramCache(Path root) {
+
+    /** So many of the folders that were used last stay, however old they are. */
+    static final int KEPT = 3;
+
+    /** Other folders are deleted when no server has used them for this time. */
+    static final Duration UNUSED = Duration.ofMinutes(10);
+
+    private static final String NAME = "mini-dynamo";
+    private static final String SCRATCH = "scratch-";
+    private static final Pattern OWN = Pattern.compile("[0-9a-f-]{36}|" + SCRATCH + "\\d+");
+    private static final Set<Path> IN_USE = ConcurrentHashMap.newKeySet();
+
+    /**
+     * Returns the plain jar of the program on this class path, and unpacks it first if necessary.
+     * Returns null if the program is a plain jar already, if it cannot be read, or if there is no
+     * place for it.
+     */
+    static @Nullable Path unpackedJar(String classPath) {
+        try (ProgramFiles files = ProgramFiles.read(classPath)) {
+            return files == null ? null : unpackAnywhere(files).resolve(ProgramFiles.JAR);
+        } catch (IOException e) {
+            return null;
+        }
+    }
+
+    private static Path unpackAnywhere(ProgramFiles files) throws IOException {
+        try {
+            return open(cacheHome().resolve(NAME)).unpack(files);
+        } catch (IOException | IllegalArgumentException noHome) {
+            String user = System.getProperty("user.name").replaceAll("\\W", "_");
+            return open(Path.of(System.getProperty("java.io.tmpdir"), NAME + "-" + user))
+                    .unpack(files);
+        }
+    }
+
+    private static Path cacheHome() {
+        String system = System.getProperty("os.name");
+        return Stream.of("XDG_CACHE_HOME", "LOCALAPPDATA")
+                .map(System::getenv)
+                .filter(folder -> folder != null && !folder.isBlank())
+                .map(Path::of)
+                .findFirst()
+                .orElseGet(() ->
+                        Path.of(
+                                System.getProperty("user.home"),
+                                system.startsWith("Mac") ? "Library/Caches" : ".cache"));
+    }
+
+    /** Creates the root if necessary. Fails if another user could put a program there. */
+    static UnpackedProgramCache open(Path root) throws IOException {
+        // Java cannot read resources in a folder whose name ends in "!".
+        if (!root.isAbsolute() || root.toString().contains("!" + File.separator)) {
+            throw new IOException(root + " cannot hold a program");
+        }
+        Files.createDirectories(root);
+        if (root.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Path probe = Files.createTempFile(root, SCRATCH, "");
+            UserPrincipal user = Files.getOwner(probe);
+            Files.delete(probe);
+            if (!Files.getOwner(root, LinkOption.NOFOLLOW_LINKS).equals(user)) {
+                throw new IOException(root + " belongs to another user");
+            }
+            Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwx------"));
+        }
+        return new UnpackedProgramCache(root);
+    }
+
+    /** Returns the folder with these files, and deletes the folders that are no longer used. */
+    Path unpack(ProgramFiles files) throws IOException {
+        Path folder = root.resolve(files.checksum());
+        boolean exists = touch(folder);
+        removeUnused();
+        if (!files.areIn(folder)) {
+            if (exists) {
+                remove(folder);
+            }
+            create(folder, files);
+        }
+        return folder;
+    }
+
+    private void create(Path folder, ProgramFiles files) throws IOException {
+        Path scratch = newScratchFolder();
+        try {
+            files.writeTo(scratch);
+            Files.move(scratch, folder, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            FileSystemUtils.deleteRecursively(scratch);
+            if (!files.areIn(folder)) { // otherwise another process was faster
+                throw e;
+            }
+        }
+    }
+
+    /** Returns an empty folder, which a later start deletes if this process does not. */
+    Path newScratchFolder() throws IOException {
+        return Files.createTempDirectory(root, SCRATCH);
+    }
+
+    private void removeUnused() throws IOException {
+        record Use(Path folder, long millis) {}
+        List<Use> newestFirst;
+        try (Stream<Path> all = Files.list(root)) {
+            newestFirst =
+                    all.filter(folder ->
+                                    OWN.matcher(String.valueOf(folder.getFileName())).matches())
+                            .map(folder -> new Use(folder, folder.toFile().lastModified()))
+                            .sorted(Comparator.comparingLong(Use::millis).reversed())
+                            .toList();
+        }
+        long limit = System.currentTimeMillis() - UNUSED.toMillis();
+        int programs = 0;
+        for (Use use : newestFirst) {
+            boolean isProgram = !String.valueOf(use.folder().getFileName()).startsWith(SCRATCH);
+            boolean kept = isProgram && ++programs <= KEPT;
+            if (!kept && use.millis() < limit) {
+                remove(use.folder());
+            }
+        }
+    }
+
+    /** Renames the folder first, so that no process finds a part of it. */
+    private void remove(Path folder) {
+        try {
+            Path scratch = newScratchFolder();
+            try {
+                Files.move(folder, scratch.resolve("old"), StandardCopyOption.ATOMIC_MOVE);
+            } finally {
+                FileSystemUtils.deleteRecursively(scratch);
+            }
+        } catch (IOException e) {
+            // Another process has deleted the folder, or Windows refuses because it is in use.
+        }
+    }
+
+    /** Keeps the folder of an unpacked jar from being deleted while this process runs. */
+    static synchronized void keep(Path jar) {
+        if (IN_USE.isEmpty()) {
+            var _ =
+                    Executors.newSingleThreadScheduledExecutor(
+                                    Thread.ofPlatform().name("program-folders").daemon().factory())
+                            .scheduleWithFixedDelay(
+                                    () -> IN_USE.forEach(UnpackedProgramCache::touch),
+                                    1,
+                                    1,
+                                    TimeUnit.MINUTES);
+        }
+        IN_USE.add(Objects.requireNonNull(jar.getParent()));
+    }
+
+    /** Marks a folder as used now; returns false if it does not exist. */
+    private static boolean touch(Path folder) {
+        return folder.toFile().setLastModified(System.currentTimeMillis());
+    }
+}

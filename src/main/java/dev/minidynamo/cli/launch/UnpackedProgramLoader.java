@@ -1,0 +1,63 @@
+package dev.minidynamo.cli.launch;
+
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Loads a server from the unpacked program in {@link UnpackedProgramCache}. Other commands end
+ * soon, so they run from the original.
+ */
+final class UnpackedProgramLoader {
+
+    private static final String CLASS_PATH = "java.class.path";
+
+    /** The system property with the original class path, if this process runs from a copy. */
+    private static final String ORIGINAL = "original-class-path";
+
+    private static final Set<String> SERVERS = Set.of("agent", "console", "simulate");
+    private static final Set<String> ANSWERS = Set.of("-h", "--help", "-V", "--version");
+
+    private UnpackedProgramLoader() {}
+
+    public static void main(String[] args) throws ReflectiveOperationException, IOException {
+        Path jar =
+                startsServer(args) ? UnpackedProgramCache.unpackedJar(originalClassPath()) : null;
+        ClassLoader classes =
+                jar == null ? UnpackedProgramLoader.class.getClassLoader() : switchTo(jar);
+        Thread.currentThread().setContextClassLoader(classes);
+        Class.forName("dev.minidynamo.MiniDynamoApplication", true, classes)
+                .getMethod("main", String[].class)
+                .invoke(null, (Object) args);
+    }
+
+    static boolean startsServer(String... args) {
+        return Stream.of(args).noneMatch(ANSWERS::contains)
+                && (args.length == 0 || args[0].startsWith("-") || SERVERS.contains(args[0]));
+    }
+
+    /** Returns the class path with which this process was started. */
+    static String originalClassPath() {
+        return System.getProperty(ORIGINAL, System.getProperty(CLASS_PATH));
+    }
+
+    /** Returns the class path from which this process loads its classes. */
+    static String classPath() {
+        return System.getProperty(CLASS_PATH);
+    }
+
+    /** Makes the unpacked jar the class path of this process, and returns its class loader. */
+    private static ClassLoader switchTo(Path jar) throws IOException {
+        UnpackedProgramCache.keep(jar);
+        System.setProperty(ORIGINAL, classPath());
+        System.setProperty(CLASS_PATH, jar.toString()); // libraries read it
+        // Spring Boot's URL handlers would still load classes from the original jar.
+        System.clearProperty("java.protocol.handler.pkgs");
+        URL.setURLStreamHandlerFactory(null);
+        return new URLClassLoader(
+                new URL[] {jar.toUri().toURL()}, ClassLoader.getPlatformClassLoader());
+    }
+}

@@ -1,0 +1,55 @@
+package dev.minidynamo.dashboard.console;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.minidynamo.store.model.Key;
+
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+
+/**
+ * A key on a page: as text, and as percent-encoded bytes.
+ *
+ * <p>Bytes that are not text are shown as {@code \xHH} and cannot be typed. For such a key, links
+ * and forms also contain the bytes. The bytes are used if the text is still their representation;
+ * if the user has changed the text, the text is used.
+ */
+public record EncodedKey(String text, String encoded) {
+
+    /** Returns the key in the fields of a form or a link. */
+    public static EncodedKey of(Map<String, String> fields) {
+        String text = fields.getOrDefault("key", "");
+        try {
+            // In ISO 8859-1, each character is one byte.
+            String bytes = URLDecoder.decode(fields.getOrDefault("keyEncoded", ""), ISO_8859_1);
+            if (Key.of(bytes.getBytes(ISO_8859_1)).toString().equals(text)) {
+                return new EncodedKey(text, encode(bytes, ISO_8859_1));
+            }
+        } catch (IllegalArgumentException e) {
+            // The bytes are not a valid key.
+        }
+        return new EncodedKey(text, encode(text));
+    }
+
+    public static EncodedKey of(Key key) {
+        return new EncodedKey(
+                key.toString(), encode(new String(key.bytes(), ISO_8859_1), ISO_8859_1));
+    }
+
+    /** Returns the key; throws {@link IllegalArgumentException} if it is too long or empty. */
+    public Key key() {
+        return Key.of(URLDecoder.decode(encoded, ISO_8859_1).getBytes(ISO_8859_1));
+    }
+
+    /** Percent-encodes a text for a query. */
+    public static String encode(String text) {
+        return encode(text, StandardCharsets.UTF_8);
+    }
+
+    private static String encode(String text, Charset charset) {
+        return URLEncoder.encode(text, charset).replace("+", "%20");
+    }
+}

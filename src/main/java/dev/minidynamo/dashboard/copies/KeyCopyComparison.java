@@ -1,0 +1,120 @@
+package dev.minidynamo.dashboard.copies;
+
+import dev.minidynamo.client.CellPreview;
+import dev.minidynamo.client.CopiesReport.Change;
+import dev.minidynamo.client.CopiesReport.Hint;
+import dev.minidynamo.client.CopiesReport.KeyState;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What each node has of one key, compared with all copies and hints that are known.
+ *
+ * @param owners the primaries, in the order of the preference list
+ */
+public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> holdings) {
+
+    /** How a node's copy compares with the others. */
+    public enum State {
+        /** It includes every known write. */
+        CURRENT,
+        /** Another copy or a hint replaces it. */
+        OLD,
+        /** It lacks a write, but has one that the others lack. Only siblings can be so. */
+        CONCURRENT,
+        /** The node owns the key and has no copy, although there is a value elsewhere. */
+        MISSING,
+        /** The node has no copy and needs none. */
+        ABSENT,
+        UNREADABLE,
+        UNKNOWN
+    }
+
+    /** The copy and the hints of one node. */
+    public record Holding(
+            NodeId node,
+            State state,
+            @Nullable CellPreview copy,
+            @Nullable Change change,
+            List<Hint> hints) {
+
+        public boolean lacksWrite() {
+            return state == State.OLD || state == State.CONCURRENT || state == State.MISSING;
+        }
+    }
+
+    public static KeyCopyComparison of(
+            Key key, List<NodeId> owners, Map<NodeId, NodeCopies> nodes) {
+        List<CellPreview> cells = readableCells(key, nodes);
+        List<Holding> holdings = new ArrayList<>();
+        nodes.forEach((node, copies) -> {
+            KeyState held =
+                    copies.keys()
+                            .getOrDefault(key, new KeyState(key.bytes(), null, null, List.of()));
+            State state =
+                    copies.knows(key)
+                            ? compare(held.copy(), owners.contains(node), cells)
+                            : State.UNKNOWN;
+            holdings.add(new Holding(node, state, held.copy(), held.change(), held.hints()));
+        });
+        return new KeyCopyComparison(key, owners, holdings);
+    }
+
+    private static List<CellPreview> readableCells(Key key, Map<NodeId, NodeCopies> nodes) {
+        List<CellPreview> cells = new ArrayList<>();
+        for (NodeCopies node : nodes.values()) {
+            KeyState held = node.keys().get(key);
+            if (held != null) {
+                if (held.copy() != null) {
+                    cells.add(held.copy());
+                }
+                held.hints().forEach(hint -> cells.add(hint.cell()));
+            }
+        }
+        cells.removeIf(CellPreview::unreadable);
+        return cells;
+    }
+
+    private static State compare(@Nullable CellPreview copy, boolean owner, List<CellPreview> all) {
+        if (copy == null) {
+            // The nodes remove a tombstone one after the other, so its absence is no difference.
+            boolean needed = owner && all.stream().anyMatch(cell -> hasValue(cell, all));
+            return needed ? State.MISSING : State.ABSENT;
+        }
+        if (copy.unreadable()) {
+            return State.UNREADABLE;
+        }
+        if (all.stream().allMatch(copy::includes)) {
+            return State.CURRENT;
+        }
+        return isReplaced(copy, all) ? State.OLD : State.CONCURRENT;
+    }
+
+    private static boolean hasValue(CellPreview cell, List<CellPreview> all) {
+        return !cell.alive().isEmpty() && !isReplaced(cell, all);
+    }
+
+    private static boolean isReplaced(CellPreview cell, List<CellPreview> all) {
+        return all.stream().anyMatch(other -> other.includes(cell) && !cell.includes(other));
+    }
+
+    /** Whether an owner is known to lack a write. */
+    public boolean differs() {
+        return holdings.stream().anyMatch(one -> owners.contains(one.node) && one.lacksWrite());
+    }
+
+    boolean hasHints() {
+        return holdings.stream().anyMatch(one -> !one.hints.isEmpty());
+    }
+
+    /** Whether no node is known to have a copy or a hint. */
+    boolean isNowhere() {
+        return !hasHints() && holdings.stream().allMatch(one -> one.copy == null);
+    }
+}

@@ -1,0 +1,15 @@
+package dev.minidynamo.dashboard.process;
+
+import dev.minidynamo.store.model.NodeId;
+
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * The address and the start command of one node.
+ *
+ * @param address the {@code host:port} of the node's HTTP server
+ * @param command returns the command; called at each start, because the program may have been
+ *     replaced since the last start
+ */
+public record NodeLaunchSpec(NodeId id, String address, Supplier<List<String>> command) {}

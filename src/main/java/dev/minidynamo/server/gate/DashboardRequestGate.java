@@ -1,0 +1,97 @@
+package dev.minidynamo.server.gate;
+
+import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.MemoryBudget;
+import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.server.kv.RawKey;
+
+import org.eclipse.jetty.ee11.servlet.ServletContextHandler;
+import org.eclipse.jetty.http.HttpURI;
+import org.eclipse.jetty.http.UriCompliance;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.Fields;
+import org.eclipse.jetty.util.UrlEncoded;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The gate of a dashboard or agent. It refuses ambiguous paths and reads each body within limits,
+ * so that no thread waits for a slow client. The filter {@code ControlAccessFilter} decides who may
+ * enter.
+ */
+public final class DashboardRequestGate extends RequestGate {
+
+    /** The largest value that any node takes. The node applies its own limit. */
+    private static final int MAX_VALUE_BYTES = 7 << 20;
+
+    private final String contextPath;
+    private final BodyLimits forms;
+    private final BodyLimits values;
+
+    public DashboardRequestGate(ServletContextHandler servlets) {
+        // A form takes several times its size while it is parsed.
+        long memory = Runtime.getRuntime().maxMemory() / 16;
+        MemoryBudget budget = new MemoryBudget(memory, MemoryBudget.SMALL_BODY_BYTES);
+        int timeoutMillis = ApiOptions.Times.DEFAULT.bodyMillis();
+        this.contextPath = servlets.getContextPath().equals("/") ? "" : servlets.getContextPath();
+        this.forms = new BodyLimits(servlets.getMaxFormContentSize(), timeoutMillis, budget);
+        this.values = new BodyLimits(MAX_VALUE_BYTES, timeoutMillis, budget);
+    }
+
+    @Override
+    public boolean handle(Request request, Response response, Callback callback) {
+        BodyLimits limits;
+        try {
+            limits = check(request.getHttpURI());
+            checkForwardedPrefix(request);
+        } catch (ProblemException problem) {
+            refuse(problem, request, response, callback);
+            return true;
+        }
+        new RequestBodyReader(
+                        request,
+                        limits,
+                        buffered -> dispatch(buffered, response, callback),
+                        problem -> refuse(problem, request, response, callback))
+                .run();
+        return true;
+    }
+
+    /**
+     * Returns the limits for a request; throws a {@link ProblemException} if its URI is not valid.
+     */
+    private BodyLimits check(HttpURI uri) {
+        String path = uri.getPath();
+        if (path.startsWith(contextPath)
+                && RawKey.isKeyRoute(path.substring(contextPath.length()))) {
+            RawKey.checkPath(path);
+            return values;
+        }
+        for (UriCompliance.Violation violation : uri.getViolations()) {
+            if (!UriCompliance.DEFAULT.allows(violation)) {
+                throw ProblemException.badRequest(
+                        "the path is not valid: " + violation.getDescription());
+            }
+        }
+        RawKey.checkEncoding(path);
+        checkQuery(uri.getQuery());
+        return forms;
+    }
+
+    /** The rules that allow any key would let Jetty replace what it cannot decode. */
+    private static void checkQuery(@Nullable String query) {
+        try {
+            if (query != null) {
+                UrlEncoded.decodeUtf8To(query, 0, query.length(), new Fields());
+            }
+        } catch (IllegalArgumentException e) {
+            throw ProblemException.badForm();
+        }
+    }
+
+    private void dispatch(BufferedRequest request, Response response, Callback callback) {
+        Callback served = Callback.from(request::release, callback);
+        request.getContext().execute(() -> serve(request, response, served));
+    }
+}

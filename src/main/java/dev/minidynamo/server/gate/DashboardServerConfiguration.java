@@ -1,0 +1,80 @@
+package dev.minidynamo.server.gate;
+
+import dev.minidynamo.server.http.ConnectionLimiter;
+
+import org.eclipse.jetty.ee11.servlet.ServletContextHandler;
+import org.eclipse.jetty.server.Connector;
+import org.eclipse.jetty.server.LowResourceMonitor;
+import org.eclipse.jetty.server.Server;
+import org.springframework.boot.jetty.servlet.JettyServletWebServerFactory;
+import org.springframework.boot.web.server.WebServerFactoryCustomizer;
+import org.springframework.context.annotation.Import;
+import org.springframework.web.ErrorResponse;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.List;
+
+/**
+ * Configures the web server of a dashboard or agent. It puts a {@link DashboardRequestGate} before
+ * the servlets, and closes idle connections when there are too many.
+ */
+@Import(BadFormFilter.class)
+public final class DashboardServerConfiguration
+        implements WebServerFactoryCustomizer<JettyServletWebServerFactory>, WebMvcConfigurer {
+
+    private static final int REST_MILLIS = 1_000;
+
+    @Override
+    public void customize(JettyServletWebServerFactory factory) {
+        factory.addServerCustomizers(DashboardServerConfiguration::prepare);
+    }
+
+    /** Gives each problem document the field {@code instance}: the path of its request. */
+    @Override
+    public void addErrorResponseInterceptors(List<ErrorResponse.Interceptor> interceptors) {
+        interceptors.add((problem, _) -> {
+            var current =
+                    (ServletRequestAttributes) RequestContextHolder.currentRequestAttributes();
+            try {
+                problem.setInstance(new URI(current.getRequest().getRequestURI()));
+            } catch (URISyntaxException e) {
+                // Jetty accepts some paths that are no URI. The field is optional.
+            }
+        });
+    }
+
+    private static void prepare(Server server) {
+        new DashboardRequestGate(server.getDescendant(ServletContextHandler.class)).guard(server);
+        LowResourceMonitor monitor = new LowResourceMonitor(server);
+        monitor.addLowResourceCheck(new Clients(server, ConnectionLimiter.most()));
+        monitor.setLowResourcesIdleTimeout(REST_MILLIS);
+        monitor.setMaxLowResourcesTime(
+                REST_MILLIS); // applies the short timeout to later clients too
+        server.addBean(monitor);
+    }
+
+    /** Triggers the short idle timeout if there are more than {@code most} connections. */
+    private record Clients(Server server, int most) implements LowResourceMonitor.LowResourceCheck {
+
+        @Override
+        public boolean isLowOnResources() {
+            int connections = 0;
+            for (Connector connector : server.getConnectors()) {
+                connections += connector.getConnectedEndPoints().size();
+            }
+            return connections > most;
+        }
+
+        @Override
+        public String getReason() {
+            return "more than "
+                    + most
+                    + " clients are connected, half of the limit of open files (ulimit -n); idle"
+                    + " clients are disconnected";
+        }
+    }
+}

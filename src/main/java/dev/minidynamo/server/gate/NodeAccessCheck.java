@@ -1,0 +1,124 @@
+package dev.minidynamo.server.gate;
+
+import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.AuthorizationHeader;
+import dev.minidynamo.server.http.HostAndOriginCheck;
+import dev.minidynamo.server.http.NodeContext;
+import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.server.kv.KeyController;
+import dev.minidynamo.server.kv.RawKey;
+
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.server.Request;
+
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Decides whether a request may enter a node. Refuses ambiguous paths, clients without the token,
+ * web pages of other origins, and methods that a route does not have.
+ *
+ * <p>Paths contain keys only under {@code /kv} and {@code /debug/explain}. All other paths must not
+ * contain percent-encoding, {@code ;}, {@code //} or {@code ..}, so that the path checked here is
+ * the path served later. Spring Security is not used because it refuses valid keys and would double
+ * the cost of a request.
+ */
+final class NodeAccessCheck {
+
+    private final List<String> secrets;
+    private final List<String> apiTokens;
+    private final HostAndOriginCheck hosts;
+
+    NodeAccessCheck(ApiOptions.Access access, NodeContext node) {
+        String apiToken = access.apiToken();
+        Set<String> names = new TreeSet<>(access.hosts());
+        node.config().nodes().forEach(member -> names.add(member.host()));
+        this.secrets = access.secrets();
+        this.apiTokens = apiToken == null || apiToken.isEmpty() ? List.of() : List.of(apiToken);
+        this.hosts = new HostAndOriginCheck(names);
+    }
+
+    /** Throws a {@link ProblemException} if a request, as it was sent, is not allowed. */
+    void check(NodeRoute route, Request request) {
+        checkPath(route, request.getHttpURI().getPath());
+        checkClient(route, request.getHeaders());
+        checkMethod(route, request.getMethod());
+    }
+
+    private static void checkPath(NodeRoute route, String path) {
+        if (route == NodeRoute.KEYS || path.startsWith("/debug/explain/")) {
+            RawKey.checkPath(path);
+        } else if (path.contains("%")
+                || path.contains(";")
+                || path.contains("//")
+                || RawKey.hasDotSegment(path)) {
+            throw ProblemException.badRequest(
+                    "only the path of a key may contain percent-encoding, empty segments, ';' or"
+                            + " '..'");
+        }
+    }
+
+    private void checkClient(NodeRoute route, HttpFields headers) {
+        List<String> tokens =
+                switch (route.access) {
+                    case ANYONE -> List.of();
+                    case API_TOKEN -> apiTokens;
+                    case SECRET -> secrets;
+                };
+        if (tokens.isEmpty()) {
+            // With a secret, a node is meant to be reached under any name, as by load balancers.
+            if (route.access != NodeRoute.Access.ANYONE || secrets.isEmpty()) {
+                checkHost(headers);
+            }
+            checkOrigin(headers);
+        } else if (!AuthorizationHeader.match(
+                tokens, AuthorizationHeader.of(headers.get(HttpHeader.AUTHORIZATION), "Bearer"))) {
+            throw new ProblemException(
+                            401, "this path requires a bearer token in the Authorization header")
+                    .header("WWW-Authenticate", "Bearer");
+        }
+    }
+
+    /** A web site can let its own host name point to this machine (DNS rebinding). */
+    private void checkHost(HttpFields headers) {
+        String host = headers.get(HttpHeader.HOST);
+        if (!hosts.allows(host)) {
+            throw new ProblemException(
+                    403,
+                    ("the host name %s in the Host header is not allowed; use localhost, an IP"
+                         + " address or a host in nodes.json, or add the name with --hosts or"
+                         + " DYNAMO_HOSTS; if the node requires a token, every name is allowed")
+                            .formatted(ProblemException.excerpt(host)));
+        }
+    }
+
+    private static void checkOrigin(HttpFields headers) {
+        String origin = headers.get(HttpHeader.ORIGIN);
+        if (origin != null
+                && !HostAndOriginCheck.isOwnPage(
+                        origin, headers.get("Sec-Fetch-Site"), headers.get(HttpHeader.HOST))) {
+            throw new ProblemException(
+                    403, "requests from web pages of other origins are not allowed");
+        }
+    }
+
+    /** A servlet would answer {@code TRACE} with the headers of the request, such as its token. */
+    private static void checkMethod(NodeRoute route, String method) {
+        if (route == NodeRoute.KEYS && !KeyController.METHODS.contains(method)) {
+            throw new ProblemException(
+                            405,
+                            "the method %s is not supported on /kv; use GET, HEAD, PUT or DELETE"
+                                    .formatted(ProblemException.excerpt(method)))
+                    .header("Allow", String.join(", ", KeyController.METHODS));
+        }
+        if (route == NodeRoute.BATCHES && !method.equals("POST")) {
+            throw new ProblemException(405, "batches must be sent with POST")
+                    .header("Allow", "POST");
+        }
+        if (method.equals("TRACE")) {
+            throw new ProblemException(405, "the method TRACE is not supported");
+        }
+    }
+}

@@ -1,0 +1,161 @@
+package dev.minidynamo.server.gate;
+
+import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.MemoryBudget;
+import dev.minidynamo.server.http.NodeContext;
+import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.server.kv.KeyService;
+
+import org.eclipse.jetty.http.HttpField;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.PreEncodedHttpField;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+
+import java.nio.ByteBuffer;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The gate of a node. It runs on the event loop, and takes each request through four steps:
+ *
+ * <ol>
+ *   <li>It finds the {@link NodeRoute}, and refuses the request unless {@link NodeAccessCheck}
+ *       allows it.
+ *   <li>It reads the whole body into reserved memory.
+ *   <li>It calls the servlets, on the thread that the route names.
+ *   <li>It sends the response that the servlets have written.
+ * </ol>
+ *
+ * <p>So the servlets never wait for a client, and no step blocks.
+ */
+public final class NodeRequestGate extends RequestGate {
+
+    /** Caches must revalidate a response before each use, by its ETag. */
+    private static final HttpField NO_CACHE =
+            new PreEncodedHttpField(HttpHeader.CACHE_CONTROL, "no-cache");
+
+    private static final HttpField NO_SNIFF =
+            new PreEncodedHttpField("X-Content-Type-Options", "nosniff");
+
+    /** Clients can store HTML pages. These must not run scripts or act with this node's origin. */
+    private static final HttpField SANDBOX =
+            new PreEncodedHttpField("Content-Security-Policy", "sandbox");
+
+    private final NodeAccessCheck access;
+    private final KeyService keys;
+    private final Map<NodeRoute, RouteLimits> limits = new EnumMap<>(NodeRoute.class);
+
+    public NodeRequestGate(ApiOptions options, NodeContext node, KeyService keys) {
+        this.access = new NodeAccessCheck(options.access(), node);
+        this.keys = keys;
+        for (NodeRoute route : NodeRoute.values()) {
+            limits.put(route, RouteLimits.of(route, options));
+        }
+    }
+
+    @Override
+    public InvocationType getInvocationType() {
+        return InvocationType.NON_BLOCKING;
+    }
+
+    @Override
+    public boolean handle(Request request, Response response, Callback callback) {
+        new Exchange(request, response, callback).admit();
+        return true;
+    }
+
+    /** One request on its way through the gate. */
+    private final class Exchange {
+
+        private final Request request;
+        private final Response response;
+        private final Callback callback;
+        private final NodeRoute route;
+        private final RouteLimits routeLimits;
+
+        Exchange(Request request, Response response, Callback callback) {
+            this.request = request;
+            this.response = response;
+            this.callback = callback;
+            this.route = NodeRoute.of(request.getHttpURI().getPath());
+            this.routeLimits = Objects.requireNonNull(limits.get(route));
+        }
+
+        void admit() {
+            addHeaders();
+            try {
+                // Jetty can be set to replace the Host header by a forwarded one.
+                access.check(route, Request.unWrap(request));
+                checkForwardedPrefix(request);
+            } catch (ProblemException problem) {
+                refuse(problem);
+                return;
+            }
+            if (route == NodeRoute.KEYS && keys.isOverloaded()) {
+                refuse(overloaded());
+            } else {
+                new RequestBodyReader(request, routeLimits.body(), this::dispatch, this::refuse)
+                        .run();
+            }
+        }
+
+        private void addHeaders() {
+            response.getHeaders().add(NO_CACHE).add(NO_SNIFF);
+            if (route == NodeRoute.KEYS) {
+                response.getHeaders().add(SANDBOX);
+            }
+        }
+
+        private void dispatch(BufferedRequest buffered) {
+            if (route.threads == NodeRoute.Threads.EVENT_LOOP) {
+                buffered.hideFailures();
+                callServlets(buffered, false);
+            } else {
+                request.getContext().execute(() -> callServlets(buffered, true));
+            }
+        }
+
+        private void callServlets(BufferedRequest buffered, boolean mayWait) {
+            CollectingResponse collected = new CollectingResponse(buffered, response, mayWait);
+            Callback served =
+                    Callback.from(
+                            InvocationType.NON_BLOCKING,
+                            () -> {
+                                buffered.release();
+                                send(collected.takeBody());
+                            },
+                            failure -> {
+                                buffered.release();
+                                callback.failed(failure);
+                            });
+            serve(buffered, collected, served);
+        }
+
+        /** Sends the response, or 503 if those that clients are still reading use all memory. */
+        private void send(ByteBuffer body) {
+            MemoryBudget.Reservation memory = routeLimits.responses().newReservation();
+            if (memory.growTo(body.capacity())) {
+                response.write(true, body, Callback.from(memory::release, callback));
+            } else {
+                response.reset();
+                addHeaders();
+                overloaded().answer().send(response, callback);
+            }
+        }
+
+        private void refuse(ProblemException problem) {
+            ProblemException refusal = problem.status() == 503 ? overloaded() : problem;
+            RequestGate.refuse(refusal, request, response, callback);
+        }
+
+        private ProblemException overloaded() {
+            return route == NodeRoute.KEYS
+                    ? keys.overloaded(request.getMethod(), request.getHttpURI().getQuery())
+                    : ProblemException.retryLater(
+                            "the bodies of other requests or responses use all memory");
+        }
+    }
+}

@@ -1,0 +1,177 @@
+package dev.minidynamo.server.http;
+
+import dev.minidynamo.server.runtime.EventLoop;
+
+import org.eclipse.jetty.io.Connection;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.io.SocketChannelEndPoint;
+import org.eclipse.jetty.server.ConnectionFactory;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.util.BufferUtil;
+import org.eclipse.jetty.util.IO;
+import org.eclipse.jetty.util.thread.Invocable;
+import org.eclipse.jetty.util.thread.Invocable.InvocationType;
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.CancelledKeyException;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.util.List;
+
+/**
+ * A Jetty connector whose connections are served by the node's event loop.
+ *
+ * <p>Jetty parses requests and writes answers on that loop, unless this may block. With a separate
+ * thread for Jetty, two threads would have to wake each other for every request.
+ */
+public final class EventLoopConnector extends ServerConnector {
+
+    /** Keeps a client that sends without a pause from occupying the loop. */
+    private static final int MAX_READS_IN_A_ROW = 16;
+
+    private final EventLoop loop;
+
+    /**
+     * Creates a connector with the settings of {@code other}, to replace it. The other connector
+     * must not have been started.
+     */
+    public EventLoopConnector(Server server, ServerConnector other, EventLoop loop) {
+        super(server, 1, 1, other.getConnectionFactories().toArray(ConnectionFactory[]::new));
+        this.loop = loop;
+        setDefaultProtocol(other.getDefaultProtocol());
+        setHost(other.getHost());
+        setPort(other.getPort());
+        setIdleTimeout(other.getIdleTimeout());
+    }
+
+    @Override
+    public void accept(int acceptor) throws IOException {
+        SocketChannel channel = ((ServerSocketChannel) getTransport()).accept();
+        channel.configureBlocking(false);
+        configure(channel.socket());
+        loop.execute(() -> {
+            if (!loop.attempt(() -> open(channel))) {
+                IO.close(channel);
+            }
+        });
+    }
+
+    private void open(SocketChannel channel) {
+        if (!isRunning()) {
+            IO.close(channel); // the server is stopping and has closed all other connections
+            return;
+        }
+        Client client;
+        try {
+            client = new Client(channel, loop.register(channel));
+        } catch (IOException e) {
+            IO.close(channel); // the client has already disconnected
+            return;
+        }
+        Connection connection = getDefaultConnectionFactory().newConnection(this, client);
+        client.setConnection(connection);
+        client.onOpen();
+        onEndPointOpened(client);
+        connection.onOpen();
+    }
+
+    @Override
+    protected void doStop() throws Exception {
+        List.copyOf(getConnectedEndPoints()).forEach(EndPoint::close);
+        super.doStop();
+    }
+
+    final class Client extends SocketChannelEndPoint {
+
+        private final SelectionKey key;
+
+        /**
+         * How often the socket may be read before the loop selects it again. It is 0 when all data
+         * has been read, which saves a system call.
+         */
+        private volatile int readsLeft;
+
+        Client(SocketChannel channel, SelectionKey key) {
+            super(channel, null, key, EventLoopConnector.this.getScheduler());
+            this.key = key;
+            key.attach((Runnable) this::ready);
+            setIdleTimeout(EventLoopConnector.this.getIdleTimeout());
+        }
+
+        /** Runs on the event loop when the connection can be read or written. */
+        private void ready() {
+            try {
+                serve();
+            } catch (CancelledKeyException e) {
+                // another thread has just closed the connection
+            }
+        }
+
+        private void serve() {
+            if (key.isReadable()) {
+                readsLeft = MAX_READS_IN_A_ROW;
+            }
+            boolean asksAgain = isFillInterested() && !isWriteInterested();
+            Runnable task = onSelected();
+            if (task == null) {
+                return;
+            }
+            boolean blocks = Invocable.getInvocationType(task) != InvocationType.NON_BLOCKING;
+            if (blocks || !asksAgain) {
+                updateKey();
+            } // otherwise the channel stays registered for reading: the next request comes soon
+            if (blocks) {
+                getExecutor().execute(task);
+            } else {
+                task.run();
+            }
+        }
+
+        /** Whether a part of an answer is waiting because the client does not read. */
+        boolean hasUnreadAnswer() {
+            try {
+                return isWriteInterested();
+            } catch (CancelledKeyException e) {
+                return false; // another thread has just closed the connection
+            }
+        }
+
+        @Override
+        public int fill(ByteBuffer buffer) throws IOException {
+            if (readsLeft <= 0 && !isInputShutdown()) {
+                return 0;
+            }
+            int filled = super.fill(buffer);
+            readsLeft = filled > 0 && BufferUtil.space(buffer) == 0 ? readsLeft - 1 : 0;
+            return filled;
+        }
+
+        @Override
+        protected void needsFillInterest() {
+            super.needsFillInterest();
+            if ((key.interestOps() & SelectionKey.OP_READ) == 0) {
+                loop.execute(this::updateKey);
+            }
+        }
+
+        @Override
+        protected void onIncompleteFlush() {
+            super.onIncompleteFlush();
+            loop.execute(this::updateKey);
+        }
+
+        @Override
+        public void onClose(@Nullable Throwable cause) {
+            super.onClose(cause);
+            getExecutor()
+                    .execute(() -> {
+                        getSelectorManager().connectionClosed(getConnection(), cause);
+                        onEndPointClosed(this);
+                    });
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package dev.minidynamo.server.kv;
+
+import jakarta.servlet.http.HttpServletRequest;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.method.HandlerMethod;
+import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
+import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
+
+import java.util.Set;
+
+/**
+ * Finds the controller method for a key quickly. Spring looks up a path without variables in a map,
+ * but compares every other path with all routes. So this class looks up all keys under one path.
+ */
+public final class KeyPathHandlerMapping extends RequestMappingHandlerMapping {
+
+    @Override
+    protected Set<String> getDirectPaths(RequestMappingInfo route) {
+        for (String pattern : route.getPatternValues()) {
+            if (pattern.startsWith(KeyRequest.PATH) && !pattern.equals(KeyController.ANY_KEY)) {
+                throw new IllegalStateException(
+                        pattern + " cannot be a route, because every path below /kv/ names a key.");
+            }
+        }
+        return route.getPatternValues().contains(KeyController.ANY_KEY)
+                ? Set.of(KeyRequest.PATH)
+                : super.getDirectPaths(route);
+    }
+
+    @Override
+    protected @Nullable HandlerMethod lookupHandlerMethod(String path, HttpServletRequest request)
+            throws Exception {
+        return super.lookupHandlerMethod(
+                path.startsWith(KeyRequest.PATH) ? KeyRequest.PATH : path, request);
+    }
+}

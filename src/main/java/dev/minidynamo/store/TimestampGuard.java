@@ -1,0 +1,189 @@
+package dev.minidynamo.store;
+
+import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.merkle.ReplicaAccess;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.ports.Clock;
+import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.store.version.HybridLogicalClock;
+import dev.minidynamo.store.version.VersionSource;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which timestamps this node may give out and accept.
+ *
+ * <p>The node keeps an upper bound of these timestamps on disk, so that the hybrid clock does not
+ * go back when the process restarts (promise P8). The bound lies ahead of the wall clock, so that
+ * it need not be written for each timestamp. If the next timestamp would exceed it, the node first
+ * writes a higher bound. Until then, {@link #next} returns null. The same file says when the node
+ * was last alive.
+ *
+ * <p>A timestamp from the future has a lasting effect, because all later ones must be higher. So
+ * while its wall clock is ahead of the majority's, a node gives out no timestamps and does not
+ * raise the bound. After its start, and after its clock was set forward, it raises the bound only
+ * when it knows the clocks of all peers. After two seconds, it needs to know only more than half of
+ * the clocks. After ten seconds, it raises the bound for a write even if it knows only its own
+ * clock.
+ */
+public final class TimestampGuard implements VersionSource {
+
+    private static final long PERIOD_MILLIS = 500;
+    private static final long AHEAD_MILLIS = 3_000;
+    private static final long STEP_MILLIS = 200;
+    private static final long SOME_CLOCKS_NANOS = 2_000_000_000L;
+    private static final long NO_CLOCKS_NANOS = 10_000_000_000L;
+
+    private final ReplicaAccess node;
+    private final Clock clock;
+    private final FailureDetector failureDetector;
+    private final HybridLogicalClock hlc;
+    private final long maxDriftMillis;
+    private Scheduler.Timer timer = () -> {};
+    private long bound;
+    private long startedNanos;
+    private long steadyFromNanos;
+
+    /** The wall clock minus the monotonic clock. It changes only if the wall clock is set. */
+    private long wallAheadMillis = Long.MIN_VALUE / 2;
+
+    private boolean writing;
+
+    TimestampGuard(ReplicaAccess node, HybridLogicalClock hlc, long maxDriftMillis) {
+        this.node = node;
+        this.clock = node.clock();
+        this.failureDetector = node.failureDetector();
+        this.hlc = hlc;
+        this.maxDriftMillis = maxDriftMillis;
+        this.bound = node.store().hlcFloor();
+    }
+
+    void start() {
+        startedNanos = clock.monotonicNanos();
+        noteStep();
+        timer = node.scheduler().every(PERIOD_MILLIS, () -> persist(false));
+        persist(false);
+    }
+
+    void stop() {
+        timer.cancel();
+    }
+
+    /**
+     * Whether this node may give out a timestamp now. Its wall clock must not be ahead of the
+     * majority's, and the next timestamp must lie below the durable bound. If the bound is too low,
+     * a higher one is written.
+     */
+    private boolean mayStamp() {
+        if (isAhead() || !isAboveFloor()) {
+            return false;
+        }
+        boolean within = hlc.peek() < bound;
+        if (!within) {
+            persist(true);
+        }
+        return within;
+    }
+
+    /**
+     * Whether the hybrid clock has passed the bound from before the restart.
+     *
+     * <p>That bound can be up to three seconds ahead of the clocks, so a node that restarts quickly
+     * waits until they have caught up. If the bound is still ahead after three seconds, it was
+     * written while the clocks were ahead. Then the hybrid clock jumps to the bound, because new
+     * timestamps must be higher than the old ones.
+     */
+    private boolean isAboveFloor() {
+        if (isNear(hlc.floor() >>> Version.COUNTER_BITS)
+                || clock.monotonicNanos() - startedNanos > AHEAD_MILLIS * 1_000_000) {
+            hlc.observe(hlc.floor());
+        }
+        return hlc.last() >= hlc.floor();
+    }
+
+    /** Whether a time is ahead of the cluster's by no more than the allowed drift. */
+    boolean isNear(long wallMillis) {
+        return wallMillis - failureDetector.clusterMillis() <= maxDriftMillis;
+    }
+
+    private boolean isAhead() {
+        return failureDetector.clockOffsetMillis() > maxDriftMillis;
+    }
+
+    @Override
+    public boolean isTooFarAhead(Version version) {
+        return version.timestamp() > Math.max(hlc.last(), hlc.floor())
+                && !isNear(version.wallMillis());
+    }
+
+    @Override
+    public long nowMillis() {
+        return failureDetector.clusterMillis();
+    }
+
+    @Override
+    public boolean knowsMajority() {
+        return failureDetector.knownClocks() > 0.5;
+    }
+
+    @Override
+    public @Nullable Version next() {
+        return mayStamp() ? new Version(hlc.next(), node.self(), node.store().incarnation()) : null;
+    }
+
+    @Override
+    public @Nullable String refusal() {
+        return isAhead()
+                ? "this node's clock is "
+                        + failureDetector.clockOffsetMillis()
+                        + " ms ahead of the majority's; at most "
+                        + maxDriftMillis
+                        + " ms are allowed"
+                : null;
+    }
+
+    @Override
+    public void observe(Version seen) {
+        hlc.observe(seen.timestamp());
+    }
+
+    private void noteStep() {
+        long ahead = clock.wallMillis() - clock.monotonicNanos() / 1_000_000;
+        if (ahead - wallAheadMillis > maxDriftMillis) {
+            steadyFromNanos = clock.monotonicNanos();
+        }
+        wallAheadMillis = ahead;
+    }
+
+    private long nextBound(boolean stamping) {
+        noteStep();
+        if (isAhead() || !clocksAreKnown(stamping)) {
+            return bound;
+        }
+        long above = hlc.last() + 1 + Version.timestampOf(STEP_MILLIS);
+        long ahead = Version.timestampOf(clock.wallMillis() + AHEAD_MILLIS);
+        return Math.max(bound, Math.max(above, ahead));
+    }
+
+    private boolean clocksAreKnown(boolean stamping) {
+        long steady = clock.monotonicNanos() - steadyFromNanos;
+        double share = failureDetector.knownClocks();
+        return share >= 1
+                || (stamping && steady >= NO_CLOCKS_NANOS)
+                || (share > 0.5 && steady >= SOME_CLOCKS_NANOS);
+    }
+
+    private void persist(boolean stamping) {
+        if (writing) {
+            return;
+        }
+        writing = true;
+        long next = nextBound(stamping);
+        Runnable written =
+                () -> {
+                    writing = false;
+                    bound = next;
+                };
+        node.store().persistClock(next, clock.wallMillis(), written);
+    }
+}

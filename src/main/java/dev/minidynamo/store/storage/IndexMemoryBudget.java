@@ -1,0 +1,55 @@
+package dev.minidynamo.store.storage;
+
+import dev.minidynamo.store.protocol.Reply;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The memory that all indexes of a node take together, those of its hints included, and the limit
+ * for this memory.
+ *
+ * <p>Every key is in memory. Without a limit, a node with too many keys would run out of memory and
+ * stop, and would do so again after each start. When the limit is reached, the node refuses new
+ * keys. Deletes, and hints for keys that the node itself holds, may exceed the limit by an eighth.
+ */
+public final class IndexMemoryBudget {
+
+    static final Reply FULL =
+            new Reply.Refused(
+                    Reply.Reason.DISK_FULL,
+                    "the memory for keys is full; the setting heap gives a node more");
+
+    private final long max;
+    private final List<KeyIndex> indexes = new ArrayList<>();
+
+    public IndexMemoryBudget(long max) {
+        this.max = max;
+    }
+
+    void include(KeyIndex index) {
+        indexes.add(index);
+    }
+
+    void leaveOut(KeyIndex index) {
+        indexes.remove(index);
+    }
+
+    public long bytes() {
+        return indexes.stream().mapToLong(KeyIndex::bytes).sum();
+    }
+
+    public long most() {
+        return max;
+    }
+
+    /**
+     * Whether the memory has no room for a new key.
+     *
+     * @param urgent whether the key comes with a delete, or with a hint for a key that the node
+     *     itself holds
+     */
+    boolean isFull(boolean urgent) {
+        return bytes() >= (urgent ? max + max / 8 : max);
+    }
+}

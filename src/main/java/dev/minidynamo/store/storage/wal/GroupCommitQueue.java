@@ -1,0 +1,86 @@
+package dev.minidynamo.store.storage.wal;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Holds the records that wait to be written, and forms batches of them. */
+final class GroupCommitQueue {
+
+    private final LogOptions options;
+    private final ArrayDeque<Waiting> queue = new ArrayDeque<>();
+    private long bytes;
+
+    record Waiting(
+            byte[] payload,
+            boolean urgent,
+            SegmentedLog.Durable durable,
+            SegmentedLog.Refused refused) {
+
+        int upperBytes() {
+            return payload.length + RecordFrame.MAX_OVERHEAD;
+        }
+    }
+
+    GroupCommitQueue(LogOptions options) {
+        this.options = options;
+    }
+
+    /**
+     * Adds a record, unless too many bytes are waiting. Urgent records, such as deletes, may exceed
+     * that limit by one batch.
+     */
+    boolean offer(Waiting record) {
+        long max = options.maxQueueBytes() + (record.urgent() ? LogOptions.MAX_BATCH_BYTES : 0);
+        boolean room = queue.isEmpty() || bytes + record.upperBytes() <= max;
+        if (room) {
+            add(record);
+        }
+        return room;
+    }
+
+    void add(Waiting record) {
+        queue.add(record);
+        bytes += record.upperBytes();
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    int size() {
+        return queue.size();
+    }
+
+    /** Removes all waiting records, and returns them after {@code first}. */
+    List<Waiting> drainWith(List<Waiting> first) {
+        List<Waiting> all = new ArrayList<>(first);
+        all.addAll(queue);
+        queue.clear();
+        bytes = 0;
+        return all;
+    }
+
+    /**
+     * Removes and returns as many records as fit into one batch and into the current segment, which
+     * ends at {@code offset} so far. An empty segment takes a record of any size.
+     */
+    List<Waiting> take(long offset) {
+        List<Waiting> batch = new ArrayList<>();
+        long room = options.segmentBytes() - offset;
+        long max = Math.min(room, LogOptions.MAX_BATCH_BYTES);
+        long taken = 0;
+        while (!queue.isEmpty()) {
+            long next = queue.getFirst().upperBytes();
+            taken += next;
+            boolean fits =
+                    batch.isEmpty() ? taken <= room || offset == SegmentHeader.BYTES : taken <= max;
+            if (!fits) {
+                break;
+            }
+            batch.add(queue.removeFirst());
+            bytes -= next;
+        }
+        return batch;
+    }
+}

@@ -1,0 +1,62 @@
+package dev.minidynamo.teaching.course;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The requests of one run, and which values are older than others.
+ *
+ * <p>It trusts no timestamp of the student: a value is older than a write only if its own write had
+ * succeeded before that one began. Each put has a value of its own. Null stands for the empty key
+ * at the beginning, and for every delete.
+ */
+final class CourseRequestHistory {
+
+    final List<CourseClientRequest> requests = new ArrayList<>();
+    private long moment;
+
+    /** Returns a number that is higher than all earlier ones, even within one millisecond. */
+    long nextMoment() {
+        return ++moment;
+    }
+
+    List<String> writtenKeys() {
+        return writes().map(write -> write.key).distinct().toList();
+    }
+
+    /** Returns whether a client has asked for this value. */
+    boolean isReal(String key, @Nullable String value) {
+        return value == null || writesOf(key, value).findAny().isPresent();
+    }
+
+    boolean isOlder(@Nullable String value, CourseClientRequest write) {
+        return writesOf(write.key, value).allMatch(own -> own.succeededBefore(write));
+    }
+
+    boolean isOlder(String key, @Nullable String value, @Nullable String other) {
+        List<CourseClientRequest> others = writesOf(key, other).toList();
+        return !others.isEmpty() && others.stream().allMatch(write -> isOlder(value, write));
+    }
+
+    /** Returns the last of the chosen writes that should have replaced a value. */
+    Optional<CourseClientRequest> missedWrite(
+            String key, @Nullable String value, Predicate<CourseClientRequest> chosen) {
+        return writes().filter(write -> write.key.equals(key) && chosen.test(write))
+                .filter(write -> isOlder(value, write))
+                .reduce((_, later) -> later);
+    }
+
+    private Stream<CourseClientRequest> writesOf(String key, @Nullable String value) {
+        return writes().filter(one -> one.key.equals(key) && Objects.equals(one.value, value));
+    }
+
+    private Stream<CourseClientRequest> writes() {
+        return requests.stream().filter(request -> request.isWrite);
+    }
+}

@@ -1,0 +1,24 @@
+package dev.minidynamo.teaching.course;
+
+/** Is told what happens in a run. */
+interface CourseRunObserver {
+
+    /** For the many runs that nobody will look at. */
+    CourseRunObserver NONE = new CourseRunObserver() {};
+
+    default void started(CourseCluster cluster) {}
+
+    /** Is called after an action has had its effect, with a sentence about it. */
+    default void acted(String sentence) {}
+
+    default void requested(CourseClientRequest request) {}
+
+    default void answered(CourseClientRequest request, boolean success, String text) {}
+
+    /** Returns what is to be run if the message arrives. */
+    default Runnable sent(CourseNetwork.Transfer transfer) {
+        return () -> {};
+    }
+
+    default void eventEnded() {}
+}

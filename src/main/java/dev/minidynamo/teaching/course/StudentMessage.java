@@ -1,0 +1,110 @@
+package dev.minidynamo.teaching.course;
+
+import static dev.minidynamo.teaching.course.CoursePromise.PLAIN_MESSAGES;
+
+import dev.minidynamo.teaching.course.CourseNode.Copy;
+
+import org.jspecify.annotations.Nullable;
+
+import java.lang.reflect.Array;
+import java.util.Collection;
+import java.util.ConcurrentModificationException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * A student's request or answer, with the text that it had when it was sent. All nodes share one
+ * heap, so a message that changes, or that contains a callback, would be a way around the network.
+ */
+final class StudentMessage {
+
+    private static final int MAX_SHOWN = 150;
+
+    final @Nullable Object body;
+    private final String text;
+    private @Nullable Copy firstCopy;
+
+    /** Throws a broken promise if the body contains anything but data. */
+    StudentMessage(@Nullable Object body) {
+        this.body = body;
+        text = presentText();
+    }
+
+    /** Returns the first copy that the message contains. */
+    Optional<Copy> firstCopy() {
+        return Optional.ofNullable(firstCopy);
+    }
+
+    boolean hasChanged() {
+        try {
+            return !text.equals(presentText());
+        } catch (ConcurrentModificationException _) {
+            return true; // a view, such as a subList, of a collection that has changed
+        }
+    }
+
+    private String presentText() {
+        StringBuilder out = new StringBuilder();
+        append(body, out);
+        return out.toString();
+    }
+
+    private void append(@Nullable Object part, StringBuilder out) {
+        if (firstCopy == null && part instanceof Copy copy) {
+            firstCopy = copy;
+        }
+        switch (part) {
+            case null -> out.append("null");
+            case String _, Number _, Boolean _, Character _, Enum<?> _ -> out.append(part);
+            case Collection<?> items -> appendAll(items, out);
+            case Map<?, ?> map -> appendAll(map.entrySet(), out);
+            case Optional<?> optional -> appendAll(optional.stream().toList(), out);
+            case Map.Entry<?, ?> entry -> {
+                append(entry.getKey(), out);
+                append(entry.getValue(), out.append('='));
+            }
+            case Record record ->
+                    appendAll(
+                            RecordFields.of(record).entrySet(),
+                            out.append(record.getClass().getSimpleName()));
+            case Object array when array.getClass().isArray() ->
+                    appendAll(
+                            IntStream.range(0, Array.getLength(array))
+                                    .mapToObj(i -> Array.get(array, i))
+                                    .toList(),
+                            out);
+            default ->
+                    throw PLAIN_MESSAGES.broken(
+                            "A message contains %s, but a network carries only data: strings,"
+                                    + " numbers, and records, collections and maps of these.",
+                            part instanceof CourseClientRequest
+                                    ? "the client"
+                                    : nameOf(part.getClass()));
+        }
+    }
+
+    private static String nameOf(Class<?> type) {
+        return type.isHidden() ? "a lambda" : "an object of the class " + type.getSimpleName();
+    }
+
+    private void appendAll(Collection<?> items, StringBuilder out) {
+        String separator = "";
+        out.append('[');
+        for (Object item : items) {
+            append(item, out.append(separator));
+            separator = ", ";
+        }
+        out.append(']');
+    }
+
+    int length() {
+        return text.length();
+    }
+
+    /** Returns the beginning of the text, for a sentence. */
+    @Override
+    public String toString() {
+        return text.length() <= MAX_SHOWN ? text : text.substring(0, MAX_SHOWN) + "...";
+    }
+}

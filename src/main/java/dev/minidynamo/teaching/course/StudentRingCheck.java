@@ -1,0 +1,75 @@
+package dev.minidynamo.teaching.course;
+
+import static dev.minidynamo.teaching.course.CoursePromise.BALANCE;
+import static dev.minidynamo.teaching.course.CoursePromise.FEW_MOVES;
+import static dev.minidynamo.teaching.course.CoursePromise.SAME_LISTS;
+import static dev.minidynamo.teaching.course.CoursePromise.WHOLE_LISTS;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/** Checks the preference lists of a cluster, and compares them with those of one more node. */
+record StudentRingCheck(int nodes) implements CourseCheck {
+
+    private static final int SAMPLES = 1_000;
+    private static final double MAX_SHARE = 1.8;
+
+    @Override
+    public void run(StudentCodeInvoker code, CourseRunObserver observer) {
+        CourseCluster small = new CourseCluster(CourseStep.RING, nodes, code);
+        CourseCluster large = new CourseCluster(CourseStep.RING, nodes + 1, code);
+        List<String> firstOwners = new ArrayList<>();
+        for (int sample = 0; sample < SAMPLES; sample++) {
+            long position = positionOf(sample);
+            List<String> list = wholeList(small, 0, position);
+            int other = 1 + sample % (nodes - 1);
+            List<String> othersList = wholeList(small, other, position);
+            if (!list.equals(othersList)) {
+                throw SAME_LISTS.broken(
+                        "For position %s, n1 returns %s, but %s returns %s.",
+                        position, list, small.names.get(other), othersList);
+            }
+            List<String> after = wholeList(large, 0, position);
+            if (!after.stream().filter(list::contains).toList().equals(list)) {
+                throw FEW_MOVES.broken(
+                        "When %s joins, the other nodes must keep their order, but %s becomes %s.",
+                        large.names.getLast(), list, after);
+            }
+            firstOwners.add(list.getFirst());
+        }
+        for (String node : small.names) {
+            int keys = Collections.frequency(firstOwners, node);
+            if (keys > MAX_SHARE * SAMPLES / nodes) {
+                throw BALANCE.broken(
+                        "Of %s nodes, %s is the first in the list for %s of %s keys, but a fair"
+                                + " share is %s. Does each node have enough virtual nodes?",
+                        nodes, node, keys, SAMPLES, SAMPLES / nodes);
+            }
+        }
+    }
+
+    /** Begins with both ends of the ring, where it has to close. */
+    private static long positionOf(int sample) {
+        return sample < 2 ? sample * (CourseNode.RING_SIZE - 1) : CourseNode.position("k" + sample);
+    }
+
+    private static List<String> wholeList(CourseCluster cluster, int node, long position) {
+        List<String> list = cluster.machines.get(node).preferenceList(position);
+        if (list.size() != cluster.names.size() || !list.containsAll(cluster.names)) {
+            boolean foreign =
+                    list.stream()
+                            .anyMatch(name ->
+                                    name != null
+                                            && name.matches("n\\d")
+                                            && !cluster.names.contains(name));
+            throw WHOLE_LISTS.broken(
+                    "preferenceList(%s) returns %s, but it must contain each of %s once.%s",
+                    position,
+                    list,
+                    cluster.names,
+                    foreign ? " Do the nodes of several clusters share a static field?" : "");
+        }
+        return list;
+    }
+}

@@ -1,0 +1,53 @@
+package dev.minidynamo.teaching.lessons;
+
+import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.teaching.simulator.NodeFactory;
+import dev.minidynamo.teaching.simulator.OptionalStoreFeature;
+import dev.minidynamo.teaching.simulator.PartialNodeFactory;
+
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A visitor's changes to a run: additional acts, such as killing a node, and disabled {@link
+ * OptionalStoreFeature}s, such as read repair.
+ */
+public record VisitorChanges(List<VisitorAction> interventions, Set<OptionalStoreFeature> without) {
+
+    private static final long REST_MILLIS = 5_000;
+
+    public static final VisitorChanges NOTHING = new VisitorChanges(List.of(), Set.of());
+
+    NodeFactory nodeFactory() {
+        return without.isEmpty() ? NodeFactory.PRODUCTION : new PartialNodeFactory(without);
+    }
+
+    /**
+     * Returns how long the run must last at least, so that the effects of the last act are visible.
+     */
+    long endMillis() {
+        return interventions.stream().mapToLong(VisitorAction::micros).max().orElse(0) / 1_000
+                + REST_MILLIS;
+    }
+
+    boolean isNothing() {
+        return interventions.isEmpty() && without.isEmpty();
+    }
+
+    public int newcomers() {
+        return (int)
+                interventions.stream()
+                        .filter(intervention -> intervention.word(0).equals("join"))
+                        .count();
+    }
+
+    /**
+     * Returns the mode of a request. If the visitor has disabled the first round of strict writes,
+     * they become sloppy writes.
+     */
+    QuorumMode mode(boolean strict, boolean writes) {
+        return strict && !(writes && without.contains(OptionalStoreFeature.FIRST_ROUND))
+                ? QuorumMode.STRICT
+                : QuorumMode.SLOPPY;
+    }
+}

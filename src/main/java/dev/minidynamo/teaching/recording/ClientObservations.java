@@ -1,0 +1,25 @@
+package dev.minidynamo.teaching.recording;
+
+import java.util.List;
+
+/** The requests of all clients, and the contradictions between their answers. */
+public record ClientObservations(List<Request> requests, List<Contradiction> contradictions) {
+
+    /**
+     * A client's request.
+     *
+     * @param question the index of the request among the recorded messages
+     * @param answer the index of the answer among the same messages, or {@link Recording#NEVER}
+     */
+    public record Request(int question, int answer) {}
+
+    /**
+     * An answer that contradicts an earlier request: a single copy of the key could not have given
+     * it.
+     *
+     * @param before the index of the earlier request
+     * @param answered the index of the request with the contradicting answer
+     * @param broken whether the answer breaks a promise of the store (P5)
+     */
+    public record Contradiction(int before, int answered, boolean broken, String text) {}
+}

@@ -1,0 +1,170 @@
+package dev.minidynamo.teaching.replay;
+
+import static dev.minidynamo.teaching.replay.merge.MessageExchange.NEVER;
+
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.teaching.replay.capture.Note;
+import dev.minidynamo.teaching.replay.merge.CollectedNotes;
+import dev.minidynamo.teaching.replay.merge.CollectedNotes.Event;
+import dev.minidynamo.teaching.replay.merge.MergedHistory;
+import dev.minidynamo.teaching.replay.merge.MessageExchange;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+
+/**
+ * Corrects the times of the events of processes. An agent notices up to a second too late that a
+ * process has ended or is up. The messages of the other nodes show it earlier.
+ */
+final class ProcessEventTimeAligner {
+
+    /** The time of an event that happened at an unknown time before the history. */
+    static final long UNKNOWN = Long.MIN_VALUE;
+
+    /** The time in which an agent notices that a paused node runs again. */
+    private static final long NOTICED_MICROS = 1_000_000;
+
+    private static final String UP = "up";
+
+    private final MergedHistory history;
+
+    /** The times at which a node has certainly done something. */
+    private final Map<NodeId, TreeSet<Long>> signs = new HashMap<>();
+
+    /** The times at which another node has found out that a node does not answer. */
+    private final Map<NodeId, TreeSet<Long>> doubts = new HashMap<>();
+
+    private ProcessEventTimeAligner(MergedHistory history) {
+        this.history = history;
+        for (MessageExchange one : history.exchanges()) {
+            sign(one.from(), one.sent());
+            sign(one.to(), one.received());
+            sign(one.to(), one.replied());
+            if (one.isRefusedByDeadProcess()) {
+                doubts.computeIfAbsent(one.to(), _ -> new TreeSet<>()).add(one.heard() - 1);
+            }
+        }
+        for (MergedHistory.TimedNote dated : history.notes()) {
+            if (dated.note() instanceof Note.Asked || dated.note() instanceof Note.Told) {
+                sign(dated.node(), dated.micros());
+            } else if (dated.note() instanceof Note.Copied copied) {
+                sign(copied.to(), dated.micros() - 1); // it has asked for the copy
+            } else if (dated.note() instanceof Note.Believes(var peer, var word)) {
+                boolean up = word.equals(UP);
+                (up ? signs : doubts)
+                        .computeIfAbsent(peer, _ -> new TreeSet<>())
+                        .add(dated.micros() - 1); // it answered, or did not, before the note
+            }
+        }
+    }
+
+    private void sign(NodeId node, long micros) {
+        if (micros != NEVER) {
+            signs.computeIfAbsent(node, _ -> new TreeSet<>()).add(micros);
+        }
+    }
+
+    /** Returns the events of all processes with their corrected times, in the order of these. */
+    static List<Event> corrected(MergedHistory history) {
+        ProcessEventTimeAligner aligner = new ProcessEventTimeAligner(history);
+        List<Event> corrected = new ArrayList<>();
+        Map<NodeId, Event> last = new HashMap<>();
+        for (Event event : history.events()) {
+            Event before = last.get(event.node());
+            if (before != null && before.state() == event.state()) {
+                continue;
+            }
+            long time =
+                    before == null && aligner.isOlder(event)
+                            ? UNKNOWN
+                            : aligner.time(event, before);
+            Event right = new Event(time, event.node(), event.state());
+            last.put(event.node(), right);
+            corrected.add(right);
+        }
+        corrected.sort(Comparator.comparingLong(Event::micros));
+        return corrected;
+    }
+
+    /**
+     * Whether the first event of a node only says that it was already down or paused, because
+     * nothing shows that it was alive before.
+     */
+    private boolean isOlder(Event first) {
+        boolean runs =
+                first.state() == CollectedNotes.State.STARTING
+                        || first.state() == CollectedNotes.State.UP;
+        return !runs
+                && signs.getOrDefault(first.node(), new TreeSet<>()).floor(first.micros()) == null
+                && history.runs().stream()
+                        .noneMatch(run ->
+                                run.node().equals(first.node())
+                                        && run.firstMicros() <= first.micros());
+    }
+
+    private long time(Event event, @Nullable Event before) {
+        long since = before == null ? Long.MIN_VALUE : before.micros();
+        // The others get no answer from a paused node either, so this does not show its end.
+        boolean paused = before != null && before.state() == CollectedNotes.State.PAUSED;
+        long time =
+                switch (event.state()) {
+                    case KILLED, CRASHED, STOPPED ->
+                            paused ? event.micros() : end(event, lastNote(event));
+                    case SILENT -> end(event, Long.MIN_VALUE); // its process may continue later
+                    case UP -> {
+                        // A message of a paused node can still be under way, and is then no sign of
+                        // life.
+                        long earliest =
+                                paused ? Math.max(since, event.micros() - NOTICED_MICROS) : since;
+                        yield since == Long.MIN_VALUE ? event.micros() : up(event, earliest);
+                    }
+                    case STARTING, PAUSED -> event.micros();
+                };
+        return Math.max(time, since == Long.MIN_VALUE ? time : since + 1);
+    }
+
+    /** Returns the first sign of life after the process was started or paused. */
+    private long up(Event event, long since) {
+        Long sign = signs.getOrDefault(event.node(), new TreeSet<>()).higher(since);
+        return sign == null ? event.micros() : Math.min(sign, event.micros());
+    }
+
+    /** Returns the time of the last note of the process that has ended. */
+    private long lastNote(Event end) {
+        return history.runs().stream()
+                .filter(run -> run.node().equals(end.node()) && run.firstMicros() < end.micros())
+                .mapToLong(MergedHistory.Run::lastMicros)
+                .max()
+                .orElse(Long.MIN_VALUE);
+    }
+
+    /** Returns when a node last sent its notes, which it does even if its links are cut. */
+    private long lastRead(Event end) {
+        return history.runs().stream()
+                .filter(run -> run.node().equals(end.node()))
+                .flatMap(run -> run.readMicros().stream())
+                .filter(micros -> micros <= end.micros())
+                .reduce(Long.MIN_VALUE, Math::max);
+    }
+
+    /**
+     * Returns when a process ended: after its last sign of life, and before another node found out
+     * that it does not answer.
+     */
+    private long end(Event event, long lastNote) {
+        long noticed = event.micros();
+        Long lastSign = signs.getOrDefault(event.node(), new TreeSet<>()).floor(noticed);
+        long alive =
+                Math.max(
+                        Math.max(lastNote, lastRead(event)),
+                        lastSign == null ? Long.MIN_VALUE : lastSign);
+        Long doubt = doubts.getOrDefault(event.node(), new TreeSet<>()).higher(alive);
+        return Math.max(alive + 1, doubt == null ? noticed : Math.min(noticed, doubt));
+    }
+}

@@ -1,0 +1,203 @@
+package dev.minidynamo.teaching.replay;
+
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.teaching.recording.ClientResult;
+import dev.minidynamo.teaching.recording.MessageLabel;
+import dev.minidynamo.teaching.recording.VersionTable;
+import dev.minidynamo.teaching.replay.ReplayEvent.Change;
+import dev.minidynamo.teaching.replay.capture.Note;
+import dev.minidynamo.teaching.replay.merge.CollectedNotes;
+import dev.minidynamo.teaching.replay.merge.MergedHistory;
+import dev.minidynamo.teaching.replay.merge.MergedHistory.TimedNote;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Finds everything in a history that is worth a step of its own. */
+final class ReplayEventExtractor {
+
+    private static final long TOGETHER_MICROS = 500_000;
+
+    private final MergedHistory history;
+    private final ValueTimeline copies;
+    private final List<ReplayChapter> chapters = new ArrayList<>();
+
+    private ReplayEventExtractor(MergedHistory history, ValueTimeline copies) {
+        this.history = history;
+        this.copies = copies;
+    }
+
+    /**
+     * Returns the chapters in the order of their times.
+     *
+     * @param processEvents the events of processes, with their corrected times
+     */
+    static List<ReplayChapter> of(
+            MergedHistory history, List<CollectedNotes.Event> processEvents, ValueTimeline copies) {
+        ReplayEventExtractor extractor = new ReplayEventExtractor(history, copies);
+        extractor.addProcesses(processEvents);
+        extractor.addRequests();
+        extractor.addHints();
+        extractor.addSuspicions();
+        extractor.addRings();
+        extractor.chapters.addAll(RepairMessageFinder.chapters(history, extractor.copies));
+        extractor.chapters.addAll(
+                NetworkChangeFinder.chapters(
+                        NetworkChangeFinder.of(history.notes(), processEvents)));
+        extractor.chapters.sort(Comparator.comparingLong(ReplayChapter::micros));
+        return extractor.chapters;
+    }
+
+    private void add(long micros, @Nullable Key key, ReplayEvent what) {
+        chapters.add(new ReplayChapter(micros, key, what));
+    }
+
+    private void addProcesses(List<CollectedNotes.Event> processEvents) {
+        Map<NodeId, CollectedNotes.State> states = new HashMap<>();
+        for (CollectedNotes.Event event : processEvents) {
+            CollectedNotes.State before = states.get(event.node());
+            if (event.state() != CollectedNotes.State.STARTING) {
+                states.put(event.node(), event.state());
+            }
+            if (event.micros() != ProcessEventTimeAligner.UNKNOWN) {
+                add(
+                        event.micros(),
+                        null,
+                        new ReplayEvent.ProcessChange(event.node().value(), event.state(), before));
+            }
+        }
+    }
+
+    private void addRequests() {
+        Map<List<Long>, TimedNote> answers = new HashMap<>();
+        for (TimedNote dated : history.notes()) {
+            if (dated.note() instanceof Note.Told response) {
+                answers.put(List.of((long) dated.process(), response.call()), dated);
+            }
+        }
+        WriteHolderFinder writes = new WriteHolderFinder(history, copies);
+        for (TimedNote dated : history.notes()) {
+            if (dated.note() instanceof Note.Asked(var call, var key, var wish, var value)) {
+                String what =
+                        wish == Note.Wish.WRITE
+                                ? key + " = " + VersionTable.text(value)
+                                : key.toString();
+                TimedNote end = answers.get(List.of((long) dated.process(), call));
+                MessageLabel label = null;
+                ReplayEvent.Storage storage = ReplayEvent.Storage.NOWHERE;
+                if (end != null && end.note() instanceof Note.Told(_, _, ClientResult answer)) {
+                    label = answer.words();
+                    if (wish != Note.Wish.READ && answer.version() != null) {
+                        storage =
+                                writes.locate(
+                                        dated.node(),
+                                        key,
+                                        answer.version(),
+                                        dated.micros(),
+                                        end.micros());
+                    }
+                }
+                String node = dated.node().value();
+                add(dated.micros(), key, new ReplayEvent.Request(node, wish, what, label, storage));
+            }
+        }
+    }
+
+    /** Adds the hints that were not there at the last look at the key. */
+    private void addHints() {
+        Map<List<Object>, List<Note.Hint>> known = new HashMap<>();
+        Map<List<Object>, ReplayChapter> added = new LinkedHashMap<>();
+        for (TimedNote dated : history.notes()) {
+            if (dated.note() instanceof Note.Holds holds) {
+                List<Note.Hint> last = known.put(List.of(dated.node(), holds.key()), holds.hints());
+                List<Note.Hint> before = last == null ? copies.earlierHints(holds) : last;
+                for (Note.Hint hint : holds.hints()) {
+                    if (!before.contains(hint)) {
+                        // Of two hints that are stored together, the second replaces the first.
+                        List<Object> id =
+                                List.of(dated.node(), holds.key(), hint.target(), dated.micros());
+                        added.put(id, hint(dated, holds.key(), hint));
+                    }
+                }
+            }
+        }
+        chapters.addAll(added.values());
+    }
+
+    private ReplayChapter hint(TimedNote dated, Key key, Note.Hint hint) {
+        Cell cell = copies.cellOf(hint);
+        Cell ofTarget = copies.at(hint.target(), key, dated.micros());
+        return new ReplayChapter(
+                dated.micros(),
+                key,
+                new ReplayEvent.HintKept(
+                        dated.node().value(),
+                        hint.target().value(),
+                        cell == null ? key.toString() : MessageLabel.assignment(key, cell),
+                        cell != null && ValueTimeline.includes(ofTarget, cell)));
+    }
+
+    /** Adds the first node that considers another one down, but not those that follow it. */
+    private void addSuspicions() {
+        Map<NodeId, Set<NodeId>> observers = new HashMap<>();
+        Map<NodeId, ReplayChapter> last = new HashMap<>();
+        for (TimedNote dated : history.notes()) {
+            if (dated.note() instanceof Note.Believes(var peer, var word)) {
+                Set<NodeId> some = observers.computeIfAbsent(peer, _ -> new HashSet<>());
+                if (!word.equals("down")) {
+                    some.remove(dated.node());
+                } else if (some.add(dated.node()) && some.size() == 1) {
+                    last.put(dated.node(), suspicion(last.get(dated.node()), dated, peer));
+                }
+            }
+        }
+    }
+
+    /** Adds a suspicion, to the last one of the same observer if that is very recent. */
+    private ReplayChapter suspicion(@Nullable ReplayChapter last, TimedNote dated, NodeId peer) {
+        List<String> nodes = new ArrayList<>();
+        long micros = dated.micros();
+        if (last != null
+                && micros - last.micros() < TOGETHER_MICROS
+                && last.what() instanceof ReplayEvent.Suspicion(_, var before)) {
+            chapters.remove(last);
+            nodes.addAll(before);
+            micros = last.micros();
+        }
+        nodes.add(peer.value());
+        add(micros, null, new ReplayEvent.Suspicion(dated.node().value(), nodes));
+        return chapters.getLast();
+    }
+
+    private void addRings() {
+        List<RingAdoptionFinder.TimedRing> rings = RingAdoptionFinder.of(history);
+        for (int i = 1; i < rings.size(); i++) {
+            Membership before = rings.get(i - 1).members();
+            Membership now = rings.get(i).members();
+            long micros = rings.get(i).micros();
+            for (NodeId node : now.config().ids()) {
+                if (!before.contains(node)) {
+                    add(micros, null, new ReplayEvent.Ring(node.value(), Change.JOINS));
+                }
+            }
+            for (NodeId node : before.config().ids()) {
+                if (!now.contains(node)) {
+                    add(micros, null, new ReplayEvent.Ring(node.value(), Change.GONE));
+                } else if (node.equals(now.leaving()) && !node.equals(before.leaving())) {
+                    add(micros, null, new ReplayEvent.Ring(node.value(), Change.LEAVES));
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,130 @@
+package dev.minidynamo.teaching.replay;
+
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.teaching.replay.capture.Note;
+import dev.minidynamo.teaching.replay.merge.MergedHistory;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Chooses the keys of a replay, and its beginning.
+ *
+ * @param fromMicros the time from which on the nodes have noted everything about these keys
+ */
+record ReplayKeySelector(List<Key> keys, long fromMicros) {
+
+    private static final int MAX_SHOWN = 4;
+    private static final int MAX_EXAMINED = 100;
+
+    /** The prefix of the keys that the dashboard writes for its steady traffic. */
+    private static final String TRAFFIC = "traffic/";
+
+    /**
+     * Returns the chosen key. Without one, returns those that the latest fault has affected, and
+     * then those that clients have used last. Of the steady traffic, it returns at most one key,
+     * and only if no other key would be first.
+     *
+     * @param all the history of all keys
+     */
+    static ReplayKeySelector of(MergedHistory all, ReplayBuilder.Choice choice) {
+        if (choice.key() != null) {
+            return new ReplayKeySelector(
+                    List.of(choice.key()),
+                    Math.max(choice.fromMicros(), completeFrom(all, choice.key())));
+        }
+        List<UsedKey> affected = complete(all, affected(all, choice), choice);
+        List<UsedKey> used = complete(all, lastUsed(all, choice), choice);
+        Set<UsedKey> shown = new LinkedHashSet<>(withoutTraffic(affected));
+        if (shown.isEmpty()) {
+            affected.stream().limit(1).forEach(shown::add);
+        }
+        shown.addAll(withoutTraffic(used));
+        if (shown.isEmpty()) {
+            used.stream().limit(1).forEach(shown::add);
+        }
+        long from =
+                shown.stream()
+                        .mapToLong(UsedKey::completeFrom)
+                        .findFirst()
+                        .orElse(choice.fromMicros());
+        return new ReplayKeySelector(
+                shown.stream()
+                        .filter(one -> one.completeFrom <= from)
+                        .map(UsedKey::key)
+                        .limit(MAX_SHOWN)
+                        .toList(),
+                from);
+    }
+
+    private record UsedKey(Key key, long completeFrom) {}
+
+    private static List<Key> affected(MergedHistory all, ReplayBuilder.Choice choice) {
+        List<ReplayChapter> chapters =
+                ReplayEventExtractor.of(
+                        all, ProcessEventTimeAligner.corrected(all), new ValueTimeline(all));
+        LatestFault fault = LatestFault.of(chapters, choice.toMicros());
+        return fault == null
+                ? List.of()
+                : fault.affectedKeys(chapters, choice.fromMicros(), choice.toMicros());
+    }
+
+    /** Returns the keys that clients used within a time, the last one first. */
+    private static List<Key> lastUsed(MergedHistory all, ReplayBuilder.Choice choice) {
+        return all.notes().reversed().stream()
+                .filter(one ->
+                        one.micros() >= choice.fromMicros() && one.micros() <= choice.toMicros())
+                .filter(one -> one.note() instanceof Note.Asked)
+                .map(one -> ((Note.Asked) one.note()).key())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns those of the first keys about which the nodes have noted everything for a while. */
+    private static List<UsedKey> complete(
+            MergedHistory all, List<Key> keys, ReplayBuilder.Choice choice) {
+        return keys.stream()
+                .limit(MAX_EXAMINED)
+                .map(key -> new UsedKey(key, Math.max(choice.fromMicros(), completeFrom(all, key))))
+                .filter(one -> one.completeFrom <= choice.toMicros())
+                .toList();
+    }
+
+    private static List<UsedKey> withoutTraffic(List<UsedKey> keys) {
+        return keys.stream().filter(one -> !isTraffic(one.key)).toList();
+    }
+
+    static boolean isTraffic(Key key) {
+        return key.toString().startsWith(TRAFFIC);
+    }
+
+    /**
+     * Returns the time from which on all nodes have noted everything about a key, because they were
+     * not too busy for it; {@link Long#MAX_VALUE} if one still is.
+     */
+    private static long completeFrom(MergedHistory all, Key key) {
+        int bits = Long.numberOfTrailingZeros(key.token());
+        Map<Integer, Long> from = new LinkedHashMap<>();
+        for (MergedHistory.TimedNote dated : all.notes()) {
+            if (dated.note() instanceof Note.Thinned(int zeroBits)) {
+                long last = from.getOrDefault(dated.process(), Long.MIN_VALUE);
+                long now = last == Long.MAX_VALUE ? dated.micros() : last;
+                from.put(dated.process(), zeroBits > bits ? Long.MAX_VALUE : now);
+            }
+        }
+        for (MergedHistory.Run run : all.runs()) {
+            boolean ended =
+                    all.runs().stream()
+                            .anyMatch(later ->
+                                    later.node().equals(run.node())
+                                            && later.firstMicros() > run.lastMicros());
+            if (ended) {
+                from.computeIfPresent(run.process(), (_, last) -> Math.min(last, run.lastMicros()));
+            }
+        }
+        return from.values().stream().reduce(Long.MIN_VALUE, Math::max);
+    }
+}

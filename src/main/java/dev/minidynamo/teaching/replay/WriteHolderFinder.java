@@ -1,0 +1,130 @@
+package dev.minidynamo.teaching.replay;
+
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.teaching.replay.capture.Note;
+import dev.minidynamo.teaching.replay.merge.MergedHistory;
+import dev.minidynamo.teaching.replay.merge.MessageExchange;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Finds the nodes that have a client's write in time, without a later hint or repair. */
+final class WriteHolderFinder {
+
+    /** The first time at which something happened, for each version and node. */
+    private static final class FirstTimes {
+        private final Map<Version, Map<NodeId, Long>> times = new HashMap<>();
+
+        void add(Version version, NodeId node, long micros) {
+            times.computeIfAbsent(version, _ -> new TreeMap<>()).merge(node, micros, Math::min);
+        }
+
+        List<NodeId> before(Version version, long micros) {
+            return times.getOrDefault(version, Map.of()).entrySet().stream()
+                    .filter(one -> one.getValue() < micros)
+                    .map(Map.Entry::getKey)
+                    .toList();
+        }
+    }
+
+    private final ValueTimeline copies;
+    private final FirstTimes acknowledged = new FirstTimes();
+    private final FirstTimes keptAsHint = new FirstTimes();
+
+    /** The keepers that have acknowledged a hint, but keep a newer one instead. */
+    private final FirstTimes supersededAsHint = new FirstTimes();
+
+    /** The hints that were noted, by keeper, key and target, and then by time. */
+    private final Map<List<Object>, TreeMap<Long, Note.Hint>> hints = new HashMap<>();
+
+    WriteHolderFinder(MergedHistory history, ValueTimeline copies) {
+        this.copies = copies;
+        for (MergedHistory.TimedNote dated : history.notes()) {
+            if (dated.note() instanceof Note.Holds holds) {
+                holds.hints().forEach(hint -> add(dated, holds.key(), hint));
+            }
+        }
+        for (MessageExchange one : history.exchanges()) {
+            if (one.request() instanceof Request.Write write
+                    && write.cause() == Request.Cause.CLIENT
+                    && one.reply() instanceof Reply.Written) {
+                timesOf(one, write).add(write.cell().version(), one.to(), one.replied());
+            }
+        }
+    }
+
+    private void add(MergedHistory.TimedNote dated, Key key, Note.Hint hint) {
+        hints.computeIfAbsent(List.of(dated.node(), key, hint.target()), _ -> new TreeMap<>())
+                .put(dated.micros(), hint);
+        keptAsHint.add(hint.version(), dated.node(), dated.micros());
+        if (hint.siblings() != null) {
+            hint.siblings()
+                    .values()
+                    .forEach(
+                            value -> keptAsHint.add(value.version(), dated.node(), dated.micros()));
+        }
+    }
+
+    /** Returns the times to which an acknowledged write belongs. */
+    private FirstTimes timesOf(MessageExchange one, Request.Write write) {
+        if (write.hintFor() == null) {
+            return acknowledged;
+        }
+        Map.Entry<Long, Note.Hint> kept =
+                hints.getOrDefault(List.of(one.to(), one.key(), write.hintFor()), new TreeMap<>())
+                        .floorEntry(one.replied());
+        return kept != null && replaces(kept.getValue(), write.cell())
+                ? supersededAsHint
+                : keptAsHint;
+    }
+
+    private static boolean replaces(Note.Hint hint, Cell write) {
+        return hint.siblings() == null
+                ? !(write instanceof Siblings) && hint.version().isNewerThan(write.version())
+                : write.hasValue()
+                        && hint.siblings().hasSeen(write.version())
+                        && !hint.siblings().holds(write.version());
+    }
+
+    /** Returns where a write is stored, whose coordinator got it and answered it at these times. */
+    ReplayEvent.Storage locate(
+            NodeId coordinator, Key key, Version write, long askedMicros, long answeredMicros) {
+        long late = answeredMicros + ValueTimeline.LATE_MICROS;
+        Set<NodeId> stored = new TreeSet<>(acknowledged.before(write, late));
+        if (copies.gets(coordinator, key, askedMicros, copy -> isOf(write, copy)) < late) {
+            stored.add(coordinator); // its message to itself is not noted
+        }
+        Stream<NodeId> newer =
+                copies.nodes(key).stream()
+                        .filter(node -> hides(copies.at(node, key, answeredMicros), write));
+        return new ReplayEvent.Storage(
+                names(stored.stream(), Set.of()),
+                names(keptAsHint.before(write, late).stream(), stored),
+                names(Stream.concat(newer, supersededAsHint.before(write, late).stream()), stored));
+    }
+
+    private static boolean isOf(Version write, Cell copy) {
+        return copy instanceof Siblings all ? all.hasSeen(write) : copy.version().equals(write);
+    }
+
+    private static boolean hides(@Nullable Cell copy, Version write) {
+        return copy != null && !(copy instanceof Siblings) && copy.version().isNewerThan(write);
+    }
+
+    private static List<String> names(Stream<NodeId> nodes, Set<NodeId> except) {
+        return nodes.filter(node -> !except.contains(node)).distinct().map(NodeId::value).toList();
+    }
+}

@@ -1,0 +1,95 @@
+package dev.minidynamo.dashboard.copies;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.client.CellPreview;
+import dev.minidynamo.client.CopiesReport;
+import dev.minidynamo.client.CopiesReport.Hint;
+import dev.minidynamo.client.CopiesReport.KeyState;
+import dev.minidynamo.dashboard.copies.KeyCopyComparison.Holding;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.version.CellMerge;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The copies of a key whose owners are n1, n2 and n3. n4 is a fallback. */
+class KeyCopyComparisonTest {
+
+    private static final Key KEY = Key.utf8("key");
+    private static final List<NodeId> OWNERS =
+            Stream.of("n1", "n2", "n3").map(NodeId::new).toList();
+    private static final Map<String, Cell> CELLS =
+            Map.of(
+                    "soup", live(1, Cell.NEVER),
+                    "fish", live(2, Cell.NEVER),
+                    "expired", live(3, 10),
+                    "deleted", new Cell.Tombstone(version(4)),
+                    "milk", sibling(5),
+                    "bread", sibling(6),
+                    "both", CellMerge.join(sibling(5), sibling(6)),
+                    "emptied", Siblings.of(CellMerge.join(sibling(5), sibling(6))).context());
+
+    private static Version version(int number) {
+        return new Version(number, OWNERS.getFirst(), number);
+    }
+
+    private static Cell.Live live(int number, long expiresAtMillis) {
+        return new Cell.Live(version(number), new byte[] {(byte) number}, "", expiresAtMillis);
+    }
+
+    private static Cell sibling(int number) {
+        return Siblings.NONE.including(version(number)).adding(live(number, Cell.NEVER));
+    }
+
+    /** "-" is no copy, "?" a node that has not reported the key, and "+fish" a hint. */
+    private static NodeCopies node(String has) {
+        Cell cell = CELLS.get(has.replace("+", ""));
+        CellPreview preview = cell == null ? null : CellPreview.of(cell, 1_000);
+        KeyState state =
+                has.startsWith("+")
+                        ? new KeyState(
+                                KEY.bytes(),
+                                null,
+                                null,
+                                List.of(new Hint(OWNERS.get(1), preview, null)))
+                        : new KeyState(KEY.bytes(), preview, null, List.of());
+        List<KeyState> keys = has.equals("?") ? List.of() : List.of(state);
+        return NodeCopies.NONE.after(new CopiesReport(1, keys, false, 0, null, null), 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "fish fish fish -, CURRENT CURRENT CURRENT ABSENT, false",
+        "fish soup - -, CURRENT OLD MISSING ABSENT, true",
+        "soup soup ? +fish, OLD OLD UNKNOWN ABSENT, true",
+        "fish fish fish soup, CURRENT CURRENT CURRENT OLD, false",
+        "deleted fish - -, CURRENT OLD ABSENT ABSENT, true",
+        "deleted deleted - -, CURRENT CURRENT ABSENT ABSENT, false",
+        "expired soup - -, CURRENT OLD ABSENT ABSENT, true",
+        "milk bread bread -, CONCURRENT CONCURRENT CONCURRENT ABSENT, true",
+        "milk both both -, OLD CURRENT CURRENT ABSENT, true",
+        "both both both +milk, CURRENT CURRENT CURRENT ABSENT, false",
+        "emptied both - -, CURRENT OLD ABSENT ABSENT, true"
+    })
+    void eachCopyIsComparedWithAllCopiesAndHints(String held, String states, boolean differs) {
+        Map<NodeId, NodeCopies> nodes = new LinkedHashMap<>();
+        Stream.of(held.split(" "))
+                .forEach(has -> nodes.put(new NodeId("n" + (nodes.size() + 1)), node(has)));
+
+        KeyCopyComparison comparison = KeyCopyComparison.of(KEY, OWNERS, nodes);
+
+        assertThat(comparison.holdings().stream().map(Holding::state).map(Enum::name))
+                .containsExactly(states.split(" "));
+        assertThat(comparison.differs()).isEqualTo(differs);
+    }
+}

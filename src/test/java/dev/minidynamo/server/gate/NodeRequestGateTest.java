@@ -1,0 +1,375 @@
+package dev.minidynamo.server.gate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.minidynamo.server.TestNode;
+import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.RawHttp;
+import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.protocol.Reply;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Set;
+
+/** Who is let in, over a raw socket. */
+class NodeRequestGateTest {
+
+    private static final String SECRET = "Authorization: Bearer s3cret\r\n";
+    private static final String NEXT_SECRET = "Authorization: Bearer n3xt\r\n";
+    private static final String TOKEN = "Authorization: Bearer t0ken\r\n";
+
+    private static TestNode guarded;
+    private static TestNode halfOpen;
+    private static TestNode open;
+
+    @BeforeAll
+    static void start() {
+        guarded = node(List.of("s3cret", "n3xt"), "t0ken");
+        halfOpen = node(List.of("s3cret"), null);
+        open = TestNode.alone(TestNode.OPTIONS);
+    }
+
+    private static TestNode node(List<String> secrets, @Nullable String apiToken) {
+        return TestNode.alone(
+                new ApiOptions(
+                        ApiOptions.Bounds.ofValues(100),
+                        ApiOptions.Times.DEFAULT,
+                        QuorumMode.SLOPPY,
+                        new ApiOptions.Access(secrets, apiToken, Set.of("proxied.example"))));
+    }
+
+    @AfterAll
+    static void stop() {
+        guarded.close();
+        halfOpen.close();
+        open.close();
+    }
+
+    private static RawHttp.Answer send(
+            TestNode node, String method, String target, String headers, String body)
+            throws IOException {
+        return RawHttp.send(
+                node.port(), method, target, headers, body.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "POST,/internal/batch",
+        "POST,/internal/get",
+        "GET,/internal/keys",
+        "GET,/admin/links",
+        "GET,/debug/explain/a",
+        "GET,/actuator/metrics",
+        "GET,/notes",
+        "POST,/copies",
+        "GET,/copies/hints",
+        "GET,/unknown",
+        "GET,/kvx",
+        "GET,/actuator/health/quorum",
+        "GET,/kv/a",
+        "PUT,/kv/a",
+        "GET,/kv?key=a"
+    })
+    void withoutItsTokenAnAddressIsClosed(String method, String target) throws IOException {
+        RawHttp.Answer answer = send(guarded, method, target, "", "");
+
+        assertThat(answer.status()).isEqualTo(401);
+        assertThat(answer.header("WWW-Authenticate")).isEqualTo("Bearer");
+        String wrong = "Authorization: Bearer s3cre\r\n";
+        assertThat(send(guarded, method, target, wrong, "").status()).isEqualTo(401);
+    }
+
+    @Test
+    void eachTokenOpensItsOwnDoors() throws IOException {
+        assertThat(send(guarded, "GET", "/internal/keys", SECRET, "").status()).isEqualTo(200);
+        assertThat(send(guarded, "GET", "/internal/keys", NEXT_SECRET, "").status()).isEqualTo(200);
+        assertThat(send(guarded, "GET", "/internal/keys", TOKEN, "").status()).isEqualTo(401);
+        assertThat(send(guarded, "PUT", "/kv/a", TOKEN, "v").status()).isEqualTo(204);
+        assertThat(send(guarded, "GET", "/kv/a", TOKEN, "").text()).isEqualTo("v");
+        assertThat(send(guarded, "GET", "/health", "", "").text()).isEqualTo("ok");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/internal;x=1/keys",
+                "//internal/keys",
+                "/%69nternal/keys",
+                "/x/../internal/keys",
+                "/./internal/keys",
+                "/;x/internal/keys",
+                "/internal/./keys",
+                "/internal/%2e/keys",
+                "/kv/../internal/keys",
+                "/kv/..;/internal/keys"
+            })
+    void noSpellingOfAPathGoesRoundTheGuard(String target) throws IOException {
+        assertThat(send(guarded, "GET", target, TOKEN, "").status()).isEqualTo(400);
+    }
+
+    @Test
+    void aPageOfAnotherOriginIsRefused() throws IOException {
+        String foreign = "Origin: http://evil.example\r\n";
+        assertThat(send(open, "POST", "/internal/keys", foreign, "").status()).isEqualTo(403);
+        assertThat(send(open, "PUT", "/kv/a", foreign, "v").status()).isEqualTo(403);
+        String own = "Origin: http://localhost:" + open.port() + "\r\n";
+        assertThat(send(open, "PUT", "/kv/a", own, "v").status()).isEqualTo(204);
+        String rewritten = "Origin: https://localhost\r\nSec-Fetch-Site: ";
+        assertThat(send(open, "PUT", "/kv/a", rewritten + "same-origin\r\n", "v").status())
+                .isEqualTo(204);
+        assertThat(send(open, "PUT", "/kv/a", rewritten + "same-site\r\n", "v").status())
+                .isEqualTo(403);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "open,/internal/keys,403",
+        "open,/health,403",
+        "open,/kv/a,403",
+        "halfOpen,/kv/a,403",
+        "halfOpen,/kv,403",
+        "halfOpen,/health,200",
+        "guarded,/health,200"
+    })
+    void aNameThatAPageMadeForThisMachineIsRefusedWhereNoTokenIsAskedFor(
+            String node, String path, int status) throws IOException {
+        TestNode asked = node.equals("open") ? open : node.equals("guarded") ? guarded : halfOpen;
+        assertThat(ofHost("rebound.example", asked, path, "").status()).isEqualTo(status);
+    }
+
+    @Test
+    void aNameThatIsSetIsAccepted() throws IOException {
+        assertThat(ofHost("proxied.example", halfOpen, "/kv/none", "").status()).isEqualTo(404);
+        assertThat(ofHost("proxied.example:8443", halfOpen, "/kv/none", "").status())
+                .isEqualTo(404);
+        assertThat(ofHost("other.example", halfOpen, "/kv/none", "").text())
+                .contains("other.example", "DYNAMO_HOSTS");
+    }
+
+    @Test
+    void whoShowsTheTokenMayUseAnyName() throws IOException {
+        assertThat(ofHost("kv.example", guarded, "/kv/none", TOKEN).status()).isEqualTo(404);
+    }
+
+    private static RawHttp.Answer ofHost(String host, TestNode node, String path, String headers)
+            throws IOException {
+        String message =
+                "GET "
+                        + path
+                        + " HTTP/1.1\r\nHost: "
+                        + host
+                        + "\r\n"
+                        + headers
+                        + "Connection: close\r\n\r\n";
+        return RawHttp.exchange(node.port(), message.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    @Test
+    void theOriginalsFormsShowOneReplica() throws IOException {
+        String type = "Content-Type: application/json\r\n";
+        assertThat(send(open, "POST", "/internal/get", type, "{\"key\":\"seed\"}").text())
+                .isEqualTo("{\"found\":false}");
+        String put = "{\"key\":\"seed\",\"value\":\"d29ybGQ=\",\"ts\":77,\"writer_id\":\"n1\"}";
+        assertThat(send(open, "POST", "/internal/put", type, put).status()).isEqualTo(200);
+
+        assertThat(send(open, "POST", "/internal/get", type, "{\"key\":\"seed\"}").text())
+                .isEqualTo(
+                        "{\"found\":true,\"record\":{\"key\":\"seed\",\"value\":\"d29ybGQ=\","
+                                + "\"ts\":77,\"writer_id\":\"n1\",\"tombstone\":false}}");
+        assertThat(send(open, "POST", "/internal/keys", "", "").text())
+                .contains("\"key\":\"seed\"");
+    }
+
+    @Test
+    void aRecordMayComeAsTheOriginalSentIt() throws IOException {
+        String put =
+                "{\"record\":{\"key\":\"deep\",\"value\":\"d29ybGQ=\",\"ts\":77,"
+                        + "\"writer_id\":\"n1\",\"tombstone\":false}}";
+        assertThat(send(open, "POST", "/internal/put", "", put).text())
+                .isEqualTo("{\"applied\":true}");
+        assertThat(send(open, "POST", "/internal/get", "", "{\"key\":\"deep\"}").text())
+                .contains("\"value\":\"d29ybGQ=\",\"ts\":77");
+    }
+
+    @Test
+    void theOriginalsFormsAreJsonWhateverTheirType() throws IOException {
+        String form = "Content-Type: application/x-www-form-urlencoded\r\n";
+        String put = "{\"key\":\"curl\",\"value\":\"d29ybGQ=\"}";
+        assertThat(send(open, "POST", "/internal/put", form, put).text())
+                .isEqualTo("{\"applied\":true}");
+        assertThat(send(open, "POST", "/internal/get", form, "{\"key\":\"curl\"}").text())
+                .contains("\"value\":\"d29ybGQ=\"");
+        assertThat(send(open, "POST", "/internal/keys", form, "{\"prefix\":\"cu\"}").text())
+                .contains("\"key\":\"curl\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "null|JSON object",
+                "{\"key\":\"a\",\"ts\":-5}|ts is -5",
+                "{\"key\":\"a\",\"value\":\"*\"}|Base64",
+            })
+    void aWrongRecordIsRefused(String body, String sentence) throws IOException {
+        RawHttp.Answer answer = send(open, "POST", "/internal/put", "", body);
+        assertThat(answer.status()).isEqualTo(400);
+        assertThat(answer.text()).contains(sentence);
+    }
+
+    @Test
+    void theValueOfARecordIsBounded() throws IOException {
+        String value = Base64.getEncoder().encodeToString(new byte[101]);
+        String body = "{\"key\":\"big\",\"value\":\"" + value + "\"}";
+        assertThat(send(guarded, "POST", "/internal/put", SECRET, body).status()).isEqualTo(413);
+        String padded = "{\"key\":\"big\"" + " ".repeat(20_000) + "}";
+        for (String path : List.of("/internal/put", "/internal/get", "/internal/keys")) {
+            assertThat(send(guarded, "POST", path, SECRET, padded).status()).isEqualTo(413);
+        }
+    }
+
+    @Test
+    void aRefusedRecordMayBeRepeatedLater() throws IOException {
+        open.replica.always = new Reply.Refused(Reply.Reason.CLOCK_AHEAD, "600 ms");
+        try {
+            RawHttp.Answer answer = send(open, "POST", "/internal/put", "", "{\"key\":\"a\"}");
+            assertThat(answer.status()).isEqualTo(503);
+            assertThat(answer.header("Retry-After")).isEqualTo("1");
+        } finally {
+            open.replica.always = null;
+        }
+    }
+
+    @Test
+    void linkFaultsAreSetAndHealed() throws IOException {
+        String type = "Content-Type: application/json\r\n";
+        RawHttp.Answer refused =
+                send(open, "POST", "/admin/links", type, "{\"peer\":\"n7\",\"drop\":true}");
+        assertThat(refused.status()).isEqualTo(400);
+        assertThat(refused.text()).contains("n7");
+        assertThat(send(open, "GET", "/admin/links", "", "").text()).isEqualTo("{\"links\":{}}");
+        assertThat(send(open, "DELETE", "/admin/links", "", "").status()).isEqualTo(200);
+    }
+
+    @Test
+    void aBodyThatIsNoJsonIsTheCallersMistake() throws IOException {
+        String type = "Content-Type: application/json\r\n";
+        RawHttp.Answer answer = send(open, "POST", "/internal/get", type, "nonsense");
+        assertThat(answer.status()).isEqualTo(400);
+        assertThat(answer.header("Content-Type")).isEqualTo("application/problem+json");
+    }
+
+    @Test
+    void whatIsNoBatchIsRefused() throws IOException {
+        RawHttp.Answer answer = send(open, "POST", "/internal/batch", "", "hello");
+        assertThat(answer.status()).isEqualTo(400);
+        assertThat(answer.text()).contains("malformed message");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"GET /kv/a b HTTP/1.1", "GET /kv/%zz HTTP/1.1", "GET /kv/%00 HTTP/1.1"})
+    void whatTheServerRefusesIsAProblemDocumentToo(String line) throws IOException {
+        String message = line + "\r\nHost: localhost\r\nConnection: close\r\n\r\n";
+        RawHttp.Answer answer =
+                RawHttp.exchange(open.port(), message.getBytes(StandardCharsets.US_ASCII));
+        assertThat(answer.status()).isEqualTo(400);
+        assertThat(answer.header("Content-Type")).isEqualTo("application/problem+json");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/kv/a", "/kv?key=a", "/internal/batch", "/health"})
+    void theTokenOfARequestIsNotRepeated(String path) throws IOException {
+        String token = path.startsWith("/kv") ? TOKEN : SECRET;
+        RawHttp.Answer answer = send(guarded, "TRACE", path, token, "");
+        assertThat(answer.status()).isEqualTo(405);
+        assertThat(answer.text()).doesNotContain("Bearer");
+    }
+
+    @Test
+    void aRefusedClientNeedNotSendItsBody() throws IOException {
+        for (String path : List.of("/kv/a", "/internal/put")) {
+            String head =
+                    "POST "
+                            + path
+                            + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: 100000\r\n\r\n";
+            try (RawHttp.Kept connection = new RawHttp.Kept(guarded.port())) {
+                connection.send(head);
+                assertThat(connection.answer().status()).isEqualTo(401);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "GET,/health,16385",
+        "PUT,/kv/a,101",
+        "DELETE,/kv/a,101",
+        "POST,/copies,131073",
+        "POST,/admin/links,16585",
+        "POST,/internal/batch,99999999999"
+    })
+    void aBodyThatIsTooLargeIsRefusedBeforeItIsSent(String method, String path, long bytes)
+            throws IOException {
+        String head = "%s %s HTTP/1.1\r\nHost: localhost\r\n%sContent-Length: %d\r\n\r\n";
+        String token = path.matches("/(kv|copies).*") ? TOKEN : SECRET;
+        try (RawHttp.Kept connection = new RawHttp.Kept(guarded.port())) {
+            connection.send(head.formatted(method, path, token, bytes));
+            assertThat(connection.answer().status()).isEqualTo(413);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/internal/put,2000000", "/internal/batch,20000000"})
+    void unfinishedBodiesTakeOnlyTheMemoryOfTheirRoute(String path, int bytes) throws IOException {
+        String head =
+                "POST %s HTTP/1.1\r\n"
+                        + "Host: localhost\r\n"
+                        + "Expect: 100-continue\r\n"
+                        + "Content-Length: %d\r\n\r\n";
+        List<RawHttp.Kept> unfinished = new ArrayList<>();
+        try {
+            int status;
+            do {
+                unfinished.add(new RawHttp.Kept(open.port()));
+                unfinished.getLast().send(head.formatted(path, bytes));
+                status = unfinished.getLast().answer().status();
+                assertThat((long) unfinished.size() * bytes)
+                        .isLessThan(Runtime.getRuntime().maxMemory() / 3);
+            } while (status == 100);
+            assertThat(status).isEqualTo(503);
+            assertThat(send(open, "PUT", "/kv/large", "", "v".repeat(1 << 20)).status())
+                    .isEqualTo(204);
+        } finally {
+            for (RawHttp.Kept client : unfinished) {
+                client.close();
+            }
+        }
+        await().until(() -> send(open, "POST", path, "", " ".repeat(bytes)).status() == 400);
+    }
+
+    /** Two threads are involved, so a mistake would show only sometimes. */
+    @Test
+    void anUnknownPathIsRefusedEachTime() throws IOException {
+        try (RawHttp.Kept connection = new RawHttp.Kept(open.port())) {
+            for (int i = 0; i < 300; i++) {
+                connection.send("GET /no HTTP/1.1\r\nHost: localhost\r\n\r\n");
+                RawHttp.Answer answer = connection.answer();
+                assertThat(answer.status()).isEqualTo(404);
+                assertThat(answer.text()).contains("there is no resource at /no");
+            }
+        }
+    }
+}
