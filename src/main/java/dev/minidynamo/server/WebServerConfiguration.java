@@ -92,7 +92,10 @@ class WebServerConfiguration {
         EventLoopConnector connector = new EventLoopConnector(server, usual, loop);
         connector.addBean(connections);
         server.setConnectors(new Connector[] {connector});
-        return connector.getConnectionFactory(HttpConnectionFactory.class).getHttpConfiguration();
+        HttpConfiguration http =
+                connector.getConnectionFactory(HttpConnectionFactory.class).getHttpConfiguration();
+        http.setHeaderCacheSize(0); // this cache would take 100 KiB for each connection
+        return http;
     }
 
     /** Returns a thread pool that leaves reading the next request to the event loop. */

@@ -28,7 +28,7 @@ final class NodeCommandLine {
      * The limit of the part of the heap for new objects. Java would let it grow to a third of the
      * heap, and a busy node would use all of it.
      */
-    private static final DataSize MAX_YOUNG_HEAP = DataSize.ofMegabytes(48);
+    private static final DataSize MAX_YOUNG_HEAP = DataSize.ofMegabytes(32);
 
     /**
      * Twenty times Java's usual thresholds for its optimising compiler. It then leaves out the code
@@ -106,16 +106,17 @@ final class NodeCommandLine {
     /** Returns the Java options of a node. */
     static List<String> jvmFlags(String heap, int processors) {
         long third = DataSize.parse(heap.toUpperCase(Locale.ROOT) + "B").toBytes() / 3;
+        long young = Math.min(third, MAX_YOUNG_HEAP.toBytes());
         List<String> flags =
                 new ArrayList<>(
                         List.of(
                                 "-Xmx" + heap,
-                                "-Xms32m",
-                                "-XX:MaxNewSize=" + Math.min(third, MAX_YOUNG_HEAP.toBytes()),
+                                "-Xms" + 3 * young, // the part for new objects does not grow later
+                                "-XX:MaxNewSize=" + young,
                                 collector(processors),
                                 "-XX:+UseCompactObjectHeaders",
-                                "-XX:MetaspaceSize=64m", // avoids a full collection during the
-                                // start
+                                // Avoids a full collection during the start.
+                                "-XX:MetaspaceSize=64m",
                                 "-XX:+ExitOnOutOfMemoryError",
                                 "-XX:-UsePerfData",
                                 "-Dstdout.encoding=UTF-8", // the parent process reads UTF-8

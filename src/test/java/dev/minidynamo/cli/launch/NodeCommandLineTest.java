@@ -23,10 +23,10 @@ class NodeCommandLineTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"96m, 32", "2G, 48", "300000k, 48"})
-    void newObjectsTakeAtMostAThirdOfTheHeapAnd48Mebibytes(String heap, long mebibytes) {
+    @CsvSource({"48m, 16", "2G, 32", "300000k, 32"})
+    void newObjectsTakeAtMostAThirdOfTheHeapAnd32Mebibytes(String heap, long mebibytes) {
         assertThat(NodeCommandLine.jvmFlags(heap, 2))
-                .contains("-XX:MaxNewSize=" + (mebibytes << 20));
+                .contains("-XX:MaxNewSize=" + (mebibytes << 20), "-Xms" + (3 * mebibytes << 20));
     }
 
     @Test

@@ -108,6 +108,26 @@ class HeapIT {
     }
 
     @Test
+    void connectionsThatAreUsedAgainFitIntoTheHeap() throws IOException {
+        List<RawHttp.Kept> clients = new ArrayList<>();
+        try (RealCluster cluster =
+                RealCluster.of(1).jvmFlags("-Xmx48m", "-XX:+ExitOnOutOfMemoryError").start()) {
+            for (int i = 0; i < 300; i++) {
+                RawHttp.Kept client = new RawHttp.Kept(cluster.port("n1"));
+                clients.add(client);
+                for (int request = 0; request < 3; request++) {
+                    client.send("GET /kv/missing HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n");
+                    assertThat(client.answer().status()).isEqualTo(404);
+                }
+            }
+        } finally {
+            for (RawHttp.Kept client : clients) {
+                client.close();
+            }
+        }
+    }
+
+    @Test
     void aNodeWhoseHeapIsExhaustedEndsAndHoldsWhatItAcknowledgedAfterwards()
             throws InterruptedException {
         ClusterPlan plan =
