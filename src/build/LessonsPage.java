@@ -1,4 +1,4 @@
-import dev.minidynamo.teaching.RecordingFactory;
+import dev.minidynamo.teaching.SimulationRecordingFactory;
 import dev.minidynamo.teaching.exercises.Puzzle;
 import dev.minidynamo.teaching.exercises.PuzzleCatalog;
 import dev.minidynamo.teaching.exercises.RuleExercise;
@@ -53,6 +53,6 @@ void main(String[] arguments) throws IOException {
 }
 
 void write(String kind, String name, Path recordings) throws IOException {
-    Recording recording = RecordingFactory.recording(Map.of(kind, List.of(name)));
+    Recording recording = SimulationRecordingFactory.recording(Map.of(kind, List.of(name)));
     JsonMapper.shared().writeValue(recordings.resolve(name + ".json"), recording);
 }

@@ -1,6 +1,6 @@
 package dev.minidynamo.browser;
 
-import dev.minidynamo.teaching.RecordingFactory;
+import dev.minidynamo.teaching.SimulationRecordingFactory;
 import dev.minidynamo.teaching.StaleReadOdds;
 import dev.minidynamo.teaching.exercises.VisitorRule;
 
@@ -23,7 +23,7 @@ public final class BrowserExports {
      */
     @JSExport
     public static String recording(String[] query) {
-        return RecordJsonWriter.of(RecordingFactory.recording(map(query)));
+        return RecordJsonWriter.of(SimulationRecordingFactory.recording(map(query)));
     }
 
     /**
@@ -32,7 +32,7 @@ public final class BrowserExports {
      */
     @JSExport
     public static String finding(String[] query) {
-        return RecordJsonWriter.of(RecordingFactory.recording(map(query)).finding());
+        return RecordJsonWriter.of(SimulationRecordingFactory.recording(map(query)).finding());
     }
 
     /**

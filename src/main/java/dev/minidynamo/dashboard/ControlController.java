@@ -5,7 +5,7 @@ import dev.minidynamo.dashboard.control.ControlService;
 import dev.minidynamo.dashboard.live.TrafficGenerator;
 import dev.minidynamo.dashboard.process.ControlException;
 import dev.minidynamo.dashboard.process.LinkFaultRequest;
-import dev.minidynamo.dashboard.process.NodeControl;
+import dev.minidynamo.dashboard.process.NodeProcessControl;
 import dev.minidynamo.dashboard.scenario.ScenarioService;
 
 import jakarta.servlet.http.HttpServletRequest;
@@ -57,7 +57,7 @@ record ControlController(
 
     @PostMapping("/nodes/{id}/{action}")
     Object act(@PathVariable String id, @PathVariable String action) {
-        NodeControl.Action what = NodeControl.Action.of(action);
+        NodeProcessControl.Action what = NodeProcessControl.Action.of(action);
         if (mayAsk() && control.stopsWrites(id, what)) {
             return ask("Without " + id, action + " " + id, Map.of());
         }

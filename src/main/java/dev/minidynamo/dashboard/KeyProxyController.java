@@ -13,10 +13,10 @@ import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.process.ControlAccessFilter;
 import dev.minidynamo.server.http.HostAndOriginCheck;
-import dev.minidynamo.server.http.MemoryBudget;
+import dev.minidynamo.server.http.HttpBodyMemoryBudget;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.server.kv.RawKey;
+import dev.minidynamo.server.kv.UriKeyParser;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -70,8 +70,8 @@ final class KeyProxyController {
     private final NodeClient http;
     private final ControlAccessFilter guard;
     private final Semaphore places = new Semaphore(MAX_REQUESTS, true);
-    private final MemoryBudget responses =
-            new MemoryBudget(MAX_RESPONSE_BYTES, MemoryBudget.SMALL_BODY_BYTES);
+    private final HttpBodyMemoryBudget responses =
+            new HttpBodyMemoryBudget(MAX_RESPONSE_BYTES, HttpBodyMemoryBudget.SMALL_BODY_BYTES);
 
     KeyProxyController(ClusterPoller poller, NodeClient http, ControlAccessFilter guard) {
         this.poller = poller;
@@ -88,11 +88,11 @@ final class KeyProxyController {
         // The request's own context path can come from X-Forwarded-Prefix.
         String root = request.getServletContext().getContextPath();
         if (!sent.path().startsWith(root)
-                || !RawKey.isKeyRoute(sent.path().substring(root.length()))) {
+                || !UriKeyParser.isKeyRoute(sent.path().substring(root.length()))) {
             response.sendError(HttpServletResponse.SC_NOT_FOUND); // another spelling, such as /%6Bv
             return;
         }
-        MemoryBudget.Reservation memory = responses.newReservation();
+        HttpBodyMemoryBudget.Reservation memory = responses.newReservation();
         try {
             copy(askInTurn(sent, root, memory), response);
         } catch (ProblemException problem) {
@@ -104,7 +104,7 @@ final class KeyProxyController {
 
     /** Gives its place up before the response is sent, because a client may read it slowly. */
     private NodeClient.Response askInTurn(
-            RawRequest request, String contextPath, MemoryBudget.Reservation memory)
+            RawRequest request, String contextPath, HttpBodyMemoryBudget.Reservation memory)
             throws InterruptedException {
         if (!places.tryAcquire(QUEUE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
             throw ProblemException.retryLater(

@@ -12,7 +12,7 @@ import dev.minidynamo.dashboard.console.EncodedKey;
 import dev.minidynamo.dashboard.control.ControlService;
 import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.live.LiveTable;
-import dev.minidynamo.dashboard.live.RingPicture;
+import dev.minidynamo.dashboard.live.RingGeometry;
 import dev.minidynamo.dashboard.live.ValueLabel;
 import dev.minidynamo.dashboard.process.ControlException;
 import dev.minidynamo.dashboard.scenario.ScenarioService;
@@ -60,7 +60,7 @@ record PageController(
                 .addAttribute("words", new DisplayFormat())
                 .addAttribute("now", System.currentTimeMillis())
                 .addAttribute("config", snapshot.config())
-                .addAttribute("ring", RingPicture.of(snapshot.shown(), snapshot.ring()))
+                .addAttribute("ring", RingGeometry.of(snapshot.shown(), snapshot.ring()))
                 .addAttribute("addresses", keys)
                 .addAttribute("form", ConsoleForm.of(typed, snapshot.config()))
                 .addAttribute("categories", EventTimeline.CATEGORIES)
@@ -91,7 +91,7 @@ record PageController(
         ClusterSnapshot snapshot = watch.snapshot();
         model.addAttribute("table", LiveTable.of(snapshot, chosen))
                 .addAttribute("chosen", chosen == null ? null : EncodedKey.of(chosen))
-                .addAttribute("ring", RingPicture.of(snapshot.shown(), snapshot.ring()));
+                .addAttribute("ring", RingGeometry.of(snapshot.shown(), snapshot.ring()));
         return "parts/live";
     }
 

@@ -3,7 +3,7 @@ package dev.minidynamo.server;
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.EventLoopCaller;
-import dev.minidynamo.server.http.NodeContext;
+import dev.minidynamo.server.http.ServedNodeProvider;
 import dev.minidynamo.server.replication.HttpTransport;
 import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.server.runtime.FileDisk;
@@ -19,7 +19,7 @@ import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.NodePorts;
-import dev.minidynamo.store.protocol.BatchAdmission;
+import dev.minidynamo.store.protocol.BatchAdmissionCheck;
 import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.storage.StoreOptions;
@@ -169,9 +169,11 @@ public class NodeConfiguration {
     }
 
     @Bean
-    BatchAdmission batchAdmission(Node node) {
-        return new BatchAdmission(
-                node, peer -> node.ring().members().contains(peer), BatchAdmission.MAX_AGE_MILLIS);
+    BatchAdmissionCheck batchAdmission(Node node) {
+        return new BatchAdmissionCheck(
+                node,
+                peer -> node.ring().members().contains(peer),
+                BatchAdmissionCheck.MAX_AGE_MILLIS);
     }
 
     private NodeOptions options() {
@@ -216,8 +218,8 @@ public class NodeConfiguration {
     }
 
     @Bean
-    NodeContext nodeView(Node node, HttpTransport transport) {
-        return new NodeContext(
+    ServedNodeProvider nodeView(Node node, HttpTransport transport) {
+        return new ServedNodeProvider(
                 self, node.ring(), transport::otherRings, node.rings()::sloppyConfig);
     }
 

@@ -35,7 +35,7 @@ import java.util.function.UnaryOperator;
 public record Node(
         NodeOptions options,
         NodePorts ports,
-        NodeTransport transport,
+        LocalOrRemoteTransport transport,
         RingGossip rings,
         Ring ring,
         HybridLogicalClock hlc,
@@ -102,7 +102,9 @@ public record Node(
         Consumer<Reply> onTheSameRing =
                 reply ->
                         onReply.accept(
-                                ring.fingerprint() == before ? reply : NodeTransport.RING_CHANGED);
+                                ring.fingerprint() == before
+                                        ? reply
+                                        : LocalOrRemoteTransport.RING_CHANGED);
         carryOut(from, request, request.isAboutTheRing() ? onReply : onTheSameRing);
     }
 

@@ -43,7 +43,7 @@ public class NodeAssembly {
     /** Opens the files and builds the node, but does not start it. */
     public final void assemble(Consumer<Node> assembled, Consumer<IOException> failed) {
         Ring ring = new Ring(ring(RingGossip.lastRing(ports.disk(), options.cluster())));
-        NodeTransport transport = new NodeTransport(options.self(), ports, ring);
+        LocalOrRemoteTransport transport = new LocalOrRemoteTransport(options.self(), ports, ring);
         WalStore.open(
                 ports,
                 options.store(),
@@ -58,7 +58,7 @@ public class NodeAssembly {
                 failed);
     }
 
-    private ReplicaAccess ownNode(Ring ring, NodeTransport transport, WalStore store) {
+    private ReplicaAccess ownNode(Ring ring, LocalOrRemoteTransport transport, WalStore store) {
         FailureDetector failureDetector =
                 new FailureDetector(
                         options.self(), ring.nodes(), ports.clock(), ports.scheduler(), transport);
@@ -74,7 +74,7 @@ public class NodeAssembly {
                 options.coordinator().siblingLimits());
     }
 
-    private Node build(NodeTransport transport, ReplicaAccess own, HintManager hints) {
+    private Node build(LocalOrRemoteTransport transport, ReplicaAccess own, HintManager hints) {
         WalStore store = own.store();
         HybridLogicalClock hlc = hybridClock(store);
         TimestampGuard bound = new TimestampGuard(own, hlc, options.coordinator().maxDriftMillis());
@@ -107,7 +107,7 @@ public class NodeAssembly {
                         new NodeEventLog(ports),
                         ports.clock().wallMillis());
         RequestHandler handler = handler(node::handle, store, hints);
-        transport.connect(new NodeTransport.Parts(handler, own.failureDetector(), rings));
+        transport.connect(new LocalOrRemoteTransport.Parts(handler, own.failureDetector(), rings));
         return node;
     }
 

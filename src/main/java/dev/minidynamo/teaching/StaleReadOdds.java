@@ -1,10 +1,10 @@
 package dev.minidynamo.teaching;
 
-import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
@@ -12,11 +12,11 @@ import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.teaching.lessons.LessonScript;
 import dev.minidynamo.teaching.lessons.LessonSetup;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
-import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNetwork;
 import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.SimRandom;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 
@@ -64,7 +64,7 @@ public record StaleReadOdds(List<Moment> moments) {
         Map<String, Integer> knobs = new HashMap<>(Map.of("n", n));
         List.of("r", "w").forEach(knob -> knobs.put(knob, number(query, knob, n)));
         SimNetwork.Rates network = new SimNetwork.Rates(0, 0, 0, 100, micros);
-        ClusterSpec spec = LessonSetup.of(nodes).with(knobs).spec(network);
+        SimClusterSpec spec = LessonSetup.of(nodes).with(knobs).spec(network);
         Pair pair = new Pair(spec, number(query, "part", 1_000));
         List<Moment> moments = new ArrayList<>();
         for (int i = 0; i < MOMENTS; i++) {
@@ -75,7 +75,7 @@ public record StaleReadOdds(List<Moment> moments) {
 
     private static int number(Map<String, List<String>> query, String name, int most) {
         String value = String.join("", query.getOrDefault(name, List.of()));
-        return LessonSetup.within(name, RecordingFactory.count(name, value), most);
+        return LessonSetup.within(name, SimulationRecordingFactory.count(name, value), most);
     }
 
     /** A client that writes and a client that reads, each through random nodes of their cluster. */
@@ -87,10 +87,10 @@ public record StaleReadOdds(List<Moment> moments) {
         private @Nullable WriteOutcome written;
         private @Nullable ReadOutcome read;
 
-        Pair(ClusterSpec spec, int seed) {
+        Pair(SimClusterSpec spec, int seed) {
             cluster =
                     new SimCluster(
-                            new SimulationPlan(seed, spec, List.of()), NodeFactory.PRODUCTION);
+                            new SimulationPlan(seed, spec, List.of()), SimNodeFactory.PRODUCTION);
             random = new SimRandom(seed);
             cluster.nodes.forEach(SimNode::boot);
             cluster.loop.runFor(WARM_UP_MILLIS);
@@ -111,7 +111,7 @@ public record StaleReadOdds(List<Moment> moments) {
 
         private Version write() {
             written = null;
-            ClientValue value = new ClientValue(new byte[1], Cell.DEFAULT_CONTENT_TYPE, 0);
+            ValueToWrite value = new ValueToWrite(new byte[1], Cell.DEFAULT_CONTENT_TYPE, 0);
             any().put(key, value, options(cluster.spec.w()), outcome -> written = outcome);
             cluster.loop.runUntil(() -> written != null, TIMEOUT_MILLIS);
             return ((WriteOutcome.Written) Objects.requireNonNull(written)).version();

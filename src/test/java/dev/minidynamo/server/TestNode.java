@@ -5,7 +5,7 @@ import dev.minidynamo.server.admin.LegacyReplicaController;
 import dev.minidynamo.server.admin.LinkFaultController;
 import dev.minidynamo.server.admin.OpenApiController;
 import dev.minidynamo.server.http.ApiOptions;
-import dev.minidynamo.server.http.NodeContext;
+import dev.minidynamo.server.http.ServedNodeProvider;
 import dev.minidynamo.server.http.ShutdownDrain;
 import dev.minidynamo.server.kv.KeyController;
 import dev.minidynamo.server.kv.KeyService;
@@ -21,7 +21,7 @@ import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;
-import dev.minidynamo.store.protocol.BatchAdmission;
+import dev.minidynamo.store.protocol.BatchAdmissionCheck;
 import dev.minidynamo.store.protocol.BatchHeader;
 import dev.minidynamo.store.protocol.BatchHeaderSource;
 import dev.minidynamo.store.protocol.LinkFaults;
@@ -153,9 +153,9 @@ public final class TestNode implements AutoCloseable {
                             c.registerBean(Clock.class, () -> clock);
                             c.registerBean(QuorumCoordinator.class, () -> coordinator);
                             c.registerBean(
-                                    NodeContext.class,
+                                    ServedNodeProvider.class,
                                     () ->
-                                            new NodeContext(
+                                            new ServedNodeProvider(
                                                     self,
                                                     ring,
                                                     transport::otherRings,
@@ -164,12 +164,12 @@ public final class TestNode implements AutoCloseable {
                             c.registerBean(ApiOptions.class, () -> options);
                             c.registerBean(BatchHeaderSource.class, () -> identity);
                             c.registerBean(
-                                    BatchAdmission.class,
+                                    BatchAdmissionCheck.class,
                                     () ->
-                                            new BatchAdmission(
+                                            new BatchAdmissionCheck(
                                                     identity,
                                                     config.ids()::contains,
-                                                    BatchAdmission.MAX_AGE_MILLIS));
+                                                    BatchAdmissionCheck.MAX_AGE_MILLIS));
                             c.registerBean(RequestHandler.class, () -> replica);
                             c.registerBean(LinkFaults.class, () -> faults);
                         })

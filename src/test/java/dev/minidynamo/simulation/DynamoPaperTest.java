@@ -13,8 +13,8 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.wal.SyncMode;
-import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.DisplayName;
@@ -31,14 +31,14 @@ import java.util.stream.IntStream;
 @DisplayName("The Dynamo paper, §4")
 class DynamoPaperTest {
 
-    private final Key key = ClusterSpec.key(0);
-    private final Key cart = Key.utf8(ClusterSpec.SIBLINGS + "ann");
-    private SimScript cluster = cluster(ClusterSpec.Comparison.ALWAYS);
+    private final Key key = SimClusterSpec.key(0);
+    private final Key cart = Key.utf8(SimClusterSpec.SIBLINGS + "ann");
+    private SimScript cluster = cluster(SimClusterSpec.Comparison.ALWAYS);
 
     /** The first three own the key, the others stand in for them. */
     private final List<Integer> nodes = cluster.order(0);
 
-    private static SimScript cluster(ClusterSpec.Comparison comparison) {
+    private static SimScript cluster(SimClusterSpec.Comparison comparison) {
         return new SimScript(5, 3, 2, 2, comparison);
     }
 
@@ -73,7 +73,7 @@ class DynamoPaperTest {
     @Test
     @DisplayName("4.1 get returns the object, or conflicting versions with a context for the put")
     void aContextSaysWhatAWriteReplaces() {
-        cluster.cluster.observe(new ClusterObserver() {});
+        cluster.cluster.observe(new SimClusterListener() {});
         put(0, cart, "milk", null);
         put(1, cart, "bread", null);
         cluster.run(1_000);
@@ -87,8 +87,8 @@ class DynamoPaperTest {
     @DisplayName("4.2 the arrival of a node moves only the keys that it takes over")
     void aNewNodeTakesFromTheOthersAndMovesNothingElse() {
         Ring before = new Ring(cluster.cluster.spec.config());
-        Ring after = new Ring(before.members().with(ClusterSpec.member(5)));
-        NodeId newcomer = ClusterSpec.id(5);
+        Ring after = new Ring(before.members().with(SimClusterSpec.member(5)));
+        NodeId newcomer = SimClusterSpec.id(5);
         for (int partition = 0; partition < Ring.PARTITIONS; partition++) {
             List<NodeId> now = after.preferenceList(partition).primaries();
             List<NodeId> others = now.stream().filter(node -> !node.equals(newcomer)).toList();
@@ -107,7 +107,7 @@ class DynamoPaperTest {
     @Test
     @DisplayName("4.4 versions that branched are kept, and one that has seen them replaces them")
     void branchedVersionsAreKept() {
-        cluster.cluster.observe(new ClusterObserver() {});
+        cluster.cluster.observe(new SimClusterListener() {});
         put(0, cart, "v1", null);
         Siblings seen = ((ReadOutcome.Several) cluster.get(0, cart, 2, QuorumMode.SLOPPY)).held();
         put(1, cart, "v2", seen.context());
@@ -137,7 +137,7 @@ class DynamoPaperTest {
     @Test
     @DisplayName("4.5 a read repairs the replicas that returned a stale version")
     void aReadRepairsStaleReplicas() {
-        cluster = cluster(ClusterSpec.Comparison.NEVER);
+        cluster = cluster(SimClusterSpec.Comparison.NEVER);
         cluster.cluster.nodes.forEach(node -> node.node().hints().setPaused(true));
         int stale = nodes.getFirst();
         kill(stale, 2_000);
@@ -177,9 +177,9 @@ class DynamoPaperTest {
     @Test
     @DisplayName("4.8, 4.9 a node that is added hears of its keys, and gets them from their owners")
     void aNodeThatIsAddedGetsItsKeys() {
-        cluster = new SimScript(5, 1, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
-        cluster.cluster.observe(new ClusterObserver() {});
-        List<Key> keys = IntStream.range(0, 40).mapToObj(ClusterSpec::key).toList();
+        cluster = new SimScript(5, 1, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
+        cluster.cluster.observe(new SimClusterListener() {});
+        List<Key> keys = IntStream.range(0, 40).mapToObj(SimClusterSpec::key).toList();
         keys.forEach(one -> put(0, one, "v", null));
         cluster.cluster.operator.wish(0b11111);
         SimNode added = cluster.node(4);
@@ -210,7 +210,7 @@ class DynamoPaperTest {
 
     private boolean seesUp(int node, int other) {
         return cluster.node(node).node().status().failureDetector().peers().stream()
-                .filter(peer -> peer.id().equals(ClusterSpec.id(other)))
+                .filter(peer -> peer.id().equals(SimClusterSpec.id(other)))
                 .anyMatch(peer -> peer.liveness() == Liveness.UP);
     }
 }

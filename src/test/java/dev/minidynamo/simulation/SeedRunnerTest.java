@@ -7,7 +7,7 @@ import dev.minidynamo.simulation.mutants.MutantCatalog;
 import dev.minidynamo.simulation.support.PlanShrinker;
 import dev.minidynamo.simulation.support.SeedRunner;
 import dev.minidynamo.simulation.support.Simulation;
-import dev.minidynamo.teaching.simulator.NodeFactory;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
 
@@ -33,7 +33,7 @@ class SeedRunnerTest {
                         + "  shrunk from (\\d+) to (\\d+) steps:\n"
                         + "seed \\2, .*");
 
-    private static NodeFactory mutant(String name) {
+    private static SimNodeFactory mutant(String name) {
         return MutantCatalog.all().stream()
                 .filter(mutant -> mutant.name().equals(name))
                 .findFirst()
@@ -41,7 +41,7 @@ class SeedRunnerTest {
                 .blueprint();
     }
 
-    private static Matcher reportOf(NodeFactory mutant) {
+    private static Matcher reportOf(SimNodeFactory mutant) {
         List<Long> seeds = LongStream.rangeClosed(1, 50).boxed().toList();
         SeedRunner.Result result = new SeedRunner(PlanGenerator::of, mutant, 1).run(seeds);
         Matcher report = REPORT.matcher(result.failures().getFirst());
@@ -62,7 +62,7 @@ class SeedRunnerTest {
 
     @Test
     void theSeedOfAFailureBreaksTheSamePromiseInTheSameWayAgain() {
-        NodeFactory mutant = mutant("nothing is ever synced");
+        SimNodeFactory mutant = mutant("nothing is ever synced");
         Matcher report = reportOf(mutant);
         SimulationPlan plan = PlanGenerator.of(Long.parseLong(report.group(2)));
         Simulation.Verdict once = Simulation.run(plan, mutant, true);
@@ -76,7 +76,8 @@ class SeedRunnerTest {
     @Tag("thorough")
     @Test
     void theAddressOfAFailureOpensWhenTheAnswerIsGivenThatCannotBe() {
-        NodeFactory mutant = mutant("a strict write is stamped by its coordinator's clock alone");
+        SimNodeFactory mutant =
+                mutant("a strict write is stamped by its coordinator's clock alone");
         Matcher report = reportOf(mutant);
         SimulationPlan plan = PlanGenerator.of(Long.parseLong(report.group(2)));
         Simulation.Verdict verdict = Simulation.run(plan, mutant, false);
@@ -87,7 +88,7 @@ class SeedRunnerTest {
 
     @Test
     void aShrunkScenarioStillBreaksTheSamePromise() {
-        NodeFactory mutant = mutant("nothing is ever synced");
+        SimNodeFactory mutant = mutant("nothing is ever synced");
         SimulationPlan plan = PlanGenerator.of(Long.parseLong(reportOf(mutant).group(2)));
         InvariantViolation violation = Simulation.run(plan, mutant, false).violation();
         SimulationPlan small =

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.simulation.mutants.SiblingMutants;
 import dev.minidynamo.simulation.support.SiblingSimulation;
 import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
 
@@ -89,7 +89,7 @@ public class SiblingSimulationTest {
         LongStream.range(FIRST, FIRST + SEEDS)
                 .parallel()
                 .mapToObj(seed ->
-                        SiblingSimulation.run(scenario(seed), NodeFactory.PRODUCTION, false))
+                        SiblingSimulation.run(scenario(seed), SimNodeFactory.PRODUCTION, false))
                 .forEach(verdict -> {
                     siblings.addAndGet(verdict.siblings());
                     if (verdict.violation() != null) {
@@ -106,7 +106,8 @@ public class SiblingSimulationTest {
     @DisplayName("P3: a node that holds an old write of a cart becomes ready beside a newer cart")
     void anOldHintBesideANewerCartKeepsNoNodeFromAnswering() {
         SimulationPlan plan = scenario(243);
-        assertThat(SiblingSimulation.run(plan, NodeFactory.PRODUCTION, false).violation()).isNull();
+        assertThat(SiblingSimulation.run(plan, SimNodeFactory.PRODUCTION, false).violation())
+                .isNull();
     }
 
     @Test
@@ -114,7 +115,7 @@ public class SiblingSimulationTest {
     void oneSeedIsReplayed() {
         SimulationPlan plan = scenario(Long.getLong("dynamo.siblings.seed"));
         SiblingSimulation.Verdict verdict =
-                SiblingSimulation.run(plan, NodeFactory.PRODUCTION, true);
+                SiblingSimulation.run(plan, SimNodeFactory.PRODUCTION, true);
         System.out.println(PlanQueries.describe(plan));
         verdict.lines().forEach(System.out::println);
         assertThat(verdict.violation()).isNull();

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.simulation.support.SeedRunner;
 import dev.minidynamo.simulation.support.Simulation;
 import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.PlanQueries;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
 
@@ -79,7 +79,7 @@ class SimulationTest {
     /** Runs seeds of one theme, which begin after {@code theme}. */
     private static void passesFrom(long theme) {
         passes(
-                new SeedRunner(PlanGenerator::of, NodeFactory.PRODUCTION, MAX_FAILURES)
+                new SeedRunner(PlanGenerator::of, SimNodeFactory.PRODUCTION, MAX_FAILURES)
                         .run(seeds(theme + FIRST, OF_A_THEME)));
     }
 
@@ -87,7 +87,7 @@ class SimulationTest {
     @DisplayName("P1 to P13: a cluster under random faults keeps its promises")
     void aClusterUnderRandomFaultsKeepsItsPromises() {
         passes(
-                new SeedRunner(PlanGenerator::of, NodeFactory.PRODUCTION, MAX_FAILURES)
+                new SeedRunner(PlanGenerator::of, SimNodeFactory.PRODUCTION, MAX_FAILURES)
                         .run(seedsOfARun()));
     }
 
@@ -99,7 +99,7 @@ class SimulationTest {
         passes(
                 new SeedRunner(
                                 seed -> PlanGenerator.of(seed, losses),
-                                NodeFactory.PRODUCTION,
+                                SimNodeFactory.PRODUCTION,
                                 MAX_FAILURES)
                         .run(seeds(1_000_000, OF_A_THEME)));
     }
@@ -169,7 +169,7 @@ class SimulationTest {
     @EnabledIfSystemProperty(named = "dynamo.seed", matches = "\\d+")
     void oneSeedIsReplayed() {
         SimulationPlan plan = PlanGenerator.of(Long.getLong("dynamo.seed"));
-        Simulation.Verdict verdict = Simulation.run(plan, NodeFactory.PRODUCTION, true);
+        Simulation.Verdict verdict = Simulation.run(plan, SimNodeFactory.PRODUCTION, true);
         System.out.println(PlanQueries.describe(plan));
         verdict.lines().forEach(System.out::println);
         assertThat(verdict.violation()).isNull();
@@ -179,7 +179,7 @@ class SimulationTest {
     @Tag("soak")
     void aClusterUnderRandomFaultsKeepsItsPromisesForLong() {
         passes(
-                new SeedRunner(PlanGenerator::of, NodeFactory.PRODUCTION, MAX_FAILURES)
+                new SeedRunner(PlanGenerator::of, SimNodeFactory.PRODUCTION, MAX_FAILURES)
                         .run(seeds(10_000_000, Long.getLong("dynamo.soak.seeds", 100_000))));
     }
 }

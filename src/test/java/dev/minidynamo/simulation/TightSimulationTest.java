@@ -6,7 +6,7 @@ import dev.minidynamo.simulation.invariants.InvariantViolation;
 import dev.minidynamo.simulation.mutants.SiblingMutants;
 import dev.minidynamo.simulation.support.SiblingSimulation;
 import dev.minidynamo.simulation.support.Simulation;
-import dev.minidynamo.teaching.simulator.NodeFactory;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.SmallLimitsPlanGenerator;
@@ -45,11 +45,11 @@ class TightSimulationTest {
                 .mapToObj(i -> PlanGenerator.of(SmallLimitsPlanGenerator.FIRST_SEED + i));
     }
 
-    private static InvariantViolation withOrdinaryKeys(SimulationPlan plan, NodeFactory nodes) {
+    private static InvariantViolation withOrdinaryKeys(SimulationPlan plan, SimNodeFactory nodes) {
         return Simulation.run(plan, nodes, false).violation();
     }
 
-    private static InvariantViolation withSiblings(SimulationPlan plan, NodeFactory nodes) {
+    private static InvariantViolation withSiblings(SimulationPlan plan, SimNodeFactory nodes) {
         return SiblingSimulation.run(plan, nodes, false).violation();
     }
 
@@ -58,8 +58,8 @@ class TightSimulationTest {
                 plans.parallel()
                         .flatMap(one ->
                                 Stream.of(
-                                                withOrdinaryKeys(one, NodeFactory.PRODUCTION),
-                                                withSiblings(one, NodeFactory.PRODUCTION))
+                                                withOrdinaryKeys(one, SimNodeFactory.PRODUCTION),
+                                                withSiblings(one, SimNodeFactory.PRODUCTION))
                                         .filter(Objects::nonNull)
                                         .map(violation ->
                                                 one.seed() + ": " + violation.getMessage()));
@@ -95,13 +95,13 @@ class TightSimulationTest {
 
     private static InvariantViolation firstViolation(
             SiblingMutants.Mutant mutant,
-            BiFunction<SimulationPlan, NodeFactory, InvariantViolation> run) {
+            BiFunction<SimulationPlan, SimNodeFactory, InvariantViolation> run) {
         for (SimulationPlan plan : scenarios(0, MAX_SEEDS_TO_CATCH).toList()) {
             InvariantViolation found = run.apply(plan, mutant.blueprint());
             if (found != null) {
                 System.out.println(
                         plan.seed() + " catches \"" + mutant + "\": " + found.getMessage());
-                assertThat(run.apply(plan, NodeFactory.PRODUCTION)).isNull();
+                assertThat(run.apply(plan, SimNodeFactory.PRODUCTION)).isNull();
                 return found;
             }
         }

@@ -5,7 +5,7 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.teaching.lessons.VisitorAction;
-import dev.minidynamo.teaching.recording.VersionTable;
+import dev.minidynamo.teaching.recording.RecordedVersionTable;
 import dev.minidynamo.teaching.simulator.SimClock;
 
 import org.teavm.jso.JSFunctor;
@@ -78,7 +78,7 @@ public final class VisitorRule {
         Version version = cell.version();
         long since = version.timestamp() - Version.timestampOf(SimClock.START_MILLIS);
         return new VersionFacts(
-                VersionTable.label(cell),
+                RecordedVersionTable.label(cell),
                 cell.valueBytes(),
                 since / (double) Version.timestampOf(1),
                 version.writer().value(),
@@ -100,15 +100,17 @@ public final class VisitorRule {
      */
     public static List<Cell.Live> remaining(Siblings a, Siblings b, List<Cell.Live> all) {
         List<String> kept = VisitorAction.split(decide(List.of(facts(a, all), facts(b, all))), ",");
-        return all.stream().filter(value -> kept.contains(VersionTable.label(value))).toList();
+        return all.stream()
+                .filter(value -> kept.contains(RecordedVersionTable.label(value)))
+                .toList();
     }
 
     private static Cart facts(Siblings cart, List<Cell.Live> all) {
         return new Cart(
-                cart.values().stream().map(VersionTable::label).toList(),
+                cart.values().stream().map(RecordedVersionTable::label).toList(),
                 all.stream()
                         .filter(value -> cart.hasSeen(value.version()))
-                        .map(VersionTable::label)
+                        .map(RecordedVersionTable::label)
                         .toList());
     }
 }

@@ -73,7 +73,7 @@ final class AgentCommand extends AbstractServerCommand {
         }
         HostPort listen = HostPort.parse(node.agent());
         settings.requireFree(listen, "the agent of " + node.id());
-        ListenAddress.set(context, listen, tls);
+        ListenAddressResolver.set(context, listen, tls);
         NodeProcessLauncher nodes = new NodeProcessLauncher(flags, settings, place.cluster());
         nodes.add(
                 nodes.plan(

@@ -1,7 +1,7 @@
 package dev.minidynamo.cli.launch;
 
 import dev.minidynamo.dashboard.process.ControlException;
-import dev.minidynamo.dashboard.process.NodeControl;
+import dev.minidynamo.dashboard.process.NodeProcessControl;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.store.model.NodeId;
@@ -28,7 +28,7 @@ public record AgentController(ProcessSupervisor fleet) {
 
     @PostMapping("/{action:kill|restart|pause|resume}")
     NodeProcessView act(@PathVariable String id, @PathVariable String action) {
-        return fleet.node(new NodeId(id)).act(NodeControl.Action.of(action));
+        return fleet.node(new NodeId(id)).act(NodeProcessControl.Action.of(action));
     }
 
     @ExceptionHandler({

@@ -76,10 +76,11 @@ final class DashboardCommand extends AbstractServerCommand {
     static TlsSettings listen(
             Settings settings, String what, List<String> names, GenericApplicationContext context) {
         HostPort listen =
-                ListenAddress.orUsual(settings, context.getEnvironment(), settings.dashboard());
+                ListenAddressResolver.orUsual(
+                        settings, context.getEnvironment(), settings.dashboard());
         settings.requireFree(listen, what);
         TlsSettings tls = TlsSettings.read(settings, context);
-        ListenAddress.set(context, listen, tls.forPeople());
+        ListenAddressResolver.set(context, listen, tls.forPeople());
         ControlAccessFilter.Guarded guarded =
                 listen.loopback() || settings.insecure()
                         ? ControlAccessFilter.Guarded.OPEN_DASHBOARD
@@ -95,7 +96,7 @@ final class DashboardCommand extends AbstractServerCommand {
     /** Returns the URL of this application's pages. */
     static String url(ApplicationContext context) {
         Settings settings = context.getBean(Settings.class);
-        HostPort listen = ListenAddress.of(context.getEnvironment());
+        HostPort listen = ListenAddressResolver.of(context.getEnvironment());
         String path = context.getEnvironment().getProperty("server.servlet.context-path", "");
         return settings.url(listen.loopback() ? "localhost:" + listen.port() : listen.toString())
                 + path;

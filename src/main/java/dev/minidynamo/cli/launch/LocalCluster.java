@@ -33,7 +33,7 @@ final class LocalCluster implements NewNodePlanner {
     private final NodeProcessLauncher nodes;
     private final Settings settings;
     private final ClusterConfig file;
-    private final DataFolders folders;
+    private final NodeDataFolders folders;
 
     LocalCluster(NodeProcessLauncher nodes, Settings settings, ClusterConfig file) {
         this.nodes = nodes;
@@ -102,8 +102,8 @@ final class LocalCluster implements NewNodePlanner {
         }
     }
 
-    static DataFolders folders(Settings settings) {
-        return new DataFolders(Path.of(Objects.requireNonNullElse(settings.dataDir(), "data")));
+    static NodeDataFolders folders(Settings settings) {
+        return new NodeDataFolders(Path.of(Objects.requireNonNullElse(settings.dataDir(), "data")));
     }
 
     /**

@@ -110,9 +110,9 @@ public final class MainCommand extends AbstractServerCommand {
         }
         try {
             return commandLine(dashboard)
-                    .execute(CommandLineFlags.normalise(ArgumentDecoder.typed(args)));
+                    .execute(CommandLineFlags.normalise(ArgumentCharsetDecoder.typed(args)));
         } catch (CommandException e) {
-            return FailureReporter.tell(e, ArgumentDecoder.writer(System.err));
+            return FailureReporter.tell(e, ArgumentCharsetDecoder.writer(System.err));
         }
     }
 
@@ -155,8 +155,8 @@ public final class MainCommand extends AbstractServerCommand {
             refuseWordsBeforeCommands(parsed);
             return new CommandLine.RunLast().execute(parsed);
         });
-        line.setOut(ArgumentDecoder.writer(System.out));
-        line.setErr(ArgumentDecoder.writer(System.err));
+        line.setOut(ArgumentCharsetDecoder.writer(System.out));
+        line.setErr(ArgumentCharsetDecoder.writer(System.err));
         line.setUsageHelpAutoWidth(true);
         Map<String, IHelpSectionRenderer> help = line.getHelpSectionMap();
         help.put(

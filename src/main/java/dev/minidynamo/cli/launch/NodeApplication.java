@@ -83,7 +83,7 @@ public final class NodeApplication {
         Settings settings = context.getBean(Settings.class);
         StartupMembership place = context.getBean(StartupMembership.class);
         if (!settings.supervised()) { // otherwise the parent process reports that the node is up
-            HostPort listen = ListenAddress.of(context.getEnvironment());
+            HostPort listen = ListenAddressResolver.of(context.getEnvironment());
             LOG.info("Node {} is up: {}", settings.id(), settings.url(listen.toString()));
         }
         Node node = context.getBean(Node.class);
@@ -109,16 +109,16 @@ public final class NodeApplication {
             LOG.warn(NodeProcessLauncher.overlapWarning(cluster));
         }
         HostPort listen =
-                ListenAddress.orUsual(
+                ListenAddressResolver.orUsual(
                         settings, context.getEnvironment(), HostPort.parse(place.self().address()));
         if (!context.containsBean(HELD_PORT)) {
             settings.requireFree(listen, "node " + self);
         }
-        ListenAddress.movedWarning(settings, listen, place.self()).ifPresent(LOG::warn);
+        ListenAddressResolver.movedWarning(settings, listen, place.self()).ifPresent(LOG::warn);
         tellOfOldData(settings, self);
         warnOfTokenWithoutSecret(settings);
         tls.register(context);
-        ListenAddress.set(context, listen, tls);
+        ListenAddressResolver.set(context, listen, tls);
         FileDisk disk = open(settings.dataOf(self));
         context.registerBean("disk", FileDisk.class, () -> disk);
         context.registerBean("clusterConfig", ClusterConfig.class, () -> cluster);

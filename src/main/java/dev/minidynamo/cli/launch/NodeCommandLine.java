@@ -46,7 +46,8 @@ final class NodeCommandLine {
 
     private static final List<String> OPTIONS =
             ManagementFactory.getRuntimeMXBean().getInputArguments();
-    private static final InheritedProperties PROPERTIES = new InheritedProperties(OPTIONS);
+    private static final InheritedSystemProperties PROPERTIES =
+            new InheritedSystemProperties(OPTIONS);
 
     private NodeCommandLine() {}
 

@@ -43,7 +43,7 @@ interface ServerSetup {
         Settings settings = SettingsBinder.bind(context.getEnvironment(), Settings.class);
         context.getBeanFactory().registerSingleton("settings", settings);
         List<String> warnings =
-                new ArrayList<>(ListenAddress.ignoreForeignPorts(context.getEnvironment()));
+                new ArrayList<>(ListenAddressResolver.ignoreForeignPorts(context.getEnvironment()));
         String[] visible = ProcessHandle.current().info().arguments().orElse(new String[0]);
         warnings.addAll(SettingWarnings.of(context.getEnvironment(), List.of(visible)));
         if (!settings.supervised()) { // otherwise the parent process has shown them

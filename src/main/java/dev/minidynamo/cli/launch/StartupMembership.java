@@ -64,7 +64,7 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
      */
     private static void requireFreeAddresses(
             Settings settings, TlsSettings tls, NodeId self, ClusterConfig file) {
-        Membership known = DataFolders.ring(settings.dataOf(self));
+        Membership known = NodeDataFolders.ring(settings.dataOf(self));
         if (known == null
                 || !known.config().cluster().equals(file.cluster())
                 || known.displacedBy(file).isEmpty()) {
@@ -93,7 +93,7 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
     private static StartupMembership joining(
             NodeId id, Settings settings, TlsSettings tls, ConfigurableEnvironment files) {
         ClusterConfig file = NodesFile.naming(id, settings.config(), files);
-        Membership known = DataFolders.ring(settings.dataOf(id));
+        Membership known = NodeDataFolders.ring(settings.dataOf(id));
         if (known != null) {
             ClusterConfig cluster =
                     file == null ? asMembersSay(known.config(), settings, tls) : file;
@@ -185,7 +185,7 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
      */
     static @Nullable HostPort reachedAt(Settings settings, ConfigurableEnvironment environment) {
         return settings.addr() == null
-                ? ListenAddress.given(settings, environment)
+                ? ListenAddressResolver.given(settings, environment)
                 : settings.addr();
     }
 

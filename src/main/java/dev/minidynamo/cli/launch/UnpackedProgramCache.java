@@ -49,14 +49,14 @@ record UnpackedProgramCache(Path root) {
      * place for it.
      */
     static @Nullable Path unpackedJar(String classPath) {
-        try (ProgramFiles files = ProgramFiles.read(classPath)) {
-            return files == null ? null : unpackAnywhere(files).resolve(ProgramFiles.JAR);
+        try (ProgramUnpacker files = ProgramUnpacker.read(classPath)) {
+            return files == null ? null : unpackAnywhere(files).resolve(ProgramUnpacker.JAR);
         } catch (IOException e) {
             return null;
         }
     }
 
-    private static Path unpackAnywhere(ProgramFiles files) throws IOException {
+    private static Path unpackAnywhere(ProgramUnpacker files) throws IOException {
         try {
             return open(cacheHome().resolve(NAME)).unpack(files);
         } catch (IOException | IllegalArgumentException noHome) {
@@ -99,7 +99,7 @@ record UnpackedProgramCache(Path root) {
     }
 
     /** Returns the folder with these files, and deletes the folders that are no longer used. */
-    Path unpack(ProgramFiles files) throws IOException {
+    Path unpack(ProgramUnpacker files) throws IOException {
         Path folder = root.resolve(files.checksum());
         boolean exists = touch(folder);
         removeUnused();
@@ -112,7 +112,7 @@ record UnpackedProgramCache(Path root) {
         return folder;
     }
 
-    private void create(Path folder, ProgramFiles files) throws IOException {
+    private void create(Path folder, ProgramUnpacker files) throws IOException {
         Path scratch = newScratchFolder();
         try {
             files.writeTo(scratch);

@@ -1,8 +1,8 @@
 package dev.minidynamo.dashboard.console;
 
 import dev.minidynamo.client.HintPage;
-import dev.minidynamo.client.KeyLookup;
 import dev.minidynamo.client.KeyPage;
+import dev.minidynamo.client.KeyReplicasReport;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.NodeClient.Response;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
@@ -72,8 +72,8 @@ public record ConsoleService(ClusterPoller watch, NodeClient http, Environment s
         }
     }
 
-    public KeyLookup lookup(EncodedKey key) throws IOException {
-        return ask("/debug/explain?key=" + key.encoded(), KeyLookup.class).sorted();
+    public KeyReplicasReport lookup(EncodedKey key) throws IOException {
+        return ask("/debug/explain?key=" + key.encoded(), KeyReplicasReport.class).sorted();
     }
 
     public KeyPage browse(String prefix, String cursor) throws IOException {

@@ -12,8 +12,8 @@ import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.process.ControlException;
 import dev.minidynamo.dashboard.process.LinkFaultRequest;
-import dev.minidynamo.dashboard.process.NodeControl;
-import dev.minidynamo.dashboard.process.NodeControl.Action;
+import dev.minidynamo.dashboard.process.NodeProcessControl;
+import dev.minidynamo.dashboard.process.NodeProcessControl.Action;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
@@ -154,7 +154,7 @@ public final class ControlService {
                             + DisplayFormat.list(missing)
                             + ".");
         }
-        NodeControl node = supervisor.add(now.config(), name);
+        NodeProcessControl node = supervisor.add(now.config(), name);
         poller.lookSoon();
         await(() -> isMember(name) || !node.view().state().running());
         if (!isMember(name)) {
@@ -310,7 +310,7 @@ public final class ControlService {
         List<String> failures = new ArrayList<>();
         for (NodeProcessView seen : supervisor.views()) {
             try {
-                NodeControl node = supervisor.node(seen.id());
+                NodeProcessControl node = supervisor.node(seen.id());
                 switch (node.view().state()) {
                     case PAUSED -> node.act(Action.RESUME);
                     case KILLED, CRASHED, STOPPED -> node.act(Action.RESTART);

@@ -5,7 +5,7 @@ import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.live.RingPicture;
+import dev.minidynamo.dashboard.live.RingGeometry;
 import dev.minidynamo.store.model.ClusterConfig.Member;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
@@ -60,7 +60,7 @@ public record RingChangePreview(
                 id.value(),
                 joins,
                 dead,
-                RingPicture.dashes((joins ? after : before).vnodes(), id),
+                RingGeometry.dashes((joins ? after : before).vnodes(), id),
                 sentence(
                         now,
                         id,

@@ -56,8 +56,8 @@ final class LivePageTexts {
     }
 
     private void health() {
-        HealthSentence health = new HealthSentence(snapshot);
-        values.put("health.headline", new Headline(snapshot).text());
+        ClusterHealthFacts health = new ClusterHealthFacts(snapshot);
+        values.put("health.headline", new ClusterHeadline(snapshot).text());
         values.put("health.sentence", health.sentence());
         values.put("health.announcement", health.announcement());
         values.put("health.level", health.level());
@@ -85,7 +85,7 @@ final class LivePageTexts {
         values.put(id + "no-restart", flag(!free || state == ProcessState.STARTING));
         boolean stays = snapshot.ring().members().staying().contains(node.view().id());
         values.put(id + "no-remove", flag(!stays || !doing.isEmpty()));
-        values.put(id + "awaited", RingPicture.awaited(snapshot.ring(), node));
+        values.put(id + "awaited", RingGeometry.awaited(snapshot.ring(), node));
 
         NodeReport report = node.report();
         long reportedAt = node.answering() ? snapshot.atMillis() : node.told().atMillis();

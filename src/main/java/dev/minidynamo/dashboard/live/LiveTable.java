@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 public record LiveTable(
         List<KeyRow> rows,
         @Nullable KeyRow shown,
-        List<NodeColumn> columns,
+        List<HintsAndDiskColumn> columns,
         List<Delivery> deliveries) {
 
     private static final long WRITTEN_MILLIS = 1_500;
@@ -95,7 +95,7 @@ public record LiveTable(
         return new LiveTable(
                 rows,
                 shownRow < 0 ? null : rows.get(shownRow),
-                NodeColumn.all(snapshot),
+                HintsAndDiskColumn.all(snapshot),
                 deliveries);
     }
 
@@ -125,7 +125,7 @@ public record LiveTable(
         return new KeyRow(
                 typed,
                 DisplayFormat.shortened(typed.text(), MAX_LABEL),
-                RingPicture.degrees(key.key().token()),
+                RingGeometry.degrees(key.key().token()),
                 key.holdings().stream().map(one -> cell(snapshot, key.owners(), one)).toList());
     }
 

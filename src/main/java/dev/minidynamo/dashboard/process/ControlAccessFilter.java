@@ -3,7 +3,7 @@ package dev.minidynamo.dashboard.process;
 import dev.minidynamo.server.http.AuthorizationHeader;
 import dev.minidynamo.server.http.HostAndOriginCheck;
 import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.server.kv.RawKey;
+import dev.minidynamo.server.kv.UriKeyParser;
 
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -118,7 +118,7 @@ public final class ControlAccessFilter extends OncePerRequestFilter {
     public static boolean isForKeys(HttpServletRequest request) {
         String path = request.getRequestURI();
         String root = request.getContextPath();
-        return path.startsWith(root) && RawKey.isKeyRoute(path.substring(root.length()));
+        return path.startsWith(root) && UriKeyParser.isKeyRoute(path.substring(root.length()));
     }
 
     /** Checks the header that was sent. A page of another site could set X-Forwarded-Host. */

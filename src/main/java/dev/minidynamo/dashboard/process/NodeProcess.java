@@ -30,7 +30,7 @@ import java.util.function.Predicate;
  * <p>A node that was paused with {@link #act} resumes after {@link #MAX_PAUSE}. A node that another
  * program paused does not resume by itself.
  */
-public final class NodeProcess implements NodeControl {
+public final class NodeProcess implements NodeProcessControl {
 
     static final long FIRST_BACKOFF_MILLIS = 500;
     static final long LAST_BACKOFF_MILLIS = 30_000;

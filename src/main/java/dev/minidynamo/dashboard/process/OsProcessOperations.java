@@ -60,7 +60,7 @@ class OsProcessOperations {
      */
     Process spawn(List<String> command) throws IOException {
         ProcessBuilder full = new ProcessBuilder(with(prefix, command)).redirectErrorStream(true);
-        JavaOptions.prepare(full.environment());
+        JavaOptionVariables.prepare(full.environment());
         try {
             return thread.submit(full::start).get();
         } catch (ExecutionException e) {

@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.process;
 
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.dashboard.process.NodeControl.Action;
+import dev.minidynamo.dashboard.process.NodeProcessControl.Action;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 
@@ -31,8 +31,8 @@ public final class ProcessSupervisor implements AutoCloseable {
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
     private static final int EVENTS_KEPT = 500;
 
-    private final List<NodeControl> nodes = new CopyOnWriteArrayList<>();
-    private final List<NodeControl> dismissed = new CopyOnWriteArrayList<>();
+    private final List<NodeProcessControl> nodes = new CopyOnWriteArrayList<>();
+    private final List<NodeProcessControl> dismissed = new CopyOnWriteArrayList<>();
     private final Deque<AgentEvent> events = new ArrayDeque<>();
     private final List<Consumer<AgentEvent>> listeners = new ArrayList<>();
     private final NodeClient http;
@@ -84,18 +84,18 @@ public final class ProcessSupervisor implements AutoCloseable {
         return supervisor;
     }
 
-    private NodeControl process(NodeLaunchSpec plan) {
+    private NodeProcessControl process(NodeLaunchSpec plan) {
         return new NodeProcess(plan, Objects.requireNonNull(processes));
     }
 
     /** Starts the nodes that belong to this process, and observes all nodes. */
     public synchronized void start() {
-        nodes.forEach(NodeControl::start);
+        nodes.forEach(NodeProcessControl::start);
         watching = true;
         nodes.forEach(this::watch);
     }
 
-    private void watch(NodeControl node) {
+    private void watch(NodeProcessControl node) {
         if (watching) {
             Thread.ofPlatform().name("watch-" + node.id()).daemon().start(() -> lookAfter(node));
         }
@@ -105,7 +105,7 @@ public final class ProcessSupervisor implements AutoCloseable {
      * Observes a node until it is removed from the fleet. A node that has left the ring usually
      * ends by itself; if its process still runs after {@link #SHUTDOWN_TIMEOUT}, stops it.
      */
-    private void lookAfter(NodeControl node) {
+    private void lookAfter(NodeProcessControl node) {
         try {
             while (watching && nodes.contains(node)) {
                 look(node);
@@ -124,7 +124,7 @@ public final class ProcessSupervisor implements AutoCloseable {
     /**
      * Observes a node once. Publishes an exception as an event, so that the observation continues.
      */
-    private void look(NodeControl node) {
+    private void look(NodeProcessControl node) {
         try {
             node.tick();
         } catch (RuntimeException | Error e) {
@@ -172,11 +172,11 @@ public final class ProcessSupervisor implements AutoCloseable {
     }
 
     /** Starts a new node, which is not a member of the ring yet. */
-    public synchronized NodeControl add(ClusterConfig cluster, NodeId id) {
+    public synchronized NodeProcessControl add(ClusterConfig cluster, NodeId id) {
         if (find(id).isPresent()) {
             throw new ControlException("The node " + id + " already exists.");
         }
-        NodeControl node = process(planner().plan(cluster, id));
+        NodeProcessControl node = process(planner().plan(cluster, id));
         nodes.add(node);
         node.start();
         watch(node);
@@ -187,7 +187,7 @@ public final class ProcessSupervisor implements AutoCloseable {
     public synchronized void follow(ClusterConfig cluster) {
         for (ClusterConfig.Member member : cluster.nodes()) {
             if (find(member.id()).isEmpty()) {
-                NodeControl node = new RemoteNodeControl(member, http, this::publish);
+                NodeProcessControl node = new RemoteNodeControl(member, http, this::publish);
                 nodes.add(node);
                 watch(node);
             }
@@ -198,7 +198,7 @@ public final class ProcessSupervisor implements AutoCloseable {
         left.forEach(id -> find(id).ifPresent(this::dismiss));
     }
 
-    public synchronized void dismiss(NodeControl node) {
+    public synchronized void dismiss(NodeProcessControl node) {
         dismissed.add(node);
         nodes.remove(node);
     }
@@ -226,14 +226,14 @@ public final class ProcessSupervisor implements AutoCloseable {
      * Never blocks.
      */
     public List<NodeProcessView> views() {
-        return nodes.stream().map(NodeControl::view).toList();
+        return nodes.stream().map(NodeProcessControl::view).toList();
     }
 
-    private Optional<NodeControl> find(NodeId id) {
+    private Optional<NodeProcessControl> find(NodeId id) {
         return nodes.stream().filter(node -> node.id().equals(id)).findFirst();
     }
 
-    public NodeControl node(NodeId id) {
+    public NodeProcessControl node(NodeId id) {
         return find(id).orElseThrow(
                         () -> new NoSuchElementException("There is no node " + id + "."));
     }
@@ -246,9 +246,9 @@ public final class ProcessSupervisor implements AutoCloseable {
         beforeEnd.add(listener);
     }
 
-    /** Carries out an action on a node, see {@link NodeControl#act}. */
+    /** Carries out an action on a node, see {@link NodeProcessControl#act}. */
     public NodeProcessView act(NodeId id, Action action) {
-        NodeControl node = node(id);
+        NodeProcessControl node = node(id);
         boolean ends = action == Action.KILL || action == Action.RESTART;
         if ((ends || action == Action.PAUSE) && node.view().state() == ProcessState.UP) {
             beforeEnd.forEach(listener -> listener.accept(node.view()));

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * checks whether the node itself answers. The state is then up or unknown, but never one that means
  * that the process has ended.
  */
-final class RemoteNodeControl implements NodeControl {
+final class RemoteNodeControl implements NodeProcessControl {
 
     private static final Duration LOOK = Duration.ofSeconds(2);
     private static final Duration ACT = Duration.ofSeconds(20);

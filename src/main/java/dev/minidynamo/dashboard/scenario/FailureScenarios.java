@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.scenario;
 
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
-import dev.minidynamo.dashboard.process.NodeControl.Action;
+import dev.minidynamo.dashboard.process.NodeProcessControl.Action;
 import dev.minidynamo.dashboard.scenario.ScenarioClient.Write;
 
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package dev.minidynamo.dashboard.scenario;
 
 import dev.minidynamo.client.ExplainResponse;
-import dev.minidynamo.client.KeyLookup;
+import dev.minidynamo.client.KeyReplicasReport;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.NodeClient.Response;
 import dev.minidynamo.client.NodeReport;
@@ -9,7 +9,7 @@ import dev.minidynamo.client.SiblingValue;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.console.EncodedKey;
 import dev.minidynamo.dashboard.console.ValueDisplayFormat;
-import dev.minidynamo.dashboard.process.NodeControl;
+import dev.minidynamo.dashboard.process.NodeProcessControl;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
@@ -67,11 +67,11 @@ class ScenarioClient {
         return ring().nodes().stream().map(NodeId::value).toList();
     }
 
-    NodeControl node(String id) {
+    NodeProcessControl node(String id) {
         return supervisor.node(new NodeId(id));
     }
 
-    void act(String id, NodeControl.Action action) {
+    void act(String id, NodeProcessControl.Action action) {
         supervisor.act(new NodeId(id), action);
     }
 
@@ -145,10 +145,10 @@ class ScenarioClient {
     }
 
     /** Returns what each node stores for a key. Unlike a read, this repairs no replica. */
-    List<KeyLookup.Replica> inspect(String through, String key) {
+    List<KeyReplicasReport.Replica> inspect(String through, String key) {
         String path = "/debug/explain?key=" + EncodedKey.encode(key);
         try {
-            return http.ask(address(through), path, KeyLookup.class, OPERATION).replicas();
+            return http.ask(address(through), path, KeyReplicasReport.class, OPERATION).replicas();
         } catch (IOException e) {
             throw new ScenarioFailedException(
                     through + " did not say which replicas hold " + key + ".");

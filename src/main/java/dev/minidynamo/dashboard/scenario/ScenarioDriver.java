@@ -6,7 +6,7 @@ import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.control.ControlService;
 import dev.minidynamo.dashboard.process.ControlException;
 import dev.minidynamo.dashboard.process.LinkFaultRequest;
-import dev.minidynamo.dashboard.process.NodeControl.Action;
+import dev.minidynamo.dashboard.process.NodeProcessControl.Action;
 import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
 

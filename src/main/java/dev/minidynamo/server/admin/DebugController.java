@@ -1,14 +1,14 @@
 package dev.minidynamo.server.admin;
 
-import dev.minidynamo.client.KeyLookup;
+import dev.minidynamo.client.KeyReplicasReport;
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.client.RingReport;
 import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.server.kv.ExplainView;
+import dev.minidynamo.server.kv.ExplainResponseBuilder;
 import dev.minidynamo.server.kv.QueryParameters;
-import dev.minidynamo.server.kv.RawKey;
+import dev.minidynamo.server.kv.UriKeyParser;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeStatus;
 import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
@@ -74,17 +74,19 @@ record DebugController(EventLoopCaller loop, Node node, LinkFaults faults) {
 
     @GetMapping("/hints")
     ResponseEntity<Map<String, @Nullable Object>> hints() {
-        return json(DebugViews.hints(loop.call(() -> node.hints().status())));
+        return json(DebugResponseBuilder.hints(loop.call(() -> node.hints().status())));
     }
 
     @GetMapping("/ae")
     ResponseEntity<Map<String, @Nullable Object>> antiEntropy() {
-        return json(DebugViews.antiEntropy(loop.call(() -> node.antiEntropy().status())));
+        return json(DebugResponseBuilder.antiEntropy(loop.call(() -> node.antiEntropy().status())));
     }
 
     @GetMapping("/persist")
     ResponseEntity<Map<String, @Nullable Object>> persistence() {
-        return json(DebugViews.persistence(loop.call(() -> node.store().status()), node.options()));
+        return json(
+                DebugResponseBuilder.persistence(
+                        loop.call(() -> node.store().status()), node.options()));
     }
 
     @GetMapping("/tombstones")
@@ -126,30 +128,30 @@ record DebugController(EventLoopCaller loop, Node node, LinkFaults faults) {
     }
 
     @GetMapping("/explain/**")
-    ResponseEntity<KeyLookup> explain(RawRequest request) {
-        return explain(RawKey.fromPath(request.path(), EXPLAIN));
+    ResponseEntity<KeyReplicasReport> explain(RawRequest request) {
+        return explain(UriKeyParser.fromPath(request.path(), EXPLAIN));
     }
 
     @GetMapping("/explain")
-    ResponseEntity<KeyLookup> explainParameter(RawRequest request) {
+    ResponseEntity<KeyReplicasReport> explainParameter(RawRequest request) {
         byte[] key = new QueryParameters(request.query(), List.of("key")).bytes("key");
         if (key == null) {
             throw ProblemException.badRequest(
                     "the key is missing; use /debug/explain/{key} or /debug/explain?key=");
         }
-        return explain(RawKey.of(key));
+        return explain(UriKeyParser.of(key));
     }
 
-    private ResponseEntity<KeyLookup> explain(Key key) {
+    private ResponseEntity<KeyReplicasReport> explain(Key key) {
         Map<NodeId, Reply> answers = askAll(new Request.Inspect(key));
         Map<NodeId, Reply> copies =
                 node.ring().keepsSiblings(key)
                         ? askAll(new Request.Read(key, null, false))
                         : Map.of();
         return json(
-                new KeyLookup(
-                        new ExplainView(node.ring()).place(key),
-                        new ReplicaContentsView(answers, copies).replicas()));
+                new KeyReplicasReport(
+                        new ExplainResponseBuilder(node.ring()).place(key),
+                        new KeyReplicasReportBuilder(answers, copies).replicas()));
     }
 
     private Map<NodeId, Reply> askAll(Request request) {

@@ -5,10 +5,10 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.minidynamo.client.JsonMapping;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.EventLoopCaller;
-import dev.minidynamo.server.http.NodeContext;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.server.kv.RawKey;
+import dev.minidynamo.server.http.ServedNodeProvider;
+import dev.minidynamo.server.kv.UriKeyParser;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
@@ -40,7 +40,7 @@ public record LegacyReplicaController(
         EventLoopCaller loop,
         RequestHandler replica,
         BatchHeaderSource identity,
-        NodeContext node,
+        ServedNodeProvider node,
         ApiOptions options) {
 
     private static final int MAX_KEYS = 1000;
@@ -164,7 +164,7 @@ public record LegacyReplicaController(
         if (text == null) {
             throw ProblemException.badRequest("key is missing; send {\"key\":\"…\"}");
         }
-        return RawKey.of(text.getBytes(StandardCharsets.UTF_8));
+        return UriKeyParser.of(text.getBytes(StandardCharsets.UTF_8));
     }
 
     private Version version(@Nullable Long ts, @Nullable String writer) {

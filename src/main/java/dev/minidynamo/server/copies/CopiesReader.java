@@ -10,9 +10,9 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Scheduler;
-import dev.minidynamo.store.storage.CellLog;
 import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.store.storage.IndexEntryPage;
+import dev.minidynamo.store.storage.IndexedCellLog;
 import dev.minidynamo.store.storage.StoreStatus;
 import dev.minidynamo.store.storage.wal.LogSpaceMap;
 
@@ -43,18 +43,18 @@ final class CopiesReader {
     static final int MAX_READ_BYTES = 64 << 10;
 
     private final Node node;
-    private final RecentChanges changes;
+    private final RecentCopyChanges changes;
 
     /** Creates the reader, and starts to observe the node's writes. */
     CopiesReader(Node node) {
         this.node = node;
-        this.changes = new RecentChanges(node.store().cells(), node.ports().clock());
+        this.changes = new RecentCopyChanges(node.store().cells(), node.ports().clock());
         node.intercept(changes::observing);
     }
 
     /** Reports the given keys and those that changed last, all as they are at this moment. */
     void report(List<Key> wanted, Consumer<CopiesReport> done) {
-        CellLog store = node.store().cells();
+        IndexedCellLog store = node.store().cells();
         Set<Key> keys = recentKeys();
         keys.addAll(wanted);
         boolean complete =
@@ -78,9 +78,9 @@ final class CopiesReader {
     /** Returns the keys that changed last. If few have since the start, adds any other keys. */
     private Set<Key> recentKeys() {
         Set<Key> keys = new LinkedHashSet<>(changes.keys(RECENT_KEYS));
-        List<CellLog> logs = new ArrayList<>(node.hints().logs().values());
+        List<IndexedCellLog> logs = new ArrayList<>(node.hints().logs().values());
         logs.add(node.store().cells());
-        for (CellLog log : logs) {
+        for (IndexedCellLog log : logs) {
             if (keys.size() < RECENT_KEYS) {
                 for (IndexEntry entry : page(log, 0, RECENT_KEYS).entries()) {
                     if (keys.size() < RECENT_KEYS) {
@@ -93,7 +93,7 @@ final class CopiesReader {
     }
 
     /** Returns about {@code limit} entries; fewer only at the end of the index. */
-    private static IndexEntryPage page(CellLog log, int fromLeaf, int limit) {
+    private static IndexEntryPage page(IndexedCellLog log, int fromLeaf, int limit) {
         List<IndexEntry> entries = new ArrayList<>();
         int leaf = fromLeaf;
         while (leaf != IndexEntryPage.END && entries.size() < limit) {
@@ -105,7 +105,7 @@ final class CopiesReader {
     }
 
     private void read(Set<Key> keys, Consumer<List<KeyState>> done) {
-        Map<NodeId, CellLog> hintLogs = node.hints().logs();
+        Map<NodeId, IndexedCellLog> hintLogs = node.hints().logs();
         Map<Key, Held> copies = new HashMap<>();
         Map<NodeId, Map<Key, Held>> hints = new TreeMap<>();
         Runnable oneRead =
@@ -154,7 +154,7 @@ final class CopiesReader {
 
     /** Reads those of the keys that a log has. {@code hintFor} is null for the node's own log. */
     private void preview(
-            CellLog log,
+            IndexedCellLog log,
             @Nullable NodeId hintFor,
             Collection<Key> keys,
             Consumer<Map<Key, Held>> done) {
@@ -193,7 +193,7 @@ final class CopiesReader {
 
     /** Lists the hints for a target, from a cursor on; the first page has the cursor 0. */
     void hints(NodeId target, int cursor, Consumer<HintPage> done) {
-        CellLog log = node.hints().logs().get(target);
+        IndexedCellLog log = node.hints().logs().get(target);
         if (log == null) {
             done.accept(new HintPage(List.of(), null));
             return;

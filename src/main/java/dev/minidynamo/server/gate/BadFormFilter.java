@@ -1,7 +1,7 @@
 package dev.minidynamo.server.gate;
 
 import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.server.kv.RawKey;
+import dev.minidynamo.server.kv.UriKeyParser;
 
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
@@ -50,7 +50,7 @@ public final class BadFormFilter implements Filter {
     /** Parses a multipart form now, because later its failure looks like that of a connection. */
     private static boolean hasBrokenParts(HttpServletRequest request) {
         if (!StringUtils.startsWithIgnoreCase(request.getHeader("Content-Type"), "multipart/")
-                || RawKey.isKeyRoute(request.getServletPath())) {
+                || UriKeyParser.isKeyRoute(request.getServletPath())) {
             return false;
         }
         try {

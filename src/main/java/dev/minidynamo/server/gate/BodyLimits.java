@@ -1,6 +1,6 @@
 package dev.minidynamo.server.gate;
 
-import dev.minidynamo.server.http.MemoryBudget;
+import dev.minidynamo.server.http.HttpBodyMemoryBudget;
 
 /**
  * The limits for the body of a request.
@@ -8,4 +8,4 @@ import dev.minidynamo.server.http.MemoryBudget;
  * @param timeoutMillis the time in which the whole body must arrive
  * @param budget the memory that the body shares with those of other requests
  */
-record BodyLimits(int maxBytes, int timeoutMillis, MemoryBudget budget) {}
+record BodyLimits(int maxBytes, int timeoutMillis, HttpBodyMemoryBudget budget) {}

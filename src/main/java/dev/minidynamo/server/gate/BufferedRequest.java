@@ -1,6 +1,6 @@
 package dev.minidynamo.server.gate;
 
-import dev.minidynamo.server.http.MemoryBudget;
+import dev.minidynamo.server.http.HttpBodyMemoryBudget;
 import dev.minidynamo.server.http.RawRequest;
 
 import org.eclipse.jetty.http.HttpFields;
@@ -19,12 +19,12 @@ final class BufferedRequest extends Request.Wrapper {
     private static final Pattern OTHER_CHARSET =
             Pattern.compile("(?i); *charset=(?!\"?utf-8)[^;,]*");
 
-    private final MemoryBudget.Reservation memory;
+    private final HttpBodyMemoryBudget.Reservation memory;
     private final HttpFields headers;
     private Content.Chunk unread;
     private boolean hidesFailures;
 
-    BufferedRequest(Request request, byte[] body, MemoryBudget.Reservation memory) {
+    BufferedRequest(Request request, byte[] body, HttpBodyMemoryBudget.Reservation memory) {
         super(request);
         this.memory = memory;
         this.headers = forServlets(request.getHeaders());

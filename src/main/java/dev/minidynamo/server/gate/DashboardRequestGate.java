@@ -1,9 +1,9 @@
 package dev.minidynamo.server.gate;
 
 import dev.minidynamo.server.http.ApiOptions;
-import dev.minidynamo.server.http.MemoryBudget;
+import dev.minidynamo.server.http.HttpBodyMemoryBudget;
 import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.server.kv.RawKey;
+import dev.minidynamo.server.kv.UriKeyParser;
 
 import org.eclipse.jetty.ee11.servlet.ServletContextHandler;
 import org.eclipse.jetty.http.HttpURI;
@@ -32,7 +32,8 @@ public final class DashboardRequestGate extends RequestGate {
     public DashboardRequestGate(ServletContextHandler servlets) {
         // A form takes several times its size while it is parsed.
         long memory = Runtime.getRuntime().maxMemory() / 16;
-        MemoryBudget budget = new MemoryBudget(memory, MemoryBudget.SMALL_BODY_BYTES);
+        HttpBodyMemoryBudget budget =
+                new HttpBodyMemoryBudget(memory, HttpBodyMemoryBudget.SMALL_BODY_BYTES);
         int timeoutMillis = ApiOptions.Times.DEFAULT.bodyMillis();
         this.contextPath = servlets.getContextPath().equals("/") ? "" : servlets.getContextPath();
         this.forms = new BodyLimits(servlets.getMaxFormContentSize(), timeoutMillis, budget);
@@ -64,8 +65,8 @@ public final class DashboardRequestGate extends RequestGate {
     private BodyLimits check(HttpURI uri) {
         String path = uri.getPath();
         if (path.startsWith(contextPath)
-                && RawKey.isKeyRoute(path.substring(contextPath.length()))) {
-            RawKey.checkPath(path);
+                && UriKeyParser.isKeyRoute(path.substring(contextPath.length()))) {
+            UriKeyParser.checkPath(path);
             return values;
         }
         for (UriCompliance.Violation violation : uri.getViolations()) {
@@ -74,7 +75,7 @@ public final class DashboardRequestGate extends RequestGate {
                         "the path is not valid: " + violation.getDescription());
             }
         }
-        RawKey.checkEncoding(path);
+        UriKeyParser.checkEncoding(path);
         checkQuery(uri.getQuery());
         return forms;
     }

@@ -3,10 +3,10 @@ package dev.minidynamo.server.gate;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.AuthorizationHeader;
 import dev.minidynamo.server.http.HostAndOriginCheck;
-import dev.minidynamo.server.http.NodeContext;
 import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.server.http.ServedNodeProvider;
 import dev.minidynamo.server.kv.KeyController;
-import dev.minidynamo.server.kv.RawKey;
+import dev.minidynamo.server.kv.UriKeyParser;
 
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
@@ -31,7 +31,7 @@ final class NodeAccessCheck {
     private final List<String> apiTokens;
     private final HostAndOriginCheck hosts;
 
-    NodeAccessCheck(ApiOptions.Access access, NodeContext node) {
+    NodeAccessCheck(ApiOptions.Access access, ServedNodeProvider node) {
         String apiToken = access.apiToken();
         Set<String> names = new TreeSet<>(access.hosts());
         node.config().nodes().forEach(member -> names.add(member.host()));
@@ -49,11 +49,11 @@ final class NodeAccessCheck {
 
     private static void checkPath(NodeRoute route, String path) {
         if (route == NodeRoute.KEYS || path.startsWith("/debug/explain/")) {
-            RawKey.checkPath(path);
+            UriKeyParser.checkPath(path);
         } else if (path.contains("%")
                 || path.contains(";")
                 || path.contains("//")
-                || RawKey.hasDotSegment(path)) {
+                || UriKeyParser.hasDotSegment(path)) {
             throw ProblemException.badRequest(
                     "only the path of a key may contain percent-encoding, empty segments, ';' or"
                             + " '..'");

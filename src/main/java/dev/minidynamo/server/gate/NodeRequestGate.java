@@ -1,9 +1,9 @@
 package dev.minidynamo.server.gate;
 
 import dev.minidynamo.server.http.ApiOptions;
-import dev.minidynamo.server.http.MemoryBudget;
-import dev.minidynamo.server.http.NodeContext;
+import dev.minidynamo.server.http.HttpBodyMemoryBudget;
 import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.server.http.ServedNodeProvider;
 import dev.minidynamo.server.kv.KeyService;
 
 import org.eclipse.jetty.http.HttpField;
@@ -48,7 +48,7 @@ public final class NodeRequestGate extends RequestGate {
     private final KeyService keys;
     private final Map<NodeRoute, RouteLimits> limits = new EnumMap<>(NodeRoute.class);
 
-    public NodeRequestGate(ApiOptions options, NodeContext node, KeyService keys) {
+    public NodeRequestGate(ApiOptions options, ServedNodeProvider node, KeyService keys) {
         this.access = new NodeAccessCheck(options.access(), node);
         this.keys = keys;
         for (NodeRoute route : NodeRoute.values()) {
@@ -119,7 +119,8 @@ public final class NodeRequestGate extends RequestGate {
         }
 
         private void callServlets(BufferedRequest buffered, boolean mayWait) {
-            CollectingResponse collected = new CollectingResponse(buffered, response, mayWait);
+            BufferingServletResponse collected =
+                    new BufferingServletResponse(buffered, response, mayWait);
             Callback served =
                     Callback.from(
                             InvocationType.NON_BLOCKING,
@@ -136,7 +137,7 @@ public final class NodeRequestGate extends RequestGate {
 
         /** Sends the response, or 503 if those that clients are still reading use all memory. */
         private void send(ByteBuffer body) {
-            MemoryBudget.Reservation memory = routeLimits.responses().newReservation();
+            HttpBodyMemoryBudget.Reservation memory = routeLimits.responses().newReservation();
             if (memory.growTo(body.capacity())) {
                 response.write(true, body, Callback.from(memory::release, callback));
             } else {

@@ -1,6 +1,6 @@
 package dev.minidynamo.server.gate;
 
-import dev.minidynamo.server.http.MemoryBudget;
+import dev.minidynamo.server.http.HttpBodyMemoryBudget;
 import dev.minidynamo.server.http.ProblemException;
 
 import org.eclipse.jetty.io.Content;
@@ -23,7 +23,7 @@ final class RequestBodyReader implements Invocable.Task {
     private final BodyLimits limits;
     private final Consumer<BufferedRequest> complete;
     private final Consumer<ProblemException> refused;
-    private final MemoryBudget.Reservation memory;
+    private final HttpBodyMemoryBudget.Reservation memory;
     private byte[] bytes = EMPTY;
     private int length;
     private Scheduler.@Nullable Task deadline;

@@ -1,7 +1,7 @@
 package dev.minidynamo.server.gate;
 
 import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.server.kv.RawKey;
+import dev.minidynamo.server.kv.UriKeyParser;
 
 import org.eclipse.jetty.ee11.servlet.ServletHandler;
 import org.eclipse.jetty.http.HttpHeader;
@@ -51,7 +51,9 @@ public abstract sealed class RequestGate extends Handler.Wrapper
      * path.
      */
     static void checkForwardedPrefix(Request request) {
-        request.getHeaders().getValuesList("X-Forwarded-Prefix").forEach(RawKey::checkEncoding);
+        request.getHeaders()
+                .getValuesList("X-Forwarded-Prefix")
+                .forEach(UriKeyParser::checkEncoding);
     }
 
     /** Passes a request on to the servlets, on this thread. */

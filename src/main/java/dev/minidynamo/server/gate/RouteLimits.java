@@ -1,9 +1,9 @@
 package dev.minidynamo.server.gate;
 
-import static dev.minidynamo.server.http.MemoryBudget.SMALL_BODY_BYTES;
+import static dev.minidynamo.server.http.HttpBodyMemoryBudget.SMALL_BODY_BYTES;
 
 import dev.minidynamo.server.http.ApiOptions;
-import dev.minidynamo.server.http.MemoryBudget;
+import dev.minidynamo.server.http.HttpBodyMemoryBudget;
 
 /**
  * The limits of one {@link NodeRoute}. Each route has memory of its own, so that clients cannot
@@ -11,7 +11,7 @@ import dev.minidynamo.server.http.MemoryBudget;
  *
  * @param responses the memory for responses that clients are still reading
  */
-record RouteLimits(BodyLimits body, MemoryBudget responses) {
+record RouteLimits(BodyLimits body, HttpBodyMemoryBudget responses) {
 
     private static final int MAX_BATCH_BYTES = 64 << 20;
 
@@ -29,8 +29,10 @@ record RouteLimits(BodyLimits body, MemoryBudget responses) {
             case KEYS ->
                     new RouteLimits(
                             new BodyLimits(
-                                    valueBytes, millis, new MemoryBudget(forValues, smallValue)),
-                            new MemoryBudget(forValues, SMALL_BODY_BYTES));
+                                    valueBytes,
+                                    millis,
+                                    new HttpBodyMemoryBudget(forValues, smallValue)),
+                            new HttpBodyMemoryBudget(forValues, SMALL_BODY_BYTES));
             case BATCHES -> sharing(heap / 4, (int) Math.min(MAX_BATCH_BYTES, heap / 4), millis);
             case CONTENTS -> sharing(heap / 32, MAX_KEY_LIST_BYTES, millis);
             case PUBLIC -> sharing(heap / 32, SMALL_BODY_BYTES, millis);
@@ -41,7 +43,7 @@ record RouteLimits(BodyLimits body, MemoryBudget responses) {
 
     /** Returns limits with one budget for the bodies of requests and of responses. */
     private static RouteLimits sharing(long memoryBytes, int maxBodyBytes, int millis) {
-        MemoryBudget budget = new MemoryBudget(memoryBytes, SMALL_BODY_BYTES);
+        HttpBodyMemoryBudget budget = new HttpBodyMemoryBudget(memoryBytes, SMALL_BODY_BYTES);
         return new RouteLimits(new BodyLimits(maxBodyBytes, millis, budget), budget);
     }
 }

@@ -1,12 +1,12 @@
 package dev.minidynamo.server.kv;
 
 import dev.minidynamo.server.http.ApiOptions;
-import dev.minidynamo.server.http.NodeContext;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.store.coordinator.ClientValue;
+import dev.minidynamo.server.http.ServedNodeProvider;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
@@ -49,7 +49,7 @@ public record KeyRequest(
     private static final List<String> PARAMETERS =
             List.of("key", "r", "w", "mode", "timeout", "explain");
 
-    static KeyRequest of(RawRequest request, NodeContext node, ApiOptions api) {
+    static KeyRequest of(RawRequest request, ServedNodeProvider node, ApiOptions api) {
         HttpFields headers = request.headers();
         Kind what = what(request.method());
         QueryParameters query =
@@ -100,8 +100,8 @@ public record KeyRequest(
         }
     }
 
-    ClientValue value() {
-        return new ClientValue(body, contentType, ttlMillis);
+    ValueToWrite value() {
+        return new ValueToWrite(body, contentType, ttlMillis);
     }
 
     private static Kind what(String method) {
@@ -119,14 +119,14 @@ public record KeyRequest(
                 throw ProblemException.badRequest(
                         "the key is given twice: in the path and as a parameter");
             }
-            return RawKey.fromPath(path, PATH);
+            return UriKeyParser.fromPath(path, PATH);
         }
         if (key == null) {
             throw ProblemException.badRequest(
                     "the key is missing; use /kv/{key} or /kv?key={key}, or GET /kv?prefix= to list"
                             + " keys");
         }
-        return RawKey.of(key);
+        return UriKeyParser.of(key);
     }
 
     private static String contentType(@Nullable String type) {

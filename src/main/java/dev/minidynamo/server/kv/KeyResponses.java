@@ -43,7 +43,8 @@ public record KeyResponses(Ring ring, Clock clock) {
     BufferedResponse read(KeyRequest request, ReadOutcome outcome, long micros) {
         return request.explained()
                 ? explained(
-                        status(outcome), new ExplainView(ring).explain(request, outcome, micros))
+                        status(outcome),
+                        new ExplainResponseBuilder(ring).explain(request, outcome, micros))
                 : read(request, outcome);
     }
 
@@ -51,7 +52,8 @@ public record KeyResponses(Ring ring, Clock clock) {
     BufferedResponse written(KeyRequest request, WriteOutcome outcome, long micros) {
         return request.explained()
                 ? explained(
-                        status(outcome), new ExplainView(ring).explain(request, outcome, micros))
+                        status(outcome),
+                        new ExplainResponseBuilder(ring).explain(request, outcome, micros))
                 : written(request, outcome);
     }
 

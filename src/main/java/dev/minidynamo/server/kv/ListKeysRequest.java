@@ -75,7 +75,7 @@ record ListKeysRequest(Scan page, OperationOptions options) implements KeyContro
     private static KeyPage.Entry entry(PageEntry entry) {
         return new KeyPage.Entry(
                 entry.key().toString(),
-                RawKey.encode(entry.key().bytes()),
+                UriKeyParser.encode(entry.key().bytes()),
                 entry.version().toString(),
                 entry.valueBytes(),
                 entry.version().wallMillis());

@@ -34,7 +34,7 @@ public final class QueryParameters {
 
     private void add(String parameter, List<String> accepted) {
         String[] parts = parameter.split("=", 2);
-        String name = new String(RawKey.decode(parts[0]), StandardCharsets.UTF_8);
+        String name = new String(UriKeyParser.decode(parts[0]), StandardCharsets.UTF_8);
         if (!accepted.contains(name)) {
             throw ProblemException.badRequest(
                     "the query parameter \"%s\" is unknown here; the parameters are %s"
@@ -46,7 +46,7 @@ public final class QueryParameters {
                                     + " sign as %%2B")
                             .formatted(name));
         }
-        if (parameters.put(name, RawKey.decode(parts.length == 1 ? "" : parts[1])) != null) {
+        if (parameters.put(name, UriKeyParser.decode(parts.length == 1 ? "" : parts[1])) != null) {
             throw ProblemException.badRequest(
                     "the query parameter \"" + name + "\" is given twice");
         }

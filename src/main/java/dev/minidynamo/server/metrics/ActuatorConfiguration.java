@@ -1,6 +1,6 @@
 package dev.minidynamo.server.metrics;
 
-import dev.minidynamo.server.http.NodeContext;
+import dev.minidynamo.server.http.ServedNodeProvider;
 import dev.minidynamo.server.replication.HttpTransport;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Membership;
@@ -124,7 +124,8 @@ class ActuatorConfiguration {
     }
 
     @Bean
-    StatusSampler samples(Scheduler loop, Node node, HttpTransport transport, NodeContext context) {
+    StatusSampler samples(
+            Scheduler loop, Node node, HttpTransport transport, ServedNodeProvider context) {
         return new StatusSampler(
                 loop,
                 () ->

@@ -1,7 +1,7 @@
 package dev.minidynamo.server.metrics;
 
 import dev.minidynamo.store.coordinator.CoordinatorStatus.ModeStatus;
-import dev.minidynamo.store.coordinator.LatencyCounts;
+import dev.minidynamo.store.coordinator.LatencyHistogram;
 
 import io.prometheus.metrics.model.registry.Collector;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
@@ -40,12 +40,14 @@ record LatencyHistograms(StatusSampler samples) implements Collector {
     }
 
     private static HistogramSnapshot.HistogramDataPointSnapshot point(
-            String operation, String mode, LatencyCounts latency) {
+            String operation, String mode, LatencyHistogram latency) {
         ClassicHistogramBuckets.Builder buckets = ClassicHistogramBuckets.builder();
         for (int i = 0; i < latency.counts().size(); i++) {
-            boolean last = i == LatencyCounts.BOUNDS_MICROS.size();
+            boolean last = i == LatencyHistogram.BOUNDS_MICROS.size();
             double bound =
-                    last ? Double.POSITIVE_INFINITY : LatencyCounts.BOUNDS_MICROS.get(i) / MICROS;
+                    last
+                            ? Double.POSITIVE_INFINITY
+                            : LatencyHistogram.BOUNDS_MICROS.get(i) / MICROS;
             buckets.bucket(bound, latency.counts().get(i));
         }
         return HistogramSnapshot.HistogramDataPointSnapshot.builder()

@@ -1,6 +1,6 @@
 package dev.minidynamo.server.metrics;
 
-import dev.minidynamo.server.http.NodeContext;
+import dev.minidynamo.server.http.ServedNodeProvider;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
@@ -48,7 +48,7 @@ record NodeHealthIndicators(StatusSampler samples) {
      */
     @Bean
     HealthIndicator readinessStateHealthIndicator(
-            ApplicationAvailability application, NodeContext node) {
+            ApplicationAvailability application, ServedNodeProvider node) {
         return new ReadinessTracker(samples, application, node);
     }
 

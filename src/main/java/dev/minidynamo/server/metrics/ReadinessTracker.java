@@ -1,6 +1,6 @@
 package dev.minidynamo.server.metrics;
 
-import dev.minidynamo.server.http.NodeContext;
+import dev.minidynamo.server.http.ServedNodeProvider;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.heartbeat.FailureDetectorStatus.Peer;
 
@@ -26,10 +26,11 @@ final class ReadinessTracker implements HealthIndicator {
 
     private final StatusSampler samples;
     private final ApplicationAvailability application;
-    private final NodeContext node;
+    private final ServedNodeProvider node;
     private volatile boolean caughtUp;
 
-    ReadinessTracker(StatusSampler samples, ApplicationAvailability application, NodeContext node) {
+    ReadinessTracker(
+            StatusSampler samples, ApplicationAvailability application, ServedNodeProvider node) {
         this.samples = samples;
         this.application = application;
         this.node = node;

@@ -6,7 +6,7 @@ import dev.minidynamo.server.http.RawRequest;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.Scheduler;
-import dev.minidynamo.store.protocol.BatchAdmission;
+import dev.minidynamo.store.protocol.BatchAdmissionCheck;
 import dev.minidynamo.store.protocol.BatchAnswer;
 import dev.minidynamo.store.protocol.BatchCodec;
 import dev.minidynamo.store.protocol.BatchHeaderSource;
@@ -41,7 +41,7 @@ public record ReplicationController(
         BatchHeaderSource identity,
         RequestHandler handler,
         LinkFaults faults,
-        BatchAdmission admission) {
+        BatchAdmissionCheck admission) {
 
     /** The maximum size of the answer to a batch. */
     private static final int MAX_BYTES = 64 << 20;

@@ -1,7 +1,7 @@
 package dev.minidynamo.store.antientropy;
 
 import dev.minidynamo.store.catchup.CatchUpManager;
-import dev.minidynamo.store.catchup.StaleDataCheck;
+import dev.minidynamo.store.catchup.StartupDataCheck;
 import dev.minidynamo.store.merkle.DiskReadPacer;
 import dev.minidynamo.store.merkle.MerkleSync;
 import dev.minidynamo.store.merkle.MerkleTree;
@@ -31,7 +31,7 @@ import java.util.function.Consumer;
 public record AntiEntropyHandler(
         ReplicaAccess node,
         MerkleTree tree,
-        StaleDataCheck start,
+        StartupDataCheck start,
         CatchUpManager catchUp,
         Map<NodeId, Long> given) {
 

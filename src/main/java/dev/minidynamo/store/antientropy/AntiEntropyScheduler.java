@@ -3,7 +3,7 @@ package dev.minidynamo.store.antientropy;
 import dev.minidynamo.store.catchup.CatchUpManager;
 import dev.minidynamo.store.catchup.OwnershipHandoff;
 import dev.minidynamo.store.catchup.ResurrectionGuard;
-import dev.minidynamo.store.catchup.StaleDataCheck;
+import dev.minidynamo.store.catchup.StartupDataCheck;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.hints.HandoffCellSource;
 import dev.minidynamo.store.merkle.MerkleSync;
@@ -46,7 +46,7 @@ public class AntiEntropyScheduler {
 
     private final ReplicaAccess node;
     private final MerkleTree tree;
-    private final StaleDataCheck start;
+    private final StartupDataCheck start;
     private final CatchUpManager catchUp;
     private final AntiEntropyHandler answers;
     private final OwnershipHandoff handoff;
@@ -86,7 +86,7 @@ public class AntiEntropyScheduler {
         this.node = node;
         tree = new MerkleTree(node.self(), node.ring());
         node.store().onChange(tree);
-        start = new StaleDataCheck(node);
+        start = new StartupDataCheck(node);
         deleted = new ResurrectionGuard(node, tree, hints);
         catchUp = new CatchUpManager(node, tree, start, deleted);
         answers = new AntiEntropyHandler(node, tree, start, catchUp, new TreeMap<>());

@@ -47,9 +47,9 @@ public final class CatchUpManager {
     private final ResurrectionGuard deleted;
     private final ReplicaAccess node;
     private final MerkleTree tree;
-    private final StaleDataCheck start;
+    private final StartupDataCheck start;
     private final FailureDetector peers;
-    public final PartitionTracker partitions;
+    public final OwnedPartitionTracker partitions;
     private final SyncSourceSelector otherOwners;
     private final RingChangeProgress otherMembers;
 
@@ -70,13 +70,16 @@ public final class CatchUpManager {
     private boolean forgetful;
 
     public CatchUpManager(
-            ReplicaAccess node, MerkleTree tree, StaleDataCheck start, ResurrectionGuard deleted) {
+            ReplicaAccess node,
+            MerkleTree tree,
+            StartupDataCheck start,
+            ResurrectionGuard deleted) {
         this.node = node;
         this.tree = tree;
         this.start = start;
         this.deleted = deleted;
         this.peers = node.failureDetector();
-        this.partitions = new PartitionTracker(node, tree);
+        this.partitions = new OwnedPartitionTracker(node, tree);
         this.otherOwners = new SyncSourceSelector(node, start);
         this.otherMembers = new RingChangeProgress(node);
         this.comparison = new PartitionSync(node, tree, Map.of());

@@ -26,12 +26,12 @@ final class OnDemandPartitionCopier {
 
     private final ReplicaAccess node;
     private final MerkleTree tree;
-    private final PartitionTracker partitions;
+    private final OwnedPartitionTracker partitions;
 
     /** The actions that wait for a partition that is being copied, by partition. */
     private final Map<Integer, List<Runnable>> waiting = new TreeMap<>();
 
-    OnDemandPartitionCopier(ReplicaAccess node, MerkleTree tree, PartitionTracker partitions) {
+    OnDemandPartitionCopier(ReplicaAccess node, MerkleTree tree, OwnedPartitionTracker partitions) {
         this.node = node;
         this.tree = tree;
         this.partitions = partitions;

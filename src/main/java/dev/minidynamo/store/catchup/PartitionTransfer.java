@@ -18,7 +18,7 @@ import java.util.Map;
  *
  * <p>The earlier owners take turns, so that nothing is fetched twice and clients are not slowed
  * down. A slow owner does not hold up the others, because any N-W+1 of them suffice ({@link
- * TransferProgress}). The others go on beside it, and in the end copy its slice too.
+ * PartitionCopyProgress}). The others go on beside it, and in the end copy its slice too.
  */
 final class PartitionTransfer {
 
@@ -31,7 +31,7 @@ final class PartitionTransfer {
 
     private final ReplicaAccess node;
     private final MerkleTree tree;
-    private final PartitionTracker partitions;
+    private final OwnedPartitionTracker partitions;
     private final Runnable roundEnded;
 
     /** The earlier owners; the one whose last turn is longest ago comes first. */
@@ -56,7 +56,10 @@ final class PartitionTransfer {
      * @param roundEnded runs when {@link #proceed} should be called again
      */
     PartitionTransfer(
-            ReplicaAccess node, MerkleTree tree, PartitionTracker partitions, Runnable roundEnded) {
+            ReplicaAccess node,
+            MerkleTree tree,
+            OwnedPartitionTracker partitions,
+            Runnable roundEnded) {
         this.node = node;
         this.tree = tree;
         this.partitions = partitions;

@@ -22,9 +22,10 @@ import java.util.TreeMap;
  * their owners, or to hand over copies.
  *
  * <p>A node answers for a partition if, for each of these rings, it owned the partition or has
- * copied it from N-W+1 of its owners; {@link TransferProgress} has the exact rule. Usually there is
- * one such ring, the one before the current one. There are more if a dead member was removed during
- * a change. No node joins at such a time, because it would not know the rings before the last one.
+ * copied it from N-W+1 of its owners; {@link PartitionCopyProgress} has the exact rule. Usually
+ * there is one such ring, the one before the current one. There are more if a dead member was
+ * removed during a change. No node joins at such a time, because it would not know the rings before
+ * the last one.
  */
 public final class PendingRingChanges {
 
@@ -163,7 +164,7 @@ public final class PendingRingChanges {
         return all;
     }
 
-    private TransferProgress copies(Ring ring, int partition) {
+    private PartitionCopyProgress copies(Ring ring, int partition) {
         List<NodeId> owners = ring.preferenceList(partition).primaries();
         boolean kept = owners.contains(node.self()) && !lost.get(partition);
         int complete = 0;
@@ -178,7 +179,7 @@ public final class PendingRingChanges {
                 others++;
             }
         }
-        return new TransferProgress(
+        return new PartitionCopyProgress(
                 owners.size(), ring.members().config().w(), kept, complete, others);
     }
 

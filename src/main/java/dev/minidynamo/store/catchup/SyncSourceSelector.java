@@ -36,16 +36,16 @@ final class SyncSourceSelector {
     private static final long ALONE_MILLIS = 10_000;
 
     private final ReplicaAccess node;
-    private final StaleDataCheck start;
+    private final StartupDataCheck start;
     private final FailureDetector peers;
 
     /**
-     * The peers that could not answer reads {@link StaleDataCheck#ASKING_MILLIS} after they came
+     * The peers that could not answer reads {@link StartupDataCheck#ASKING_MILLIS} after they came
      * up, because they have to catch up themselves.
      */
     private final Set<NodeId> wereBehind = new TreeSet<>();
 
-    SyncSourceSelector(ReplicaAccess node, StaleDataCheck start) {
+    SyncSourceSelector(ReplicaAccess node, StartupDataCheck start) {
         this.node = node;
         this.start = start;
         this.peers = node.failureDetector();
@@ -54,7 +54,7 @@ final class SyncSourceSelector {
     void noteWhoIsBehind() {
         node.peers().stream()
                 .filter(o -> !peers.mayAnswer(o))
-                .filter(o -> peers.upMillis(o) > StaleDataCheck.ASKING_MILLIS)
+                .filter(o -> peers.upMillis(o) > StartupDataCheck.ASKING_MILLIS)
                 .forEach(wereBehind::add);
     }
 
@@ -127,7 +127,7 @@ final class SyncSourceSelector {
                                                     || peers.peer(o).neverAnswered());
             case AWAY -> areEnough(up, compared, ALONE_MILLIS) && wereBehind.containsAll(up);
             case CUT_OFF ->
-                    areEnough(up, compared, StaleDataCheck.ASKING_MILLIS)
+                    areEnough(up, compared, StartupDataCheck.ASKING_MILLIS)
                             && up.stream().noneMatch(this::remembersThisNode);
             default -> false;
         };

@@ -21,8 +21,8 @@ final class CoordinatorCounters {
 
     private static final class OfMode {
 
-        private final LatencyCounts.Running reads = new LatencyCounts.Running();
-        private final LatencyCounts.Running writes = new LatencyCounts.Running();
+        private final LatencyHistogram.Running reads = new LatencyHistogram.Running();
+        private final LatencyHistogram.Running writes = new LatencyHistogram.Running();
         private long written;
         private long rejected;
         private long indeterminate;

@@ -39,6 +39,6 @@ public record CoordinatorStatus(
             long diskFull,
             long answered,
             long unavailable,
-            LatencyCounts readLatency,
-            LatencyCounts writeLatency) {}
+            LatencyHistogram readLatency,
+            LatencyHistogram writeLatency) {}
 }

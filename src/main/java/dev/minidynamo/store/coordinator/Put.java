@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 sealed class Put extends KeyOperation<WriteOutcome> permits SiblingPut {
 
     /** The value to write, or null for a delete. */
-    final @Nullable ClientValue value;
+    final @Nullable ValueToWrite value;
 
     @Nullable Cell cell;
     @Nullable ReadRound read;
@@ -33,7 +33,7 @@ sealed class Put extends KeyOperation<WriteOutcome> permits SiblingPut {
     /** Whether replicas may have stored the write before the ring changed. */
     private boolean mayBeStored;
 
-    Put(QuorumCoordinator coordinator, @Nullable ClientValue value, Call<WriteOutcome> call) {
+    Put(QuorumCoordinator coordinator, @Nullable ValueToWrite value, Call<WriteOutcome> call) {
         super(coordinator, call);
         this.value = value;
     }

@@ -63,7 +63,7 @@ public class QuorumCoordinator {
 
     /** Stores a value; {@code done} is called once, on the event loop. */
     public void put(
-            Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
+            Key key, ValueToWrite value, OperationOptions options, Consumer<WriteOutcome> done) {
         write(key, value, options, done);
     }
 
@@ -74,7 +74,7 @@ public class QuorumCoordinator {
 
     private void write(
             Key key,
-            @Nullable ClientValue value,
+            @Nullable ValueToWrite value,
             OperationOptions options,
             Consumer<WriteOutcome> done) {
         Supplier<RequiredQuorums> quorums =

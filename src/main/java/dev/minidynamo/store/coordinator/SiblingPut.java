@@ -22,7 +22,7 @@ final class SiblingPut extends Put {
     private final Siblings context;
 
     SiblingPut(
-            QuorumCoordinator coordinator, @Nullable ClientValue value, Call<WriteOutcome> call) {
+            QuorumCoordinator coordinator, @Nullable ValueToWrite value, Call<WriteOutcome> call) {
         super(coordinator, value, call);
         this.context = options.context() == null ? Siblings.NONE : options.context();
     }

@@ -11,8 +11,8 @@ import dev.minidynamo.store.ports.DiskWorker;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
-import dev.minidynamo.store.storage.CellLog;
 import dev.minidynamo.store.storage.IndexEntry;
+import dev.minidynamo.store.storage.IndexedCellLog;
 import dev.minidynamo.store.version.CellMerge;
 
 import org.jspecify.annotations.Nullable;
@@ -120,9 +120,9 @@ public final class HintManager {
      * Reads the logs of all targets. Ignores directories that are not named after a node. Skips an
      * empty log that cannot be created because the disk is full.
      */
-    private Map<NodeId, CellLog> readAll() throws IOException {
+    private Map<NodeId, IndexedCellLog> readAll() throws IOException {
         Disk disk = node.ports().disk();
-        Map<NodeId, CellLog> found = new TreeMap<>();
+        Map<NodeId, IndexedCellLog> found = new TreeMap<>();
         for (String name : disk.list(DIRECTORY)) {
             NodeId target = parse(name);
             if (target == null || disk.list(directory(target)).isEmpty()) {
@@ -147,7 +147,7 @@ public final class HintManager {
         }
     }
 
-    private TargetHintQueue add(NodeId target, CellLog found) {
+    private TargetHintQueue add(NodeId target, IndexedCellLog found) {
         TargetHintQueue hints = new TargetHintQueue(target, this, found);
         targets.put(target, hints);
         return hints;
@@ -283,8 +283,8 @@ public final class HintManager {
     }
 
     /** Returns the log of each target. Callers only read from them. */
-    public Map<NodeId, CellLog> logs() {
-        Map<NodeId, CellLog> logs = new TreeMap<>();
+    public Map<NodeId, IndexedCellLog> logs() {
+        Map<NodeId, IndexedCellLog> logs = new TreeMap<>();
         targets.forEach((target, hints) -> logs.put(target, hints.cells));
         return logs;
     }

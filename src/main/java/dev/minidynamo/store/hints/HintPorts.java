@@ -10,7 +10,7 @@ import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Transport;
-import dev.minidynamo.store.storage.CellLog;
+import dev.minidynamo.store.storage.IndexedCellLog;
 
 import java.util.function.Consumer;
 
@@ -26,7 +26,7 @@ public interface HintPorts {
     SiblingLimits siblingLimits();
 
     /** Returns the ports for logs of hints, which share the store's memory and disk reserve. */
-    CellLog.Ports logPorts();
+    IndexedCellLog.Ports logPorts();
 
     boolean isMember(NodeId node);
 

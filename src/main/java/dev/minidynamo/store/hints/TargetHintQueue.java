@@ -9,10 +9,10 @@ import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
-import dev.minidynamo.store.storage.CellLog;
 import dev.minidynamo.store.storage.HintRecord;
 import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.store.storage.IndexEntryPage;
+import dev.minidynamo.store.storage.IndexedCellLog;
 import dev.minidynamo.store.storage.wal.LogOptions;
 import dev.minidynamo.store.version.CellMerge;
 import dev.minidynamo.store.version.LastWriteWinsRule;
@@ -49,7 +49,7 @@ final class TargetHintQueue implements HandoffCellSource {
     private static final int RECORD_BYTES = 96;
 
     final NodeId target;
-    final CellLog cells;
+    final IndexedCellLog cells;
     final HintDelivery delivery;
     private final HintManager manager;
     private final HintPorts node;
@@ -69,17 +69,18 @@ final class TargetHintQueue implements HandoffCellSource {
     private final Map<Loss, Long> losses = new EnumMap<>(Loss.class);
 
     /** Reads the log of a target, or creates it if there is none. Runs on the worker. */
-    static CellLog read(NodeId target, HintPorts node, HintOptions options) throws IOException {
+    static IndexedCellLog read(NodeId target, HintPorts node, HintOptions options)
+            throws IOException {
         int segment = options.segmentBytes();
         LogOptions log =
                 LogOptions.defaults(HintManager.directory(target), HintRecord.VERSION)
                         .withSync(options.sync())
                         .withMaxQueueBytes(MAX_PENDING_BYTES)
                         .withSegments(segment, segment / 4);
-        return CellLog.read(node.logPorts(), log, new HintRecord());
+        return IndexedCellLog.read(node.logPorts(), log, new HintRecord());
     }
 
-    TargetHintQueue(NodeId target, HintManager manager, CellLog cells) {
+    TargetHintQueue(NodeId target, HintManager manager, IndexedCellLog cells) {
         this.target = target;
         this.manager = manager;
         this.node = manager.node;

@@ -16,9 +16,9 @@ import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.protocol.Transport.Priority;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.storage.CellLog;
 import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.store.storage.IndexEntryPage;
+import dev.minidynamo.store.storage.IndexedCellLog;
 import dev.minidynamo.store.storage.WalStore;
 
 import java.io.IOException;
@@ -43,7 +43,7 @@ public record ReplicaAccess(
         implements HintPorts {
 
     @Override
-    public CellLog.Ports logPorts() {
+    public IndexedCellLog.Ports logPorts() {
         return store.portsFor(ports.hintWorker());
     }
 

@@ -1,6 +1,6 @@
 /**
  * The ports to the outside world (clock, scheduler, worker and disk), and the helpers {@link
- * Invariants} and {@link LatencyWindow}.
+ * RuntimeAssertions} and {@link LatencyWindow}.
  */
 @NullMarked
 package dev.minidynamo.store.ports;

@@ -36,7 +36,7 @@ final class CellWriter {
     private static final Reply TOO_LARGE =
             new Reply.Refused(Reason.OVERLOADED, "the values of the key are too large to merge");
 
-    private final CellLog cells;
+    private final IndexedCellLog cells;
     private final Map<Key, QueuedCell> queued = new HashMap<>();
     private final Set<Key> leaving = new HashSet<>();
     long queuedBytes;
@@ -68,7 +68,7 @@ final class CellWriter {
         }
     }
 
-    CellWriter(CellLog cells) {
+    CellWriter(IndexedCellLog cells) {
         this.cells = cells;
     }
 
@@ -193,8 +193,8 @@ final class CellWriter {
     }
 
     /**
-     * Removes the cell of a key; see {@link CellLog#giveUp(Key, Version, Consumer)}. If another
-     * cell is merged with it meanwhile, the result stays, even if it has the same version.
+     * Removes the cell of a key; see {@link IndexedCellLog#giveUp(Key, Version, Consumer)}. If
+     * another cell is merged with it meanwhile, the result stays, even if it has the same version.
      *
      * @param hash the hash that the record must have, or 0 if the version is enough to identify it
      */

@@ -32,7 +32,7 @@ final class Compactor {
     private static final double MAX_DEAD_SHARE = 0.4;
     private static final String DISK_FULL = "Compaction stopped because the disk is full.";
 
-    private final CellLog cells;
+    private final IndexedCellLog cells;
     private final List<Consumer<String>> waiting = new ArrayList<>();
     private boolean running;
 
@@ -52,7 +52,7 @@ final class Compactor {
     private long lastAtMillis;
     private String lastOutcome = "";
 
-    Compactor(CellLog cells) {
+    Compactor(IndexedCellLog cells) {
         this.cells = cells;
     }
 

@@ -18,7 +18,7 @@ public final class CompletePartitionsFile {
     private final StateFileWriter fileWriter;
     private BitSet partitions;
 
-    CompletePartitionsFile(CellLog.Ports ports, StoreOptions options, BitSet atStart) {
+    CompletePartitionsFile(IndexedCellLog.Ports ports, StoreOptions options, BitSet atStart) {
         this.partitions = atStart;
         this.fileWriter =
                 new StateFileWriter(

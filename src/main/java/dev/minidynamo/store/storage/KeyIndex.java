@@ -3,7 +3,7 @@ package dev.minidynamo.store.storage;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.store.ports.Invariants;
+import dev.minidynamo.store.ports.RuntimeAssertions;
 import dev.minidynamo.store.storage.IndexBucket.Slot;
 import dev.minidynamo.store.storage.wal.LogPosition;
 import dev.minidynamo.store.version.LastWriteWinsRule;
@@ -286,7 +286,7 @@ final class KeyIndex {
      * cell is accepted.
      */
     void markDamaged(Slot slot) {
-        Invariants.check(!slot.damaged(), "an entry is marked as damaged once");
+        RuntimeAssertions.check(!slot.damaged(), "an entry is marked as damaged once");
         long before = visibleHash(slot);
         move(slot, 0, 0);
         slot.setDamaged();

@@ -20,10 +20,10 @@ final class SlowDiskGuard {
     private static final long TIMEOUT_MILLIS = 200;
 
     private final StateFileWriter clockFile;
-    private final CellLog cells;
+    private final IndexedCellLog cells;
     private int stuck;
 
-    SlowDiskGuard(CellLog cells, StateFileWriter clockFile) {
+    SlowDiskGuard(IndexedCellLog cells, StateFileWriter clockFile) {
         this.cells = cells;
         this.clockFile = clockFile;
     }

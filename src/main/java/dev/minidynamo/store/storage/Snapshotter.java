@@ -29,7 +29,7 @@ final class Snapshotter {
     private final NodePorts ports;
     private final DiskWorker worker;
     private final StoreOptions options;
-    private final CellLog cells;
+    private final IndexedCellLog cells;
     private final SegmentedLog log;
     private final KeyIndex index;
     private final String path;
@@ -50,7 +50,7 @@ final class Snapshotter {
     /**
      * @param lastMark the point up to which the existing snapshot covers the log
      */
-    Snapshotter(CellLog cells, StoreOptions options, LogPosition lastMark) {
+    Snapshotter(IndexedCellLog cells, StoreOptions options, LogPosition lastMark) {
         this.ports = cells.ports.node();
         this.worker = ports.backgroundWorker();
         this.options = options;

@@ -1,7 +1,7 @@
 package dev.minidynamo.store.storage;
 
 import dev.minidynamo.store.ports.NodePorts;
-import dev.minidynamo.store.storage.wal.SpaceReserve;
+import dev.minidynamo.store.storage.wal.DiskSpaceReserve;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -11,14 +11,14 @@ import java.util.function.Supplier;
 /**
  * Keeps a small file up to date. Only one write is under way at a time; changes in the meantime are
  * written together afterwards. A failed write is repeated. If the disk is full, a write may use the
- * {@link SpaceReserve}.
+ * {@link DiskSpaceReserve}.
  */
 final class StateFileWriter {
 
     private static final long SOON_MILLIS = 1000;
 
     private final NodePorts ports;
-    private final SpaceReserve space;
+    private final DiskSpaceReserve space;
     private final Writing file;
 
     /** The function that returns the latest content for the file. */
@@ -34,7 +34,7 @@ final class StateFileWriter {
         void write(byte[] contents) throws IOException;
     }
 
-    StateFileWriter(CellLog.Ports ports, Writing file, Supplier<byte[]> contents) {
+    StateFileWriter(IndexedCellLog.Ports ports, Writing file, Supplier<byte[]> contents) {
         this.ports = ports.node();
         this.space = ports.space();
         this.file = file;

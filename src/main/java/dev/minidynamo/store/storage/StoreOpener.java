@@ -26,7 +26,7 @@ import java.util.function.Function;
  */
 final class StoreOpener {
 
-    private final CellLog.Ports cells;
+    private final IndexedCellLog.Ports cells;
     private final NodePorts ports;
     private final StoreOptions options;
     private final Disk disk;
@@ -43,12 +43,12 @@ final class StoreOpener {
             NodeIdentityFile identity,
             ClockFileContent clock,
             LogPosition snapshotMark,
-            CellLog cells,
-            DamageMap damage,
+            IndexedCellLog cells,
+            DamagedLeafTracker damage,
             BitSet complete,
             StoreStatus.Start start) {}
 
-    StoreOpener(CellLog.Ports cells, StoreOptions options) {
+    StoreOpener(IndexedCellLog.Ports cells, StoreOptions options) {
         this.cells = cells;
         this.ports = cells.node();
         this.options = options;
@@ -67,8 +67,12 @@ final class StoreOpener {
             }
         }
         ChecksummedFile damageFile = damageFile(disk, options);
-        DamageMap damage =
-                read(damageFile, DamageMap::decode, new DamageMap(), DamageMap.ofUnknown());
+        DamagedLeafTracker damage =
+                read(
+                        damageFile,
+                        DamagedLeafTracker::decode,
+                        new DamagedLeafTracker(),
+                        DamagedLeafTracker.ofUnknown());
         BitSet complete = // empty if the file is damaged, so all partitions are compared again
                 read(
                         CompletePartitionsFile.file(disk, options),
@@ -78,7 +82,8 @@ final class StoreOpener {
         readSnapshot();
         Long snapshotKeys = from.equals(LogPosition.START) ? null : index.entries;
         LogOpenRequest request = new LogOpenRequest(from, clock.durable(), ports.progress());
-        CellLog found = new CellLog(cells, options.log(), new CellRecord.Form() {}, index, request);
+        IndexedCellLog found =
+                new IndexedCellLog(cells, options.log(), new CellRecord.Form() {}, index, request);
         if (!judge(found.log, damage) || isWritten(damageFile, damage)) {
             found.log.acknowledgeDamage();
         }
@@ -171,7 +176,8 @@ final class StoreOpener {
      * Writes the damage map; returns false if the disk is full. In this case, the log reports the
      * damage again at the next start.
      */
-    private static boolean isWritten(ChecksummedFile file, DamageMap damage) throws IOException {
+    private static boolean isWritten(ChecksummedFile file, DamagedLeafTracker damage)
+            throws IOException {
         try {
             file.write(damage.encode());
             return true;
@@ -181,7 +187,8 @@ final class StoreOpener {
     }
 
     static ChecksummedFile damageFile(Disk disk, StoreOptions options) {
-        return new ChecksummedFile(disk, options.log().directory(), "damage", DamageMap.MAGIC);
+        return new ChecksummedFile(
+                disk, options.log().directory(), "damage", DamagedLeafTracker.MAGIC);
     }
 
     /**
@@ -220,7 +227,7 @@ final class StoreOpener {
      * keys because of damage. Returns whether it has marked any. Removes entries whose segments
      * were deleted by compaction after the snapshot.
      */
-    private boolean judge(SegmentedLog log, DamageMap doubts) {
+    private boolean judge(SegmentedLog log, DamagedLeafTracker doubts) {
         List<Damage> damages = log.recovery().damage();
         long end = log.end().position();
         boolean changed = false;

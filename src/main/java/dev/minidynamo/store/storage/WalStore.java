@@ -9,8 +9,8 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.storage.IndexBucket.Slot;
+import dev.minidynamo.store.storage.wal.DiskSpaceReserve;
 import dev.minidynamo.store.storage.wal.SegmentedLog;
-import dev.minidynamo.store.storage.wal.SpaceReserve;
 
 import org.jspecify.annotations.Nullable;
 
@@ -38,11 +38,11 @@ public final class WalStore {
     private final NodePorts ports;
     private final StoreOptions options;
     private final StoreOpener.Found found;
-    private final CellLog cells;
+    private final IndexedCellLog cells;
     private final SegmentedLog log;
     private final KeyIndex index;
     private final IndexMemoryBudget memory;
-    private final DamageMap damage;
+    private final DamagedLeafTracker damage;
     private final StateFileWriter damageFile;
     private final CompletePartitionsFile complete;
     private final StateFileWriter clockFile;
@@ -59,13 +59,13 @@ public final class WalStore {
             StoreOptions options,
             Consumer<WalStore> opened,
             Consumer<IOException> failed) {
-        CellLog.Ports cells =
-                new CellLog.Ports(
+        IndexedCellLog.Ports cells =
+                new IndexedCellLog.Ports(
                         ports,
                         ports.logWorker(),
                         ports.readWorker(),
                         new IndexMemoryBudget(options.indexBytes()),
-                        new SpaceReserve(ports, options.log()));
+                        new DiskSpaceReserve(ports, options.log()));
         ports.logWorker()
                 .submit(
                         () -> new StoreOpener(cells, options).open(),
@@ -169,7 +169,7 @@ public final class WalStore {
     // ---- cells
 
     /** Returns the log with its index. Callers only read from it. */
-    public CellLog cells() {
+    public IndexedCellLog cells() {
         return cells;
     }
 
@@ -260,8 +260,8 @@ public final class WalStore {
     }
 
     /** Returns the interfaces for another log, with this store's memory limit and disk reserve. */
-    public CellLog.Ports portsFor(DiskWorker worker) {
-        return new CellLog.Ports(ports, worker, worker, memory, cells.ports.space());
+    public IndexedCellLog.Ports portsFor(DiskWorker worker) {
+        return new IndexedCellLog.Ports(ports, worker, worker, memory, cells.ports.space());
     }
 
     /** Removes a cell that this node no longer owns, or a tombstone that is no longer needed. */

@@ -2,7 +2,7 @@ package dev.minidynamo.store.storage;
 
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.store.ports.Invariants;
+import dev.minidynamo.store.ports.RuntimeAssertions;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -48,7 +48,8 @@ final class WriterIdTable {
         int number = free.nextSetBit(0);
         if (number < 0) {
             number = writers.size();
-            Invariants.check(number < MAX_WRITERS, "a store knows at most 1,048,576 writers");
+            RuntimeAssertions.check(
+                    number < MAX_WRITERS, "a store knows at most 1,048,576 writers");
             writers.add(writer);
         } else {
             free.clear(number);

@@ -77,7 +77,7 @@ public abstract class CourseNode {
 
     /** Grades the nodes that {@code factory} makes, prints the result, and ends the program. */
     public static void grade(Supplier<CourseNode> factory, String[] args) {
-        CourseCommand.runAndExit(factory, args);
+        CourseGrader.runAndExit(factory, args);
     }
 
     /** Hashes any text to a position on the ring. All nodes get the same result. */

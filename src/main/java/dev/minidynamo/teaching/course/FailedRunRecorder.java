@@ -13,10 +13,10 @@ import dev.minidynamo.teaching.course.CourseNode.Copy;
 import dev.minidynamo.teaching.recording.ClientObservations;
 import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.recording.RecordedNodeState;
+import dev.minidynamo.teaching.recording.RecordedVersionTable;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.recording.RunVerdict;
 import dev.minidynamo.teaching.recording.StateChangeText;
-import dev.minidynamo.teaching.recording.VersionTable;
 import dev.minidynamo.teaching.replay.RecordingBuilder;
 import dev.minidynamo.teaching.replay.Replay;
 
@@ -35,7 +35,7 @@ final class FailedRunRecorder implements CourseRunObserver {
     private static final int RING_SAMPLES = 3_600;
 
     private final CourseCluster cluster;
-    private final VersionTable versions = new VersionTable();
+    private final RecordedVersionTable versions = new RecordedVersionTable();
     private final Map<CourseClientRequest, ClientObservations.Request> requests =
             new LinkedHashMap<>();
     private final List<String> story = new ArrayList<>();
@@ -96,7 +96,7 @@ final class FailedRunRecorder implements CourseRunObserver {
         MessageLabel label =
                 new MessageLabel(
                         success ? MessageLabel.YES : MessageLabel.NO,
-                        VersionTable.label(text),
+                        RecordedVersionTable.label(text),
                         text);
         int answer = builder.fly(request.coordinator.number, CLIENT, label);
         requests.computeIfPresent(
@@ -118,7 +118,8 @@ final class FailedRunRecorder implements CourseRunObserver {
                         ? MessageLabel.YES
                         : value.isPresent() ? MessageLabel.WRITE : MessageLabel.ASK;
         String label = value.orElseGet(() -> content.toString().replaceFirst("(?<=\\w)\\[.*", ""));
-        MessageLabel words = new MessageLabel(kind, VersionTable.label(label), content.toString());
+        MessageLabel words =
+                new MessageLabel(kind, RecordedVersionTable.label(label), content.toString());
         int message = builder.fly(transfer.from().number, transfer.to().number, words);
         return () -> builder.land(message);
     }

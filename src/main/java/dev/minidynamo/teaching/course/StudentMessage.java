@@ -66,7 +66,7 @@ final class StudentMessage {
             }
             case Record record ->
                     appendAll(
-                            RecordFields.of(record).entrySet(),
+                            JavaRecordFieldReader.of(record).entrySet(),
                             out.append(record.getClass().getSimpleName()));
             case Object array when array.getClass().isArray() ->
                     appendAll(

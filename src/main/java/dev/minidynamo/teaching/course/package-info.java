@@ -2,7 +2,7 @@
  * The course "Build your own Dynamo" (docs/course.md). A student extends {@code CourseNode}, which
  * is the only public class here and is released.
  *
- * <p>{@code CourseCommand} looks for the shortest {@code CourseCheck} of each {@code CourseStep}
+ * <p>{@code CourseGrader} looks for the shortest {@code CourseCheck} of each {@code CourseStep}
  * that fails. Most checks run actions on a {@code CourseCluster}, while {@code CourseClientRequest}
  * and {@code DiskPromiseChecker} watch the promises. {@code FailedRunPrinter} describes a failed
  * run in the terminal, and {@code FailedRunRecorder} for the player of the lessons.

@@ -30,7 +30,7 @@ public record Puzzle(
         String moral,
         String lesson,
         Setup scene,
-        Function<RecordingQueries, RunVerdict> judge) {
+        Function<RecordedRunQueries, RunVerdict> judge) {
 
     /**
      * The state of the cluster when the visitor takes over.
@@ -50,6 +50,6 @@ public record Puzzle(
         Lesson life = Lesson.of(name, "", scene.stage, scene.before);
         Recording played =
                 LessonScript.tellOpen(life, new VisitorChanges(deeds, scene.without), goal);
-        return played.with(judge.apply(new RecordingQueries(played)));
+        return played.with(judge.apply(new RecordedRunQueries(played)));
     }
 }

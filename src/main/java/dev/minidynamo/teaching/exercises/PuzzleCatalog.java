@@ -108,7 +108,7 @@ public final class PuzzleCatalog {
                                     + " return an old value (§4.6).",
                             "sloppy-quorum",
                             new Setup(LessonSetup.of(5), Set.of(), PuzzleCatalog::split),
-                            RecordingQueries::oldRead));
+                            RecordedRunQueries::oldRead));
 
     private PuzzleCatalog() {}
 

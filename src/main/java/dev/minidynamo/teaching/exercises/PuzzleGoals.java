@@ -1,6 +1,6 @@
 package dev.minidynamo.teaching.exercises;
 
-import dev.minidynamo.teaching.exercises.RecordingQueries.Write;
+import dev.minidynamo.teaching.exercises.RecordedRunQueries.Write;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.recording.RunVerdict;
 
@@ -16,7 +16,7 @@ final class PuzzleGoals {
     private PuzzleGoals() {}
 
     /** Finds a write that fails on a running node while exactly two nodes are up. */
-    static RunVerdict refused(RecordingQueries run) {
+    static RunVerdict refused(RecordedRunQueries run) {
         for (Write write : run.writes()) {
             long up = run.nodes().stream().filter(n -> run.isUp(write.event(), n)).count();
             if (!write.done() && run.isUp(write.event(), write.node()) && up == 2) {
@@ -28,7 +28,7 @@ final class PuzzleGoals {
         return RunVerdict.NONE;
     }
 
-    static RunVerdict both(RecordingQueries run) {
+    static RunVerdict both(RecordedRunQueries run) {
         for (int node : run.nodes()) {
             int event = run.first(0, at -> run.valueOf(at, node).contains(" + "));
             if (event != Recording.NEVER) {
@@ -39,7 +39,7 @@ final class PuzzleGoals {
         return RunVerdict.NONE;
     }
 
-    static RunVerdict caughtUp(RecordingQueries run) {
+    static RunVerdict caughtUp(RecordedRunQueries run) {
         for (Write write : run.writes()) {
             for (int node : run.nodes()) {
                 int event = run.first(write.event(), at -> run.holds(at, node, write.value()));
@@ -55,7 +55,7 @@ final class PuzzleGoals {
         return RunVerdict.NONE;
     }
 
-    static RunVerdict back(RecordingQueries run) {
+    static RunVerdict back(RecordedRunQueries run) {
         for (Write write : run.writes()) {
             if (!write.done() || !write.value().equals("delete") || run.isReplaced(write)) {
                 continue;
@@ -71,7 +71,7 @@ final class PuzzleGoals {
         return RunVerdict.NONE;
     }
 
-    static RunVerdict lost(RecordingQueries run) {
+    static RunVerdict lost(RecordedRunQueries run) {
         for (Write write : run.writes()) {
             int event = run.first(write.event(), at -> !run.isAnywhere(at, write.value()));
             if (write.done()
@@ -89,7 +89,7 @@ final class PuzzleGoals {
      * Finds two successful writes of which the nodes hold only one value in the end. Neither
      * coordinator had the other value when its client sent the write.
      */
-    static RunVerdict oneLeft(RecordingQueries run) {
+    static RunVerdict oneLeft(RecordedRunQueries run) {
         int end = run.lastEvent();
         for (Write kept : run.writes()) {
             for (Write gone : run.writes()) {

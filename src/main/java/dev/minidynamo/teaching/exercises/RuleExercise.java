@@ -6,7 +6,7 @@ import dev.minidynamo.teaching.lessons.PlanRecorder;
 import dev.minidynamo.teaching.lessons.VisitorChanges;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.recording.RunVerdict;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.util.Arrays;
@@ -26,28 +26,28 @@ public enum RuleExercise {
             "Nodes hold different versions of a key. In the end, all must hold the same one.",
             List.of(7L, 28L, 50L),
             RulePlanGenerator::writes,
-            PromiseChecks::latestWriteIsKept),
+            BrokenPromiseFinder::latestWriteIsKept),
     COPIES(
             "copies",
             "Who counts toward W?",
             "A write succeeds once W copies are on disk. Some nodes keep a copy for another one.",
             List.of(1L, 2L, 4L),
             RulePlanGenerator::slowOwners,
-            PromiseChecks::copiesAreOnDisk),
+            BrokenPromiseFinder::copiesAreOnDisk),
     FORGET(
             "forget",
             "When may a delete be forgotten?",
             "A deleted key still takes space. If it is freed too early, the old value comes back.",
             List.of(3L, 2L, 4L),
             RulePlanGenerator::longAbsence,
-            PromiseChecks::deleteIsForgotten),
+            BrokenPromiseFinder::deleteIsForgotten),
     MERGE(
             "merge",
             "What remains of two carts?",
             "Two clients changed a shopping cart at the same time. Which values stay?",
             List.of(2L, 3L, 4L),
             RulePlanGenerator::carts,
-            PromiseChecks::cartIsRight);
+            BrokenPromiseFinder::cartIsRight);
 
     private final String address;
     private final String title;
@@ -57,7 +57,7 @@ public enum RuleExercise {
     private final List<Long> telling;
 
     private final LongFunction<SimulationPlan> scenario;
-    private final Function<RecordingQueries, RunVerdict> judge;
+    private final Function<RecordedRunQueries, RunVerdict> judge;
 
     RuleExercise(
             String address,
@@ -65,7 +65,7 @@ public enum RuleExercise {
             String about,
             List<Long> telling,
             LongFunction<SimulationPlan> scenario,
-            Function<RecordingQueries, RunVerdict> judge) {
+            Function<RecordedRunQueries, RunVerdict> judge) {
         this.address = address;
         this.title = title;
         this.about = about;
@@ -101,8 +101,8 @@ public enum RuleExercise {
      */
     public Recording run(int number, VisitorChanges overrides) {
         long seed = number <= telling.size() ? telling.get(number - 1) : number;
-        Key key = Key.utf8(this == MERGE ? ClusterSpec.SIBLINGS + "ann" : LessonScript.KEY);
+        Key key = Key.utf8(this == MERGE ? SimClusterSpec.SIBLINGS + "ann" : LessonScript.KEY);
         Recording played = new PlanRecorder(scenario.apply(seed), key, overrides).record();
-        return played.with(judge.apply(new RecordingQueries(played)));
+        return played.with(judge.apply(new RecordedRunQueries(played)));
     }
 }

@@ -9,12 +9,12 @@ import static dev.minidynamo.teaching.simulator.FaultKind.SLOW_LINK;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.lessons.LessonScript;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
-import dev.minidynamo.teaching.simulator.ClusterSpec.Comparison;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.PlanStep.Verb;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
+import dev.minidynamo.teaching.simulator.SimClusterSpec.Comparison;
 import dev.minidynamo.teaching.simulator.SimNetwork;
 import dev.minidynamo.teaching.simulator.SimRandom;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
@@ -33,25 +33,25 @@ final class RulePlanGenerator {
 
     private final long seed;
     private final SimRandom random;
-    private final ClusterSpec spec;
+    private final SimClusterSpec spec;
     private final List<PlanStep> steps = new ArrayList<>();
     private int requests;
 
-    private RulePlanGenerator(long seed, ClusterSpec spec) {
+    private RulePlanGenerator(long seed, SimClusterSpec spec) {
         this.seed = seed;
         this.random = new SimRandom(seed);
         this.spec = spec;
     }
 
-    private static ClusterSpec spec(
+    private static SimClusterSpec spec(
             int nodes, int r, int w, long activeMillis, Comparison comparison) {
-        return new ClusterSpec(
+        return new SimClusterSpec(
                 nodes,
                 0,
                 3,
                 r,
                 w,
-                ClusterSpec.Traffic.SLOPPY,
+                SimClusterSpec.Traffic.SLOPPY,
                 1,
                 activeMillis,
                 new SimNetwork.Rates(0, 0, 0, 100, 300),
@@ -140,7 +140,7 @@ final class RulePlanGenerator {
 
     private List<Integer> owners() {
         List<Integer> order =
-                ClusterSpec.order(SimCluster.ring(spec.config()), Key.utf8(LessonScript.KEY));
+                SimClusterSpec.order(SimCluster.ring(spec.config()), Key.utf8(LessonScript.KEY));
         return new ArrayList<>(order.subList(0, spec.n()));
     }
 

@@ -1,6 +1,6 @@
 package dev.minidynamo.teaching.lessons;
 
-import dev.minidynamo.teaching.recording.MessageTopic;
+import dev.minidynamo.teaching.recording.MessageCategory;
 import dev.minidynamo.teaching.simulator.OptionalStoreFeature;
 
 import java.util.List;
@@ -158,7 +158,7 @@ public final class LessonCatalog {
             Lesson.of(
                             "failure-detection",
                             "4.8.3",
-                            LessonSetup.of(3).showing(MessageTopic.HEARTBEATS),
+                            LessonSetup.of(3).showing(MessageCategory.HEARTBEATS),
                             LessonCatalog::failureDetection)
                     .about(
                             "Who is down?",

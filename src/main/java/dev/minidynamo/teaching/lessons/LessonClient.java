@@ -1,11 +1,11 @@
 package dev.minidynamo.teaching.lessons;
 
 import dev.minidynamo.store.Node;
-import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
@@ -13,7 +13,7 @@ import dev.minidynamo.teaching.recording.ClientHistory;
 import dev.minidynamo.teaching.recording.ClientResult;
 import dev.minidynamo.teaching.recording.ClusterRecorder;
 import dev.minidynamo.teaching.recording.MessageLabel;
-import dev.minidynamo.teaching.recording.VersionTable;
+import dev.minidynamo.teaching.recording.RecordedVersionTable;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
 
@@ -52,14 +52,14 @@ final class LessonClient {
     private void put(
             SimNode at, String value, OperationOptions options, Consumer<MessageLabel> answered) {
         byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
-        ClientValue what = new ClientValue(bytes, Cell.DEFAULT_CONTENT_TYPE, 0);
+        ValueToWrite what = new ValueToWrite(bytes, Cell.DEFAULT_CONTENT_TYPE, 0);
         String note = options.context() == null ? "" : ", in place of what I have read";
         ask(
                 at,
                 new MessageLabel(
                         MessageLabel.WRITE,
-                        VersionTable.label(value),
-                        key + " = " + VersionTable.text(value) + note),
+                        RecordedVersionTable.label(value),
+                        key + " = " + RecordedVersionTable.text(value) + note),
                 answered,
                 (node, onResult) ->
                         node.put(

@@ -1,17 +1,17 @@
 package dev.minidynamo.teaching.lessons;
 
 import dev.minidynamo.store.Node;
-import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.recording.ClusterRecorder;
 import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.recording.RecordedNodeState;
 import dev.minidynamo.teaching.recording.Recording;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 
@@ -65,19 +65,19 @@ public class LessonCluster {
      * the lesson's key.
      */
     LessonCluster(LessonSetup setup, VisitorChanges overrides) {
-        ClusterSpec spec = setup.spec();
+        SimClusterSpec spec = setup.spec();
         Key key = Key.utf8(setup.key());
         cluster =
                 new SimCluster(
                         new SimulationPlan(SEED, spec, List.of()),
                         new LongGraceNodeFactory(overrides.nodeFactory()));
-        order = new ArrayList<>(ClusterSpec.order(SimCluster.ring(spec.config()), key));
+        order = new ArrayList<>(SimClusterSpec.order(SimCluster.ring(spec.config()), key));
         // The nodes that have not joined the ring yet come last.
         IntStream.range(order.size(), spec.nodes()).forEach(order::add);
         cluster.nodes.forEach(SimNode::boot);
         cluster.loop.runFor(WARM_UP_MILLIS);
         for (int i = 1; i <= OTHER_KEYS; i++) {
-            ClientValue value = new ClientValue(new byte[1], Cell.DEFAULT_CONTENT_TYPE, 0);
+            ValueToWrite value = new ValueToWrite(new byte[1], Cell.DEFAULT_CONTENT_TYPE, 0);
             Key other = Key.utf8("dish-" + i);
             OperationOptions options =
                     new OperationOptions(spec.n(), QuorumMode.SLOPPY, TIMEOUT_MILLIS);

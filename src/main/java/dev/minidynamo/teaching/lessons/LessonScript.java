@@ -2,10 +2,10 @@ package dev.minidynamo.teaching.lessons;
 
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.teaching.recording.ClusterRecorder;
-import dev.minidynamo.teaching.recording.MessageTopic;
+import dev.minidynamo.teaching.recording.MessageCategory;
 import dev.minidynamo.teaching.recording.Recording;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +68,7 @@ public final class LessonScript extends LessonCluster {
             @Nullable LessonScript usual) {
         super(setup, overrides);
         this.usual = usual;
-        allMarks = setup.topics().contains(MessageTopic.DATA) ? Recording.Step.ALL_MARKS : 0;
+        allMarks = setup.topics().contains(MessageCategory.DATA) ? Recording.Step.ALL_MARKS : 0;
         lesson.script().accept(this);
         end();
         if (lesson.equals(LessonCatalog.OWN)) {
@@ -176,7 +176,7 @@ public final class LessonScript extends LessonCluster {
      * node whose tree was compared last.
      */
     private String fill(String words) {
-        ClusterSpec spec = cluster.spec;
+        SimClusterSpec spec = cluster.spec;
         String filled =
                 words.replace("{owners}", owners())
                         .replace("{last}", name(spec.n()))
@@ -192,12 +192,12 @@ public final class LessonScript extends LessonCluster {
         List<Recording.Comparison> compared = recorder.comparisons();
         return compared.isEmpty()
                 ? filled
-                : filled.replace("{peer}", ClusterSpec.id(compared.getLast().peer()).value());
+                : filled.replace("{peer}", SimClusterSpec.id(compared.getLast().peer()).value());
     }
 
     private String owners() {
         List<String> names =
-                order.stream().limit(owns()).map(i -> ClusterSpec.id(i).value()).toList();
+                order.stream().limit(owns()).map(i -> SimClusterSpec.id(i).value()).toList();
         String before = String.join(", ", names.subList(0, names.size() - 1));
         return before.isEmpty() ? names.getLast() : before + " and " + names.getLast();
     }

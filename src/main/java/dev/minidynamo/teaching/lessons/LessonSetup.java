@@ -1,8 +1,8 @@
 package dev.minidynamo.teaching.lessons;
 
 import dev.minidynamo.store.storage.wal.SyncMode;
-import dev.minidynamo.teaching.recording.MessageTopic;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.recording.MessageCategory;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNetwork;
 
 import java.util.Map;
@@ -20,7 +20,7 @@ public record LessonSetup(
         int n,
         int r,
         int w,
-        Set<MessageTopic> topics,
+        Set<MessageCategory> topics,
         String key) {
 
     private static final int MAX_VNODES = 32;
@@ -28,7 +28,8 @@ public record LessonSetup(
 
     /** Returns a cluster with N = 3, R = 2 and W = 2. */
     public static LessonSetup of(int nodes) {
-        return new LessonSetup(nodes, 0, 3, 3, 2, 2, Set.of(MessageTopic.DATA), LessonScript.KEY);
+        return new LessonSetup(
+                nodes, 0, 3, 3, 2, 2, Set.of(MessageCategory.DATA), LessonScript.KEY);
     }
 
     public LessonSetup withSpares(int more) {
@@ -41,10 +42,10 @@ public record LessonSetup(
     /** Returns this stage with a key that keeps both of two concurrent writes. */
     public LessonSetup ofCart() {
         return new LessonSetup(
-                nodes, spares, vnodes, n, r, w, topics, ClusterSpec.SIBLINGS + "ann");
+                nodes, spares, vnodes, n, r, w, topics, SimClusterSpec.SIBLINGS + "ann");
     }
 
-    LessonSetup showing(MessageTopic... some) {
+    LessonSetup showing(MessageCategory... some) {
         return new LessonSetup(nodes, spares, vnodes, n, r, w, Set.of(some), key);
     }
 
@@ -71,22 +72,22 @@ public record LessonSetup(
         return value;
     }
 
-    ClusterSpec spec() {
+    SimClusterSpec spec() {
         return spec(new SimNetwork.Rates(0, 0, 0, 100, 300));
     }
 
-    public ClusterSpec spec(SimNetwork.Rates network) {
-        return new ClusterSpec(
+    public SimClusterSpec spec(SimNetwork.Rates network) {
+        return new SimClusterSpec(
                 nodes,
                 spares,
                 n,
                 r,
                 w,
-                ClusterSpec.Traffic.SLOPPY,
+                SimClusterSpec.Traffic.SLOPPY,
                 1,
                 1_000,
                 network,
-                ClusterSpec.Comparison.AFTER_HEAL,
+                SimClusterSpec.Comparison.AFTER_HEAL,
                 SyncMode.ALWAYS,
                 vnodes,
                 false);

@@ -5,13 +5,13 @@ import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.hints.HintOptions;
 import dev.minidynamo.store.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.ports.NodePorts;
-import dev.minidynamo.teaching.simulator.NodeFactory;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
 
 /**
  * Nodes that keep hints and tombstones three times as long as other simulated nodes. So a hint does
  * not expire in the seconds that pass after each of a visitor's acts.
  */
-record LongGraceNodeFactory(NodeFactory usual) implements NodeFactory {
+record LongGraceNodeFactory(SimNodeFactory usual) implements SimNodeFactory {
 
     private static final int FACTOR = 3;
 

@@ -1,11 +1,11 @@
 package dev.minidynamo.teaching.lessons;
 
 import dev.minidynamo.store.Node;
-import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
@@ -13,15 +13,15 @@ import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.teaching.recording.ClientHistory;
 import dev.minidynamo.teaching.recording.ClientResult;
 import dev.minidynamo.teaching.recording.ClusterRecorder;
+import dev.minidynamo.teaching.recording.MessageCategory;
 import dev.minidynamo.teaching.recording.MessageLabel;
-import dev.minidynamo.teaching.recording.MessageTopic;
+import dev.minidynamo.teaching.recording.RecordedVersionTable;
 import dev.minidynamo.teaching.recording.Recording;
-import dev.minidynamo.teaching.recording.VersionTable;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.FaultInjector;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimClients;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 
@@ -66,7 +66,7 @@ public final class PlanRecorder implements SimClients.Invoker {
     private @Nullable String chapter;
 
     public PlanRecorder(SimulationPlan plan, VisitorChanges overrides) {
-        this(plan, ClusterSpec.key(0), overrides);
+        this(plan, SimClusterSpec.key(0), overrides);
     }
 
     /**
@@ -80,7 +80,7 @@ public final class PlanRecorder implements SimClients.Invoker {
                 new ClusterRecorder(
                         cluster,
                         VisitorActionRunner.keys(cluster.keys, overrides.interventions()),
-                        Set.of(MessageTopic.DATA)) {
+                        Set.of(MessageCategory.DATA)) {
                     @Override
                     public void ready(SimNode node) {
                         clients.nodeReady(node);
@@ -99,7 +99,7 @@ public final class PlanRecorder implements SimClients.Invoker {
     }
 
     public Recording record() {
-        ClusterSpec spec = plan.spec();
+        SimClusterSpec spec = plan.spec();
         chapter =
                 spec.nodes()
                         + " nodes, N = "
@@ -191,8 +191,8 @@ public final class PlanRecorder implements SimClients.Invoker {
     }
 
     private static String describe(PlanStep.Fault fault) {
-        NodeId node = ClusterSpec.id(fault.node());
-        NodeId other = ClusterSpec.id(fault.other());
+        NodeId node = SimClusterSpec.id(fault.node());
+        NodeId other = SimClusterSpec.id(fault.other());
         long tenths = (fault.millis() + 50) / 100;
         String time = " for " + tenths / 10 + "." + tenths % 10 + " s";
         return switch (fault.kind()) {
@@ -241,8 +241,8 @@ public final class PlanRecorder implements SimClients.Invoker {
                 recorder.clientAsks(request.node(), key, labelOf(request, key));
         switch (request.verb()) {
             case PUT -> {
-                ClientValue value =
-                        new ClientValue(
+                ValueToWrite value =
+                        new ValueToWrite(
                                 request.value(), Cell.DEFAULT_CONTENT_TYPE, request.ttlMillis());
                 coordinator.put(
                         key, value, options, o -> ended(request, recorded, ClientResult.of(o)));
@@ -264,7 +264,7 @@ public final class PlanRecorder implements SimClients.Invoker {
     }
 
     private static MessageLabel labelOf(PlanStep.Request request, Key key) {
-        String label = VersionTable.numbered(request.id());
+        String label = RecordedVersionTable.numbered(request.id());
         return switch (request.verb()) {
             case PUT -> new MessageLabel(MessageLabel.WRITE, label, key + " = " + label);
             case DELETE -> new MessageLabel(MessageLabel.WRITE, "delete", "delete " + key);

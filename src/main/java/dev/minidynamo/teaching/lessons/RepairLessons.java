@@ -1,6 +1,6 @@
 package dev.minidynamo.teaching.lessons;
 
-import dev.minidynamo.teaching.recording.MessageTopic;
+import dev.minidynamo.teaching.recording.MessageCategory;
 import dev.minidynamo.teaching.simulator.OptionalStoreFeature;
 
 import java.util.List;
@@ -50,7 +50,7 @@ final class RepairLessons {
             Lesson.of(
                             "merkle-trees",
                             "4.7",
-                            LessonSetup.of(3).showing(MessageTopic.DATA, MessageTopic.TREES),
+                            LessonSetup.of(3).showing(MessageCategory.DATA, MessageCategory.TREES),
                             RepairLessons::merkleTrees)
                     .about(
                             "Two Merkle trees",
@@ -98,7 +98,8 @@ final class RepairLessons {
             Lesson.of(
                             "delete",
                             "4.6, and what it leaves open",
-                            LessonSetup.of(3).showing(MessageTopic.DATA, MessageTopic.HOUSEKEEPING),
+                            LessonSetup.of(3)
+                                    .showing(MessageCategory.DATA, MessageCategory.HOUSEKEEPING),
                             RepairLessons::delete)
                     .about(
                             "A delete that stays deleted",

@@ -4,9 +4,9 @@ import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.util.Arrays;
@@ -91,7 +91,7 @@ final class SlowNodeLesson {
      */
     private static long[] readOften(int r) {
         SimulationPlan plan = new SimulationPlan(1, LessonSetup.of(3).spec(), List.of());
-        SimCluster cluster = new SimCluster(plan, NodeFactory.PRODUCTION);
+        SimCluster cluster = new SimCluster(plan, SimNodeFactory.PRODUCTION);
         cluster.nodes.forEach(SimNode::boot);
         cluster.loop.runFor(WARM_UP_MILLIS);
         QuorumCoordinator first =

@@ -1,9 +1,9 @@
 package dev.minidynamo.teaching.lessons;
 
 import dev.minidynamo.store.coordinator.QuorumMode;
-import dev.minidynamo.teaching.simulator.NodeFactory;
+import dev.minidynamo.teaching.simulator.FeatureDisablingNodeFactory;
 import dev.minidynamo.teaching.simulator.OptionalStoreFeature;
-import dev.minidynamo.teaching.simulator.PartialNodeFactory;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
 
 import java.util.List;
 import java.util.Set;
@@ -18,8 +18,10 @@ public record VisitorChanges(List<VisitorAction> interventions, Set<OptionalStor
 
     public static final VisitorChanges NOTHING = new VisitorChanges(List.of(), Set.of());
 
-    NodeFactory nodeFactory() {
-        return without.isEmpty() ? NodeFactory.PRODUCTION : new PartialNodeFactory(without);
+    SimNodeFactory nodeFactory() {
+        return without.isEmpty()
+                ? SimNodeFactory.PRODUCTION
+                : new FeatureDisablingNodeFactory(without);
     }
 
     /**

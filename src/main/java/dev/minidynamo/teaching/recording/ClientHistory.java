@@ -2,8 +2,8 @@ package dev.minidynamo.teaching.recording;
 
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.storage.wal.SyncMode;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.LinearizabilityChecker;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -82,9 +82,11 @@ public final class ClientHistory {
         this.synced = synced;
     }
 
-    public ClientHistory(ClusterSpec spec) {
+    public ClientHistory(SimClusterSpec spec) {
         this(
-                IntStream.range(0, spec.nodes()).mapToObj(i -> ClusterSpec.id(i).value()).toList(),
+                IntStream.range(0, spec.nodes())
+                        .mapToObj(i -> SimClusterSpec.id(i).value())
+                        .toList(),
                 new Recording.Quorums(spec.n(), spec.r(), spec.w(), spec.vnodes()),
                 spec.sync() instanceof SyncMode.Always);
     }
@@ -107,7 +109,7 @@ public final class ClientHistory {
         request.ended = ++moment;
         request.answer = message;
         request.heard = answer.words();
-        if (answer.known() && !request.key.toString().startsWith(ClusterSpec.SIBLINGS)) {
+        if (answer.known() && !request.key.toString().startsWith(SimClusterSpec.SIBLINGS)) {
             tell(all, request, answer);
             if (answer.strict() && synced) {
                 tell(strict, request, answer);

@@ -62,6 +62,8 @@ public record ClientResult(
 
     private static MessageLabel found(Key key, Cell cell) {
         return new MessageLabel(
-                MessageLabel.YES, VersionTable.label(cell), key + " is " + VersionTable.text(cell));
+                MessageLabel.YES,
+                RecordedVersionTable.label(cell),
+                key + " is " + RecordedVersionTable.text(cell));
     }
 }

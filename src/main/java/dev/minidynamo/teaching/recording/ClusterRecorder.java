@@ -6,9 +6,9 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.teaching.recording.RecordedNodeState.PeerView;
-import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNetwork;
 import dev.minidynamo.teaching.simulator.SimNode;
 
@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  * Records the visible state of a simulated cluster. The code that runs the cluster calls {@link
  * #look} after each task. Everything that happens at the same instant of virtual time is one event.
  */
-public class ClusterRecorder implements ClusterObserver {
+public class ClusterRecorder implements SimClusterListener {
 
     /** The time that an answer takes from a node to a client. */
     private static final long TO_CLIENT_NANOS = 200_000;
@@ -37,9 +37,9 @@ public class ClusterRecorder implements ClusterObserver {
     private final SimCluster cluster;
     private final List<String> names;
     private final List<Key> keys;
-    private final Set<MessageTopic> topics;
+    private final Set<MessageCategory> topics;
     private final long beganNanos;
-    private final VersionTable versions = new VersionTable();
+    private final RecordedVersionTable versions = new RecordedVersionTable();
     private final List<NodeStateReader> stateReaders = new ArrayList<>();
     private final StateChangeText changes;
     public final ClientHistory clientHistory;
@@ -60,7 +60,7 @@ public class ClusterRecorder implements ClusterObserver {
     private boolean moved;
     private int looks;
 
-    public ClusterRecorder(SimCluster cluster, List<Key> keys, Set<MessageTopic> topics) {
+    public ClusterRecorder(SimCluster cluster, List<Key> keys, Set<MessageCategory> topics) {
         this.cluster = cluster;
         this.names = cluster.nodes.stream().map(node -> node.id.value()).toList();
         this.keys = keys;
@@ -71,7 +71,7 @@ public class ClusterRecorder implements ClusterObserver {
         this.changes =
                 new StateChangeText(names, keys.stream().map(Key::toString).toList(), versions);
         for (SimNode node : cluster.nodes) {
-            boolean beliefs = topics.contains(MessageTopic.HEARTBEATS);
+            boolean beliefs = topics.contains(MessageCategory.HEARTBEATS);
             stateReaders.add(new NodeStateReader(cluster, node, keys, versions, beliefs));
         }
     }
@@ -97,12 +97,12 @@ public class ClusterRecorder implements ClusterObserver {
     @Override
     public void travels(
             SimNode from, SimNode to, Request request, @Nullable Reply reply, long arrivesNanos) {
-        if (topics.contains(MessageTopic.of(request))) {
+        if (topics.contains(MessageCategory.of(request))) {
             MessageLabel label = reply == null ? MessageLabel.of(request) : MessageLabel.of(reply);
             fly(from.index, to.index, label, arrivesNanos);
             sentences.add(from.id + " to " + to.id + ": " + label.text());
         }
-        if (reply != null && topics.contains(MessageTopic.TREES)) {
+        if (reply != null && topics.contains(MessageCategory.TREES)) {
             trees.compared(current(), to, from, request, reply);
         }
     }
@@ -290,7 +290,7 @@ public class ClusterRecorder implements ClusterObserver {
     // ---- the result
 
     public Recording recording(List<Recording.Step> steps) {
-        ClusterSpec spec = cluster.spec;
+        SimClusterSpec spec = cluster.spec;
         return new Recording(
                 names,
                 new Recording.Quorums(spec.n(), spec.r(), spec.w(), spec.vnodes()),
@@ -316,8 +316,8 @@ public class ClusterRecorder implements ClusterObserver {
                         .map(vnode ->
                                 new Recording.Arc(
                                         Recording.angle(vnode.token()),
-                                        ClusterSpec.index(vnode.node())))
+                                        SimClusterSpec.index(vnode.node())))
                         .toList(),
-                keys.stream().map(key -> ClusterSpec.order(ring, key)).toList());
+                keys.stream().map(key -> SimClusterSpec.order(ring, key)).toList());
     }
 }

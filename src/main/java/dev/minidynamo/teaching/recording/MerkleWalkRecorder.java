@@ -19,10 +19,10 @@ public final class MerkleWalkRecorder {
     private static final int DIGITS = 4;
 
     private final List<Key> keys;
-    private final VersionTable versions;
+    private final RecordedVersionTable versions;
     private final List<Recording.Comparison> comparisons = new ArrayList<>();
 
-    public MerkleWalkRecorder(List<Key> keys, VersionTable versions) {
+    public MerkleWalkRecorder(List<Key> keys, RecordedVersionTable versions) {
         this.keys = keys;
         this.versions = versions;
     }

@@ -70,7 +70,7 @@ public record MessageLabel(String kind, String label, String text) {
                             case READ_REPAIR -> "yours is old: " + what;
                             case ANTI_ENTROPY -> "copy " + what;
                         };
-        return new MessageLabel(WRITE, VersionTable.label(write.cell()), text);
+        return new MessageLabel(WRITE, RecordedVersionTable.label(write.cell()), text);
     }
 
     public static MessageLabel of(Reply reply) {
@@ -78,8 +78,9 @@ public record MessageLabel(String kind, String label, String text) {
             case Reply.Written _ -> new MessageLabel(YES, "✓", "it is on my disk");
             case Reply.Superseded _ -> new MessageLabel(YES, "✓", "I already have a newer version");
             case Reply.Found found -> {
-                String label = VersionTable.label(found.cell());
-                yield new MessageLabel(YES, label, "I have " + VersionTable.text(found.cell()));
+                String label = RecordedVersionTable.label(found.cell());
+                yield new MessageLabel(
+                        YES, label, "I have " + RecordedVersionTable.text(found.cell()));
             }
             case Reply.Same _ -> new MessageLabel(YES, "same", "I have the same version");
             case Reply.Missing _ -> new MessageLabel(YES, "–", "I have nothing");
@@ -104,7 +105,9 @@ public record MessageLabel(String kind, String label, String text) {
         if (cells.size() == 1) {
             Reply.KeyCell only = cells.getFirst();
             return new MessageLabel(
-                    WRITE, VersionTable.label(only.cell()), assignment(only.key(), only.cell()));
+                    WRITE,
+                    RecordedVersionTable.label(only.cell()),
+                    assignment(only.key(), only.cell()));
         }
         String keys = count(cells.size(), "key");
         return new MessageLabel(WRITE, keys, keys);
@@ -112,7 +115,9 @@ public record MessageLabel(String kind, String label, String text) {
 
     /** Returns what a write stores, such as "lunch = pizza". */
     public static String assignment(Key key, Cell cell) {
-        return cell.hasValue() ? key + " = " + VersionTable.text(cell) : "the delete of " + key;
+        return cell.hasValue()
+                ? key + " = " + RecordedVersionTable.text(cell)
+                : "the delete of " + key;
     }
 
     private static String count(int number, String one) {

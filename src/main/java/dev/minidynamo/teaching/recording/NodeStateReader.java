@@ -9,9 +9,9 @@ import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.recording.RecordedNodeState.Hint;
 import dev.minidynamo.teaching.recording.RecordedNodeState.PeerView;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimClock;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ public final class NodeStateReader {
     private final SimCluster cluster;
     private final SimNode node;
     private final List<Key> keys;
-    private final VersionTable versions;
+    private final RecordedVersionTable versions;
     private final boolean withBeliefs;
     private long believedNanos = -BELIEF_NANOS;
     private RecordedNodeState last = RecordedNodeState.ABSENT;
@@ -38,7 +38,7 @@ public final class NodeStateReader {
             SimCluster cluster,
             SimNode node,
             List<Key> keys,
-            VersionTable versions,
+            RecordedVersionTable versions,
             boolean withBeliefs) {
         this.cluster = cluster;
         this.node = node;
@@ -106,7 +106,7 @@ public final class NodeStateReader {
         List<Hint> hints = new ArrayList<>();
         for (int key = 0; key < keys.size(); key++) {
             for (Reply.HeldHint held : running.hints().heldFor(keys.get(key))) {
-                int target = ClusterSpec.index(held.target());
+                int target = SimClusterSpec.index(held.target());
                 int version =
                         running.ring().keepsSiblings(keys.get(key))
                                         && running.hints().find(keys.get(key))
@@ -156,7 +156,7 @@ public final class NodeStateReader {
                 .failureDetector()
                 .peers()
                 .forEach(peer ->
-                        peerViews[ClusterSpec.index(peer.id())] =
+                        peerViews[SimClusterSpec.index(peer.id())] =
                                 new PeerView(
                                         peer.liveness().name().toLowerCase(Locale.ROOT),
                                         Math.floor(2 * Math.min(peer.phi(), 4)) / 2));

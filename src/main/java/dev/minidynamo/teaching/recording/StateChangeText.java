@@ -7,7 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Describes in sentences how the state of a node has changed. */
-public record StateChangeText(List<String> nodes, List<String> keys, VersionTable versions) {
+public record StateChangeText(
+        List<String> nodes, List<String> keys, RecordedVersionTable versions) {
 
     public List<String> between(int node, RecordedNodeState before, RecordedNodeState now) {
         List<String> sentences = new ArrayList<>();

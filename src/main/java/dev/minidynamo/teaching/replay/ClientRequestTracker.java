@@ -7,8 +7,8 @@ import dev.minidynamo.teaching.recording.ClientHistory;
 import dev.minidynamo.teaching.recording.ClientObservations;
 import dev.minidynamo.teaching.recording.ClientResult;
 import dev.minidynamo.teaching.recording.MessageLabel;
+import dev.minidynamo.teaching.recording.RecordedVersionTable;
 import dev.minidynamo.teaching.recording.Recording;
-import dev.minidynamo.teaching.recording.VersionTable;
 import dev.minidynamo.teaching.replay.capture.Note;
 import dev.minidynamo.teaching.replay.merge.MergedHistory;
 
@@ -77,8 +77,8 @@ final class ClientRequestTracker {
             case WRITE ->
                     new MessageLabel(
                             MessageLabel.WRITE,
-                            VersionTable.label(request.value()),
-                            request.key() + " = " + VersionTable.text(request.value()));
+                            RecordedVersionTable.label(request.value()),
+                            request.key() + " = " + RecordedVersionTable.text(request.value()));
         };
     }
 

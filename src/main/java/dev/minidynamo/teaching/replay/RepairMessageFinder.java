@@ -37,7 +37,7 @@ final class RepairMessageFinder {
             long stored) {
 
         boolean isLate() {
-            return received - sent > ValueTimeline.LATE_MICROS;
+            return received - sent > NodeCopyHistory.LATE_MICROS;
         }
     }
 
@@ -45,17 +45,17 @@ final class RepairMessageFinder {
      * Returns a chapter for each delivery. Of several that bring a node the same value, the first
      * to arrive counts, and the chapters of the others begin after it is stored.
      */
-    static List<ReplayChapter> chapters(MergedHistory history, ValueTimeline copies) {
+    static List<ReplayChapter> chapters(MergedHistory history, NodeCopyHistory copies) {
         List<ReplayChapter> chapters = new ArrayList<>();
         Map<List<Object>, Transfer> lastNeeded = new HashMap<>();
         for (Transfer one : transfers(history, copies)) {
             Transfer before = lastNeeded.get(List.of(one.to, one.key));
             boolean overlaps = before != null && before.stored >= one.received;
             boolean needless =
-                    ValueTimeline.includes(copies.at(one.to, one.key, one.received - 1), one.cell)
+                    NodeCopyHistory.includes(copies.at(one.to, one.key, one.received - 1), one.cell)
                             || (before != null
                                     && overlaps
-                                    && ValueTimeline.includes(before.cell, one.cell));
+                                    && NodeCopyHistory.includes(before.cell, one.cell));
             if (isWorthAStep(one, needless)) {
                 long micros = one.isLate() ? one.received : one.sent;
                 long free = before == null ? micros : before.stored + 1;
@@ -75,9 +75,9 @@ final class RepairMessageFinder {
                 || (!needless && (one.way != DeliveryPath.LATE_WRITE || one.isLate()));
     }
 
-    private static ReplayEvent describe(Transfer one, boolean needless, ValueTimeline copies) {
+    private static ReplayEvent describe(Transfer one, boolean needless, NodeCopyHistory copies) {
         Cell held = copies.at(one.to, one.key, one.stored);
-        boolean known = held != null && ValueTimeline.includes(held, one.cell);
+        boolean known = held != null && NodeCopyHistory.includes(held, one.cell);
         return new ReplayEvent.Delivery(
                 one.way,
                 one.from.value(),
@@ -88,7 +88,7 @@ final class RepairMessageFinder {
     }
 
     /** Returns the transfers that a node has stored, in the order of their arrival. */
-    private static List<Transfer> transfers(MergedHistory history, ValueTimeline copies) {
+    private static List<Transfer> transfers(MergedHistory history, NodeCopyHistory copies) {
         List<Transfer> all = new ArrayList<>();
         for (MessageExchange one : history.exchanges()) {
             if (one.request() instanceof Request.Write(var key, var cell, var cause, var hintFor)
@@ -111,10 +111,10 @@ final class RepairMessageFinder {
             if (dated.note() instanceof Note.Copied(var key, var to, var cell)) {
                 long sent = dated.micros();
                 long stored =
-                        copies.gets(to, key, sent, copy -> ValueTimeline.includes(copy, cell));
+                        copies.gets(to, key, sent, copy -> NodeCopyHistory.includes(copy, cell));
                 // A fetched copy may get lost, and only its receiver's store shows that it did not.
                 if (stored - sent < FETCH_MICROS) {
-                    long received = stored - sent > ValueTimeline.LATE_MICROS ? stored : sent;
+                    long received = stored - sent > NodeCopyHistory.LATE_MICROS ? stored : sent;
                     all.add(
                             new Transfer(
                                     DeliveryPath.ANTI_ENTROPY,

@@ -11,10 +11,10 @@ import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.ring.PreferenceList;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.teaching.recording.MessageLabel;
+import dev.minidynamo.teaching.recording.RecordedVersionTable;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.recording.RunVerdict;
 import dev.minidynamo.teaching.recording.StateChangeText;
-import dev.minidynamo.teaching.recording.VersionTable;
 import dev.minidynamo.teaching.replay.capture.Note;
 import dev.minidynamo.teaching.replay.merge.CollectedNotes;
 import dev.minidynamo.teaching.replay.merge.MergedHistory;
@@ -41,15 +41,15 @@ public final class ReplayBuilder {
 
     private final MergedHistory history;
     private final List<CollectedNotes.Event> processEvents;
-    private final List<RingAdoptionFinder.TimedRing> rings;
+    private final List<ReplayRingFinder.TimedRing> rings;
     private final List<NodeId> nodes;
     private final List<String> names;
     private final List<Key> keys;
-    private final VersionTable versions = new VersionTable();
+    private final RecordedVersionTable versions = new RecordedVersionTable();
     private final ReplayState state;
     private final RecordingBuilder builder;
     private final ClientRequestTracker clients;
-    private final ValueTimeline copies;
+    private final NodeCopyHistory copies;
     private final List<TimedChange> cues = new ArrayList<>();
 
     /** Something that changes the picture at a moment. */
@@ -67,10 +67,10 @@ public final class ReplayBuilder {
         this.history = history;
         this.keys = keys;
         this.processEvents = ProcessEventTimeAligner.corrected(history);
-        List<RingAdoptionFinder.TimedRing> known = RingAdoptionFinder.of(history);
-        this.rings = known.isEmpty() ? List.of(new RingAdoptionFinder.TimedRing(0, usual)) : known;
+        List<ReplayRingFinder.TimedRing> known = ReplayRingFinder.of(history);
+        this.rings = known.isEmpty() ? List.of(new ReplayRingFinder.TimedRing(0, usual)) : known;
         this.nodes = nodes(rings, history);
-        this.copies = new ValueTimeline(history);
+        this.copies = new NodeCopyHistory(history);
         copies.cells().forEach(one -> versions.learn(one.key(), one.cell()));
         this.state = new ReplayState(nodes, keys, versions);
         this.names = nodes.stream().map(NodeId::value).toList();
@@ -81,7 +81,7 @@ public final class ReplayBuilder {
     }
 
     private static List<NodeId> nodes(
-            List<RingAdoptionFinder.TimedRing> rings, MergedHistory history) {
+            List<ReplayRingFinder.TimedRing> rings, MergedHistory history) {
         Set<NodeId> nodes = new LinkedHashSet<>();
         rings.forEach(ring -> nodes.addAll(ring.members().config().ids()));
         history.runs().forEach(run -> nodes.add(run.node()));
@@ -134,12 +134,12 @@ public final class ReplayBuilder {
 
     /** An owner without notes about a key may have a copy, if the key is older than the history. */
     private void planUnknownCopies(Key key) {
-        if (nodes.stream().anyMatch(node -> copies.at(node, key, ValueTimeline.ALWAYS) != null)) {
+        if (nodes.stream().anyMatch(node -> copies.at(node, key, NodeCopyHistory.ALWAYS) != null)) {
             new Ring(rings.getFirst().members())
                     .preferenceList(key)
                     .primaries()
                     .forEach(owner ->
-                            at(ValueTimeline.ALWAYS, () -> state.holdsUnknown(owner, key)));
+                            at(NodeCopyHistory.ALWAYS, () -> state.holdsUnknown(owner, key)));
         }
     }
 
@@ -152,7 +152,7 @@ public final class ReplayBuilder {
                         // What a node has at the first look, it has had for longer.
                         List<Note.Hint> earlier = copies.earlierHints(holds);
                         at(
-                                ValueTimeline.ALWAYS,
+                                NodeCopyHistory.ALWAYS,
                                 () -> state.keeps(dated.node(), holds.key(), earlier));
                     }
                     at(dated.micros(), () -> state.keeps(dated.node(), holds.key(), holds.hints()));

@@ -6,7 +6,7 @@ import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.teaching.recording.ClientResult;
 import dev.minidynamo.teaching.recording.MessageLabel;
-import dev.minidynamo.teaching.recording.VersionTable;
+import dev.minidynamo.teaching.recording.RecordedVersionTable;
 import dev.minidynamo.teaching.replay.ReplayEvent.Change;
 import dev.minidynamo.teaching.replay.capture.Note;
 import dev.minidynamo.teaching.replay.merge.CollectedNotes;
@@ -30,10 +30,10 @@ final class ReplayEventExtractor {
     private static final long TOGETHER_MICROS = 500_000;
 
     private final MergedHistory history;
-    private final ValueTimeline copies;
+    private final NodeCopyHistory copies;
     private final List<ReplayChapter> chapters = new ArrayList<>();
 
-    private ReplayEventExtractor(MergedHistory history, ValueTimeline copies) {
+    private ReplayEventExtractor(MergedHistory history, NodeCopyHistory copies) {
         this.history = history;
         this.copies = copies;
     }
@@ -44,7 +44,9 @@ final class ReplayEventExtractor {
      * @param processEvents the events of processes, with their corrected times
      */
     static List<ReplayChapter> of(
-            MergedHistory history, List<CollectedNotes.Event> processEvents, ValueTimeline copies) {
+            MergedHistory history,
+            List<CollectedNotes.Event> processEvents,
+            NodeCopyHistory copies) {
         ReplayEventExtractor extractor = new ReplayEventExtractor(history, copies);
         extractor.addProcesses(processEvents);
         extractor.addRequests();
@@ -91,7 +93,7 @@ final class ReplayEventExtractor {
             if (dated.note() instanceof Note.Asked(var call, var key, var wish, var value)) {
                 String what =
                         wish == Note.Wish.WRITE
-                                ? key + " = " + VersionTable.text(value)
+                                ? key + " = " + RecordedVersionTable.text(value)
                                 : key.toString();
                 TimedNote end = answers.get(List.of((long) dated.process(), call));
                 MessageLabel label = null;
@@ -145,7 +147,7 @@ final class ReplayEventExtractor {
                         dated.node().value(),
                         hint.target().value(),
                         cell == null ? key.toString() : MessageLabel.assignment(key, cell),
-                        cell != null && ValueTimeline.includes(ofTarget, cell)));
+                        cell != null && NodeCopyHistory.includes(ofTarget, cell)));
     }
 
     /** Adds the first node that considers another one down, but not those that follow it. */
@@ -181,7 +183,7 @@ final class ReplayEventExtractor {
     }
 
     private void addRings() {
-        List<RingAdoptionFinder.TimedRing> rings = RingAdoptionFinder.of(history);
+        List<ReplayRingFinder.TimedRing> rings = ReplayRingFinder.of(history);
         for (int i = 1; i < rings.size(); i++) {
             Membership before = rings.get(i - 1).members();
             Membership now = rings.get(i).members();

@@ -65,7 +65,7 @@ record ReplayKeySelector(List<Key> keys, long fromMicros) {
     private static List<Key> affected(MergedHistory all, ReplayBuilder.Choice choice) {
         List<ReplayChapter> chapters =
                 ReplayEventExtractor.of(
-                        all, ProcessEventTimeAligner.corrected(all), new ValueTimeline(all));
+                        all, ProcessEventTimeAligner.corrected(all), new NodeCopyHistory(all));
         LatestFault fault = LatestFault.of(chapters, choice.toMicros());
         return fault == null
                 ? List.of()

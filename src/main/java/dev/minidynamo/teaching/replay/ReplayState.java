@@ -8,7 +8,7 @@ import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.teaching.recording.RecordedNodeState;
 import dev.minidynamo.teaching.recording.RecordedNodeState.Hint;
 import dev.minidynamo.teaching.recording.RecordedNodeState.PeerView;
-import dev.minidynamo.teaching.recording.VersionTable;
+import dev.minidynamo.teaching.recording.RecordedVersionTable;
 import dev.minidynamo.teaching.replay.capture.Note;
 import dev.minidynamo.teaching.replay.merge.CollectedNotes;
 
@@ -28,7 +28,7 @@ final class ReplayState {
 
     private final List<NodeId> nodes;
     private final List<Key> keys;
-    private final VersionTable versions;
+    private final RecordedVersionTable versions;
     private final List<ReplayedNode> actors = new ArrayList<>();
 
     private final class ReplayedNode {
@@ -74,7 +74,7 @@ final class ReplayState {
         }
     }
 
-    ReplayState(List<NodeId> nodes, List<Key> keys, VersionTable versions) {
+    ReplayState(List<NodeId> nodes, List<Key> keys, RecordedVersionTable versions) {
         this.nodes = nodes;
         this.keys = keys;
         this.versions = versions;
@@ -120,7 +120,7 @@ final class ReplayState {
                         .toList();
     }
 
-    void holds(ValueTimeline.Change change) {
+    void holds(NodeCopyHistory.Change change) {
         Cell copy = change.copy();
         actor(change.node()).copies[keys.indexOf(change.key())] =
                 copy == null ? RecordedNodeState.NOTHING : numberOf(copy);
@@ -146,7 +146,7 @@ final class ReplayState {
                         hint.target().equals(target)
                                 && hint.version().equals(delivered.version())
                                 && (hint.siblings() == null
-                                        || ValueTimeline.includes(delivered, hint.siblings()));
+                                        || NodeCopyHistory.includes(delivered, hint.siblings()));
         actor(keeper)
                 .hints
                 .computeIfPresent(

@@ -40,7 +40,7 @@ final class WriteHolderFinder {
         }
     }
 
-    private final ValueTimeline copies;
+    private final NodeCopyHistory copies;
     private final FirstTimes acknowledged = new FirstTimes();
     private final FirstTimes keptAsHint = new FirstTimes();
 
@@ -50,7 +50,7 @@ final class WriteHolderFinder {
     /** The hints that were noted, by keeper, key and target, and then by time. */
     private final Map<List<Object>, TreeMap<Long, Note.Hint>> hints = new HashMap<>();
 
-    WriteHolderFinder(MergedHistory history, ValueTimeline copies) {
+    WriteHolderFinder(MergedHistory history, NodeCopyHistory copies) {
         this.copies = copies;
         for (MergedHistory.TimedNote dated : history.notes()) {
             if (dated.note() instanceof Note.Holds holds) {
@@ -102,7 +102,7 @@ final class WriteHolderFinder {
     /** Returns where a write is stored, whose coordinator got it and answered it at these times. */
     ReplayEvent.Storage locate(
             NodeId coordinator, Key key, Version write, long askedMicros, long answeredMicros) {
-        long late = answeredMicros + ValueTimeline.LATE_MICROS;
+        long late = answeredMicros + NodeCopyHistory.LATE_MICROS;
         Set<NodeId> stored = new TreeSet<>(acknowledged.before(write, late));
         if (copies.gets(coordinator, key, askedMicros, copy -> isOf(write, copy)) < late) {
             stored.add(coordinator); // its message to itself is not noted

@@ -18,24 +18,24 @@ public final class SimCluster {
     private static final Map<Membership, Ring> RINGS = new ConcurrentHashMap<>();
 
     public final SimLoop loop = new SimLoop();
-    public final ClusterSpec spec;
-    final NodeFactory nodeFactory;
+    public final SimClusterSpec spec;
+    final SimNodeFactory nodeFactory;
     public final SimulationPlan plan;
     public final SimNetwork network;
 
     /** The receiver of all events. The default one ignores them. */
-    public TraceListener trace = (what, detail, text) -> {};
+    public SimTraceListener trace = (what, detail, text) -> {};
 
     final List<ClusterConfig> files = new ArrayList<>();
     private PlanStep.Copies copies; // from the newest nodes.json
     private final List<Membership> rings = new ArrayList<>();
     private final Map<Long, Integer> numbers = new HashMap<>();
-    private ClusterObserver observer = new ClusterObserver() {};
+    private SimClusterListener observer = new SimClusterListener() {};
     public final List<SimNode> nodes = new ArrayList<>();
     public final SimOperator operator = new SimOperator(this);
     public final List<Key> keys = new ArrayList<>();
 
-    public SimCluster(SimulationPlan plan, NodeFactory nodeFactory) {
+    public SimCluster(SimulationPlan plan, SimNodeFactory nodeFactory) {
         this.plan = plan;
         this.spec = plan.spec();
         this.nodeFactory = nodeFactory;
@@ -43,7 +43,7 @@ public final class SimCluster {
         files.add(spec.config());
         numberOf(ring(spec.config()));
         for (int i = 0; i < spec.keys(); i++) {
-            keys.add(ClusterSpec.key(i));
+            keys.add(SimClusterSpec.key(i));
         }
         SimRandom random = new SimRandom(plan.seed() ^ 0x5eed5eed5eedL);
         this.network = new SimNetwork(this, random.split());
@@ -53,11 +53,11 @@ public final class SimCluster {
     }
 
     /** Sets the observer that receives all further events. */
-    public void observe(ClusterObserver newObserver) {
+    public void observe(SimClusterListener newObserver) {
         observer = newObserver;
     }
 
-    ClusterObserver observer() {
+    SimClusterListener observer() {
         return observer;
     }
 
@@ -75,7 +75,7 @@ public final class SimCluster {
     }
 
     SimNode node(NodeId id) {
-        return nodes.get(ClusterSpec.index(id));
+        return nodes.get(SimClusterSpec.index(id));
     }
 
     public void after(long millis, Runnable task) {

@@ -35,7 +35,7 @@ public final class SimNode {
     private SimProcess process;
     private @Nullable Node node;
     private @Nullable Node last;
-    private NodeFactory.@Nullable Admission admission;
+    private SimNodeFactory.@Nullable Admission admission;
     SimWorker log;
     SimWorker hints;
     SimWorker background;
@@ -57,7 +57,7 @@ public final class SimNode {
     SimNode(SimCluster cluster, int index, SimRandom random) {
         this.cluster = cluster;
         this.index = index;
-        this.id = ClusterSpec.id(index);
+        this.id = SimClusterSpec.id(index);
         this.random = random;
         this.clock = new SimClock(cluster.loop);
         this.disk = new SimDisk(random.split());
@@ -186,10 +186,10 @@ public final class SimNode {
      * Returns how often this node compares replicas. {@code AFTER_HEAL} becomes {@code ALWAYS} once
      * the faults have been healed.
      */
-    private ClusterSpec.Comparison comparison() {
-        ClusterSpec.Comparison comparison = cluster.spec.comparison();
-        return comparison == ClusterSpec.Comparison.AFTER_HEAL && healed
-                ? ClusterSpec.Comparison.ALWAYS
+    private SimClusterSpec.Comparison comparison() {
+        SimClusterSpec.Comparison comparison = cluster.spec.comparison();
+        return comparison == SimClusterSpec.Comparison.AFTER_HEAL && healed
+                ? SimClusterSpec.Comparison.ALWAYS
                 : comparison;
     }
 
@@ -355,7 +355,7 @@ public final class SimNode {
      * Returns the check that decides which batches of requests the node accepts. Must be called
      * only while the node is ready.
      */
-    NodeFactory.Admission admission() {
+    SimNodeFactory.Admission admission() {
         return Objects.requireNonNull(admission);
     }
 }

@@ -104,7 +104,7 @@ public final class SimOperator {
         for (SimNode node : cluster.nodes) {
             if (isWished(node) && !now.contains(node.id)) {
                 node.bootAsNewcomer();
-                return now.with(ClusterSpec.member(node.index));
+                return now.with(SimClusterSpec.member(node.index));
             }
         }
         boolean mayLeave = spare > 0 && now.leaving() == null && !leaving.isEmpty();

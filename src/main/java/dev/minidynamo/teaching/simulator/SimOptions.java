@@ -11,7 +11,7 @@ import dev.minidynamo.store.storage.StoreOptions;
 import dev.minidynamo.store.storage.StoreOptions.Maintenance;
 import dev.minidynamo.store.storage.wal.LogOptions;
 import dev.minidynamo.store.storage.wal.SyncMode;
-import dev.minidynamo.teaching.simulator.ClusterSpec.Comparison;
+import dev.minidynamo.teaching.simulator.SimClusterSpec.Comparison;
 
 /**
  * The options of simulated nodes. Compared to production, they use seconds instead of days, and
@@ -44,8 +44,8 @@ public final class SimOptions {
     private SimOptions() {}
 
     /** Returns the limits of keys that keep siblings. */
-    public static SiblingLimits siblingLimits(ClusterSpec spec) {
-        return spec.sizes() == ClusterSpec.Sizes.TIGHT ? TIGHT_LIMITS : SiblingLimits.DEFAULT;
+    public static SiblingLimits siblingLimits(SimClusterSpec spec) {
+        return spec.sizes() == SimClusterSpec.Sizes.TIGHT ? TIGHT_LIMITS : SiblingLimits.DEFAULT;
     }
 
     /**
@@ -72,9 +72,9 @@ public final class SimOptions {
      *     every plan
      */
     static NodeOptions node(
-            NodeId self, ClusterConfig config, Comparison comparison, ClusterSpec spec) {
+            NodeId self, ClusterConfig config, Comparison comparison, SimClusterSpec spec) {
         SyncMode sync = spec.sync();
-        boolean tight = spec.sizes() == ClusterSpec.Sizes.TIGHT;
+        boolean tight = spec.sizes() == SimClusterSpec.Sizes.TIGHT;
         long timeout = patience(comparison);
         LogOptions log =
                 LogOptions.defaults("kv", 1)

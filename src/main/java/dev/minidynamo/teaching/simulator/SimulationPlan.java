@@ -8,7 +8,7 @@ import java.util.List;
  * <p>All randomness during the run comes from the seed. Requests and faults are listed as steps, so
  * that a failing plan can be shrunk by leaving out steps.
  */
-public record SimulationPlan(long seed, ClusterSpec spec, List<PlanStep> steps) {
+public record SimulationPlan(long seed, SimClusterSpec spec, List<PlanStep> steps) {
 
     public static final int LARGE_BYTES = 3_000;
 

@@ -68,7 +68,7 @@ class UnpackedProgramCacheTest {
 
     @Test
     void aPlainJarNeedsNoCopy() throws IOException {
-        assertThat(ProgramFiles.read(library.toString())).isNull();
+        assertThat(ProgramUnpacker.read(library.toString())).isNull();
     }
 
     @Test
@@ -105,7 +105,7 @@ class UnpackedProgramCacheTest {
     void aProgramThatChangesWhileItIsUnpackedLeavesNoFolder() throws IOException {
         Path classes = Files.createDirectory(folder.resolve("classes"));
         Files.writeString(classes.resolve("own.txt"), "one");
-        try (ProgramFiles files = ProgramFiles.read(classes.toString())) {
+        try (ProgramUnpacker files = ProgramUnpacker.read(classes.toString())) {
             Files.writeString(classes.resolve("own.txt"), "two");
 
             assertThatIOException().isThrownBy(() -> folders.unpack(files));
@@ -142,7 +142,7 @@ class UnpackedProgramCacheTest {
     }
 
     private Path unpack(String classPath) throws IOException {
-        try (ProgramFiles files = ProgramFiles.read(classPath)) {
+        try (ProgramUnpacker files = ProgramUnpacker.read(classPath)) {
             return folders.unpack(files);
         }
     }
@@ -175,7 +175,7 @@ class UnpackedProgramCacheTest {
     }
 
     private static String resource(Path program, String name) throws IOException {
-        URL[] jar = {program.resolve(ProgramFiles.JAR).toUri().toURL()};
+        URL[] jar = {program.resolve(ProgramUnpacker.JAR).toUri().toURL()};
         try (URLClassLoader loader = new URLClassLoader(jar, null)) {
             URLConnection resource = loader.getResource(name).openConnection();
             resource.setUseCaches(false); // another thread would close a shared jar

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot.Link;
-import dev.minidynamo.dashboard.live.HealthSentence;
+import dev.minidynamo.dashboard.live.ClusterHealthFacts;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,7 +58,7 @@ class ClusterSnapshotTest {
         assertThat(NodeCondition.of("n1", here, List.of(here, there, there)))
                 .isEqualTo(NodeCondition.UP);
         ClusterSnapshot split = cut(healthy(4), "n1-n3", "n1-n4", "n2-n3", "n2-n4");
-        assertThat(new HealthSentence(split).sentence())
+        assertThat(new ClusterHealthFacts(split).sentence())
                 .startsWith("4 of 4 nodes up · writes OK (W=2) · 4 links");
     }
 
@@ -82,7 +82,7 @@ class ClusterSnapshotTest {
         assertThat(parted.losesWritesWithout("n3")).isTrue();
         assertThat(parted.losesWritesWithout("n1")).isFalse();
         assertThat(parted.losesWritesWith(List.of(Link.cut("n1", "n3")))).isFalse();
-        assertThat(new HealthSentence(parted).sentence()).endsWith("can lose 0 nodes");
+        assertThat(new ClusterHealthFacts(parted).sentence()).endsWith("can lose 0 nodes");
     }
 
     @ParameterizedTest
@@ -90,7 +90,7 @@ class ClusterSnapshotTest {
     void aClusterCutInPartsServesWhatItsLargestPartCanServe(int nodes, int spare, String level) {
         ClusterSnapshot parted = cut(healthy(nodes), "n1-n2", "n1-n3", "n2-n3");
         assertThat(parted.spare()).isEqualTo(spare);
-        assertThat(new HealthSentence(parted).level()).isEqualTo(level);
+        assertThat(new ClusterHealthFacts(parted).level()).isEqualTo(level);
         assertThat(parted.losesWritesWithout("n1")).isFalse();
     }
 

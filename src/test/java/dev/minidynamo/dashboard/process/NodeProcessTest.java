@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.minidynamo.ExternalProgram;
-import dev.minidynamo.dashboard.process.NodeControl.Action;
+import dev.minidynamo.dashboard.process.NodeProcessControl.Action;
 import dev.minidynamo.store.model.NodeId;
 
 import org.junit.jupiter.api.AfterEach;
@@ -74,7 +74,7 @@ class NodeProcessTest {
         return handle(node);
     }
 
-    private static ProcessHandle handle(NodeControl control) {
+    private static ProcessHandle handle(NodeProcessControl control) {
         Long pid = control.view().pid();
         assertThat(pid).isNotNull();
         return ProcessHandle.of(pid).orElseThrow();

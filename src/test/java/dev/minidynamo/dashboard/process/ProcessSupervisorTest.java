@@ -74,7 +74,8 @@ class ProcessSupervisorTest {
                 ProcessSupervisor.ofProcesses(
                         cluster("n1"), plans, HTTP, (node, line) -> {}, PLANNER)) {
             supervisor.start();
-            NodeControl n2 = supervisor.add(cluster("n1"), supervisor.nextName(cluster("n1")));
+            NodeProcessControl n2 =
+                    supervisor.add(cluster("n1"), supervisor.nextName(cluster("n1")));
             assertThat(names(supervisor)).containsExactly("n1", "n2");
             supervisor.follow(cluster("n1"));
             assertThat(names(supervisor)).containsExactly("n1", "n2");

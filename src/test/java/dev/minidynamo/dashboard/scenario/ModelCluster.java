@@ -1,10 +1,10 @@
 package dev.minidynamo.dashboard.scenario;
 
-import dev.minidynamo.client.KeyLookup;
+import dev.minidynamo.client.KeyReplicasReport;
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.dashboard.cluster.SampleReports;
-import dev.minidynamo.dashboard.process.NodeControl;
-import dev.minidynamo.dashboard.process.NodeControl.Action;
+import dev.minidynamo.dashboard.process.NodeProcessControl;
+import dev.minidynamo.dashboard.process.NodeProcessControl.Action;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.store.model.ClusterConfig;
@@ -154,8 +154,8 @@ final class ModelCluster extends ScenarioDriver {
     }
 
     @Override
-    NodeControl node(String id) {
-        return new NodeControl() {
+    NodeProcessControl node(String id) {
+        return new NodeProcessControl() {
             @Override
             public NodeId id() {
                 return new NodeId(id);
@@ -313,14 +313,14 @@ final class ModelCluster extends ScenarioDriver {
     }
 
     @Override
-    synchronized List<KeyLookup.Replica> inspect(String through, String key) {
-        List<KeyLookup.Replica> held = new ArrayList<>();
+    synchronized List<KeyReplicasReport.Replica> inspect(String through, String key) {
+        List<KeyReplicasReport.Replica> held = new ArrayList<>();
         for (String node : nodes()) {
             Cell cell = reachable(node) ? stores.get(node).get(key) : null;
             String version = cell == null ? null : "v" + cell.version();
             boolean deleted = cell != null && cell.deleted();
             held.add(
-                    new KeyLookup.Replica(
+                    new KeyReplicasReport.Replica(
                             node, "", version, "", 0L, 0, deleted, null, List.of(), null, null));
         }
         return held;

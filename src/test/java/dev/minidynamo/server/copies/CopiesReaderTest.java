@@ -23,8 +23,8 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
 import dev.minidynamo.store.storage.wal.LogSpaceMap;
-import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -39,14 +39,14 @@ import java.util.stream.Stream;
 /** What a simulated node reports about itself. Its peers are down, so nothing repairs it. */
 class CopiesReaderTest {
 
-    private static final NodeId N2 = ClusterSpec.id(1);
+    private static final NodeId N2 = SimClusterSpec.id(1);
 
-    private final SimScript script = new SimScript(3, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
+    private final SimScript script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
     private CopiesReader reader;
 
     @BeforeEach
     void theNodeIsAlone() {
-        script.cluster.observe(new ClusterObserver() {});
+        script.cluster.observe(new SimClusterListener() {});
         script.node(1).endFor(SimNode.End.KILL, 10_000_000);
         script.node(2).endFor(SimNode.End.KILL, 10_000_000);
         reader = new CopiesReader(node());
@@ -109,7 +109,7 @@ class CopiesReaderTest {
     void itReportsTheKeysThatChangedLastAndThoseThatWereRequested() {
         put("first", "value");
         assertThat(report().complete()).isTrue();
-        for (int i = 0; i < RecentChanges.MAX_CHANGES; i++) {
+        for (int i = 0; i < RecentCopyChanges.MAX_CHANGES; i++) {
             put("k" + i, "value");
         }
 

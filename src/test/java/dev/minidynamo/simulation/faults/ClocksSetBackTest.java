@@ -3,19 +3,19 @@ package dev.minidynamo.simulation.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.simulation.support.SimScript;
-import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.ListOutcome;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimClock;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.DisplayName;
@@ -62,15 +62,15 @@ class ClocksSetBackTest {
         SimScript script = SimScript.withClocksAhead(3, 3, 2, 2, aheadMillis);
         script.cluster.nodes.forEach(SimNode::boot);
         script.run(6_000);
-        written(script.put(0, ClusterSpec.key(0), 2, QuorumMode.SLOPPY));
+        written(script.put(0, SimClusterSpec.key(0), 2, QuorumMode.SLOPPY));
         for (int restart = 0; restart < 2; restart++) {
             script.cluster.nodes.forEach(node -> node.endFor(SimNode.End.KILL, 100));
             if (restart == 0) {
                 setRight(script, aheadMillis);
             }
             script.run(3_000);
-            isWritableEverywhere(script, ClusterSpec.key(0));
-            isWritableEverywhere(script, ClusterSpec.key(1));
+            isWritableEverywhere(script, SimClusterSpec.key(0));
+            isWritableEverywhere(script, SimClusterSpec.key(1));
         }
     }
 
@@ -80,12 +80,12 @@ class ClocksSetBackTest {
         SimScript script = SimScript.withClocksAhead(3, 3, 2, 2, TEN_MINUTES);
         script.cluster.nodes.forEach(SimNode::boot);
         script.run(6_000);
-        written(script.put(0, ClusterSpec.key(0), 2, QuorumMode.SLOPPY));
+        written(script.put(0, SimClusterSpec.key(0), 2, QuorumMode.SLOPPY));
         for (SimNode node : script.cluster.nodes) {
             node.clock.jump(-TEN_MINUTES);
             script.run(2_000);
         }
-        isWritableEverywhere(script, ClusterSpec.key(0));
+        isWritableEverywhere(script, SimClusterSpec.key(0));
     }
 
     @Test
@@ -97,12 +97,16 @@ class ClocksSetBackTest {
         script.node(first).boot();
         script.node(second).boot();
         script.run(15_000);
-        Version early = written(script.put(first, ClusterSpec.key(0), 2, QuorumMode.SLOPPY));
+        Version early = written(script.put(first, SimClusterSpec.key(0), 2, QuorumMode.SLOPPY));
         setRight(script, YEAR);
         script.cluster.nodes.forEach(node -> node.endFor(SimNode.End.KILL, 100));
         script.run(6_000);
-        isWritableEverywhere(script, ClusterSpec.key(0));
-        assertThat(script.node(script.order(0).get(2)).node().store().version(ClusterSpec.key(0)))
+        isWritableEverywhere(script, SimClusterSpec.key(0));
+        assertThat(
+                        script.node(script.order(0).get(2))
+                                .node()
+                                .store()
+                                .version(SimClusterSpec.key(0)))
                 .isGreaterThan(early);
     }
 
@@ -113,7 +117,7 @@ class ClocksSetBackTest {
         SimScript script = SimScript.withClocksAhead(3, 3, 2, 2, YEAR);
         script.cluster.nodes.forEach(SimNode::boot);
         script.run(6_000);
-        written(script.put(0, ClusterSpec.key(0), 2, QuorumMode.SLOPPY));
+        written(script.put(0, SimClusterSpec.key(0), 2, QuorumMode.SLOPPY));
         setRight(script, YEAR);
         script.run(3_000);
         return script;
@@ -121,8 +125,8 @@ class ClocksSetBackTest {
 
     private static void putFor(SimScript script, Key key, String text, long ttlMillis) {
         WriteOutcome[] outcome = {null};
-        ClientValue value =
-                new ClientValue(text.getBytes(StandardCharsets.UTF_8), "text/plain", ttlMillis);
+        ValueToWrite value =
+                new ValueToWrite(text.getBytes(StandardCharsets.UTF_8), "text/plain", ttlMillis);
         OperationOptions options = new OperationOptions(2, QuorumMode.SLOPPY, 1_000);
         script.call(0, coordinator -> coordinator.put(key, value, options, o -> outcome[0] = o));
         assertThat(script.runUntil(() -> outcome[0] != null, 2_000)).isTrue();
@@ -133,11 +137,11 @@ class ClocksSetBackTest {
     @DisplayName("A value lives as long as it is to, whatever its timestamp says")
     void aValueLivesAsLongAsItIsTo() {
         SimScript script = afterAYearAhead();
-        putFor(script, ClusterSpec.key(1), "short", 5_000);
-        assertThat(script.get(1, ClusterSpec.key(1), 2, QuorumMode.STRICT))
+        putFor(script, SimClusterSpec.key(1), "short", 5_000);
+        assertThat(script.get(1, SimClusterSpec.key(1), 2, QuorumMode.STRICT))
                 .isInstanceOf(ReadOutcome.Value.class);
         script.run(6_000);
-        assertThat(script.get(1, ClusterSpec.key(1), 2, QuorumMode.STRICT))
+        assertThat(script.get(1, SimClusterSpec.key(1), 2, QuorumMode.STRICT))
                 .isInstanceOf(ReadOutcome.NotFound.class);
     }
 
@@ -145,8 +149,8 @@ class ClocksSetBackTest {
     @DisplayName("P14: of two values that are to live for a while both stay")
     void siblingsLiveAsLongAsTheyAreTo() {
         SimScript script = afterAYearAhead();
-        script.cluster.observe(new ClusterObserver() {}); // which would look for ordinary keys
-        Key key = Key.utf8(ClusterSpec.SIBLINGS + 1);
+        script.cluster.observe(new SimClusterListener() {}); // which would look for ordinary keys
+        Key key = Key.utf8(SimClusterSpec.SIBLINGS + 1);
         putFor(script, key, "milk", 5_000);
         putFor(script, key, "bread", 5_000);
         assertThat(script.get(1, key, 2, QuorumMode.SLOPPY))
@@ -167,21 +171,21 @@ class ClocksSetBackTest {
             node.node().hints().setPaused(true);
         });
         script.cut(0, 2);
-        Version last = written(script.put(0, ClusterSpec.key(0), 2, QuorumMode.SLOPPY));
+        Version last = written(script.put(0, SimClusterSpec.key(0), 2, QuorumMode.SLOPPY));
         script.join(0, 2);
         script.run(5_000);
-        assertThat(script.node(2).node().store().version(ClusterSpec.key(0))).isLessThan(last);
-        script.get(1, ClusterSpec.key(0), 2, QuorumMode.SLOPPY);
+        assertThat(script.node(2).node().store().version(SimClusterSpec.key(0))).isLessThan(last);
+        script.get(1, SimClusterSpec.key(0), 2, QuorumMode.SLOPPY);
         script.run(1_000);
-        assertThat(script.node(2).node().store().version(ClusterSpec.key(0))).isEqualTo(last);
+        assertThat(script.node(2).node().store().version(SimClusterSpec.key(0))).isEqualTo(last);
     }
 
     @Test
     @DisplayName("What was deleted is not listed")
     void whatWasDeletedIsNotListed() {
         SimScript script = afterAYearAhead();
-        written(script.put(0, ClusterSpec.key(1), 2, QuorumMode.SLOPPY));
-        written(script.delete(0, ClusterSpec.key(0), 2));
+        written(script.put(0, SimClusterSpec.key(1), 2, QuorumMode.SLOPPY));
+        written(script.delete(0, SimClusterSpec.key(0), 2));
         ListOutcome[] outcome = {null};
         script.call(
                 1,
@@ -193,7 +197,7 @@ class ClocksSetBackTest {
         assertThat(script.runUntil(() -> outcome[0] != null, 2_000)).isTrue();
         assertThat(((ListOutcome.Page) outcome[0]).entries())
                 .extracting(Reply.PageEntry::key)
-                .containsExactly(ClusterSpec.key(1));
+                .containsExactly(SimClusterSpec.key(1));
     }
 
     @Test
@@ -202,30 +206,30 @@ class ClocksSetBackTest {
         SimScript script = SimScript.withClocksAhead(3, 3, 2, 2, YEAR);
         script.node(0).boot();
         script.run(15_000);
-        script.put(0, ClusterSpec.key(0), 2, QuorumMode.SLOPPY);
+        script.put(0, SimClusterSpec.key(0), 2, QuorumMode.SLOPPY);
         setRight(script, YEAR);
         script.cluster.nodes.forEach(node -> node.endFor(SimNode.End.KILL, 100));
         script.run(6_000);
         long now = SimClock.START_MILLIS + script.cluster.loop.nowMillis();
-        assertThat(written(script.put(0, ClusterSpec.key(0), 2, QuorumMode.SLOPPY)).wallMillis())
+        assertThat(written(script.put(0, SimClusterSpec.key(0), 2, QuorumMode.SLOPPY)).wallMillis())
                 .isLessThan(now + 5_000);
     }
 
     @Test
     @DisplayName("P8: a node that is back at once stamps nothing that older versions would refuse")
     void whoIsBackAtOnceIsNotAhead() {
-        SimScript script = new SimScript(3, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
+        SimScript script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
         for (SimNode node : script.cluster.nodes) {
             node.endFor(SimNode.End.KILL, 100);
             assertThat(script.runUntil(() -> node.node() != null, 1_000)).isTrue();
             WriteOutcome[] outcome = {null};
-            ClientValue value = new ClientValue(new byte[1], "text/plain", 0);
+            ValueToWrite value = new ValueToWrite(new byte[1], "text/plain", 0);
             OperationOptions patient = new OperationOptions(2, QuorumMode.SLOPPY, 5_000);
             script.call(
                     node.index,
                     coordinator ->
                             coordinator.put(
-                                    ClusterSpec.key(0), value, patient, o -> outcome[0] = o));
+                                    SimClusterSpec.key(0), value, patient, o -> outcome[0] = o));
             assertThat(script.runUntil(() -> outcome[0] != null, 6_000)).isTrue();
             long now = SimClock.START_MILLIS + script.cluster.loop.nowMillis();
             assertThat(written(outcome[0]).wallMillis()).isLessThan(now + 500);

@@ -8,11 +8,11 @@ import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.replica.ReadEligibility;
-import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.FaultInjector;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -24,13 +24,13 @@ import java.util.List;
 @DisplayName("A node starts while it reaches none of its peers (P5, P13)")
 class CutOffStartTest {
 
-    private static final Key KEY = ClusterSpec.key(0);
+    private static final Key KEY = SimClusterSpec.key(0);
 
-    private final SimScript script = new SimScript(3, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
+    private final SimScript script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
 
     @BeforeEach
     void observeNothing() {
-        script.cluster.observe(new ClusterObserver() {});
+        script.cluster.observe(new SimClusterListener() {});
     }
 
     private ReadEligibility mayAnswer(int node) {

@@ -3,17 +3,17 @@ package dev.minidynamo.simulation.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.simulation.support.SimScript;
-import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.ListOutcome;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Reply.PageEntry;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.Test;
@@ -26,11 +26,11 @@ class ExpiryTest {
     private static final int WRONG = 1;
     private static final long HOUR = 3_600_000;
 
-    private final SimScript script = new SimScript(3, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
+    private final SimScript script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
 
     private void put(Key key, long ttlMillis) {
         WriteOutcome[] outcome = {null};
-        ClientValue value = new ClientValue(new byte[3], Cell.DEFAULT_CONTENT_TYPE, ttlMillis);
+        ValueToWrite value = new ValueToWrite(new byte[3], Cell.DEFAULT_CONTENT_TYPE, ttlMillis);
         OperationOptions options = new OperationOptions(3, QuorumMode.STRICT, 1_000);
         script.call(0, node -> node.put(key, value, options, o -> outcome[0] = o));
         assertThat(script.runUntil(() -> outcome[0] != null, 3_000)).isTrue();
@@ -54,7 +54,7 @@ class ExpiryTest {
     void aClockThatIsAheadHidesNoValue() {
         script.node(WRONG).clock.jump(HOUR);
         script.run(3_000);
-        Key key = ClusterSpec.key(0);
+        Key key = SimClusterSpec.key(0);
         put(key, HOUR / 2);
         for (int node = 0; node < 3; node++) {
             for (QuorumMode mode : QuorumMode.values()) {
@@ -69,7 +69,7 @@ class ExpiryTest {
     void aClockThatIsBehindShowsNoExpiredValue() {
         script.node(WRONG).clock.jump(-HOUR);
         script.run(3_000);
-        Key key = ClusterSpec.key(0);
+        Key key = SimClusterSpec.key(0);
         put(key, 5_000);
         assertThat(list(WRONG)).containsExactly(key);
         script.run(5_000);
@@ -85,7 +85,7 @@ class ExpiryTest {
     /** The node counts before it has heard the others' clocks. */
     @Test
     void valuesCountAgainOnceAClockIsKnownToBeAhead() {
-        Key key = ClusterSpec.key(0);
+        Key key = SimClusterSpec.key(0);
         put(key, HOUR / 2);
         script.node(WRONG).clock.jump(HOUR);
         List.of(0, 2).forEach(other -> script.cut(WRONG, other));

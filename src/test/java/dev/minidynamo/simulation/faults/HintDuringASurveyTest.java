@@ -7,8 +7,8 @@ import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimOptions;
 
@@ -22,14 +22,14 @@ class HintDuringASurveyTest {
 
     @Test
     void theWriteSurvives() {
-        SimScript script = new SimScript(4, 3, 2, 2, ClusterSpec.Comparison.NEVER);
+        SimScript script = new SimScript(4, 3, 2, 2, SimClusterSpec.Comparison.NEVER);
         List<Integer> order = script.order(0);
         int owner = order.get(0);
         int fallback = order.get(3);
         List<Integer> others = order.subList(1, 3);
         boolean[] asked = {false};
         script.cluster.observe(
-                new ClusterObserver() {
+                new SimClusterListener() {
                     @Override
                     public void asked(SimNode from, SimNode to, Request request) {
                         if (request instanceof Request.Inspect
@@ -42,12 +42,12 @@ class HintDuringASurveyTest {
                 });
         others.forEach(other -> List.of(owner, fallback).forEach(one -> script.cut(other, one)));
         script.run(4_000);
-        assertThat(script.put(owner, ClusterSpec.key(0), 2, QuorumMode.SLOPPY))
+        assertThat(script.put(owner, SimClusterSpec.key(0), 2, QuorumMode.SLOPPY))
                 .isInstanceOf(WriteOutcome.Written.class);
         script.node(owner)
                 .endFor(
                         SimNode.End.KILL,
-                        SimOptions.graceMillis(ClusterSpec.Comparison.NEVER) + 5_000);
+                        SimOptions.graceMillis(SimClusterSpec.Comparison.NEVER) + 5_000);
         script.node(fallback).node().hints().setPaused(true);
         script.cluster.network.links().heal();
 
@@ -56,7 +56,7 @@ class HintDuringASurveyTest {
         script.node(fallback).node().hints().setPaused(false);
         assertThat(script.runUntil(() -> script.isSettled(0, 1, 2, 3), 60_000)).isTrue();
 
-        assertThat(script.get(owner, ClusterSpec.key(0), 3, QuorumMode.SLOPPY))
+        assertThat(script.get(owner, SimClusterSpec.key(0), 3, QuorumMode.SLOPPY))
                 .isInstanceOf(ReadOutcome.Value.class);
     }
 }

@@ -7,7 +7,7 @@ import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimOptions;
 
@@ -24,8 +24,8 @@ class LongAbsenceTest {
     @ValueSource(ints = {-2_000, 0, 10_000})
     @DisplayName("P1: what one owner and a fallback took outlives the absence of both")
     void whatAnOwnerAndAFallbackTookOutlivesTheAbsenceOfBoth(int later) {
-        SimScript script = new SimScript(4, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
-        Key key = ClusterSpec.key(0);
+        SimScript script = new SimScript(4, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
+        Key key = SimClusterSpec.key(0);
         List<Integer> order = script.order(0);
         List<Integer> holders = List.of(order.get(0), order.get(3));
         List<Integer> others = order.subList(1, 3);

@@ -7,8 +7,8 @@ import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -88,8 +88,8 @@ class NetworkFailuresTest extends FailingCluster {
     @DisplayName("The network splits, four nodes: a cart keeps the values of both sides")
     void fourNodesSplitWithACart() {
         start(4);
-        cluster.cluster.observe(new ClusterObserver() {}); // Watch knows no siblings
-        Key cart = Key.utf8(ClusterSpec.SIBLINGS + "ann");
+        cluster.cluster.observe(new SimClusterListener() {}); // Watch knows no siblings
+        Key cart = Key.utf8(SimClusterSpec.SIBLINGS + "ann");
         split(List.of(0, 1), List.of(2, 3), true);
         assertThat(cluster.write(nodes.get(0), cart, "milk", null))
                 .isInstanceOf(WriteOutcome.Written.class);

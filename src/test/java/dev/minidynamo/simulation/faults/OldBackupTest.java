@@ -9,11 +9,11 @@ import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.hints.HintStatus;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.storage.wal.SyncMode;
-import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.FaultInjector;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -29,11 +29,11 @@ class OldBackupTest {
     private static final long BACKUP_MILLIS = 50_000;
 
     private final SimScript script =
-            new SimScript(6, 2, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
+            new SimScript(6, 2, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
 
     @BeforeEach
     void observeNothing() {
-        script.cluster.observe(new ClusterObserver() {});
+        script.cluster.observe(new SimClusterListener() {});
     }
 
     /** Copies the disk of a node now, and brings the copy back when the time is over. */
@@ -67,7 +67,7 @@ class OldBackupTest {
     @Test
     @DisplayName("Its hints bring no deleted value back, and are reported as lost")
     void itsHintsBringNothingBack() {
-        Key key = ClusterSpec.key(0);
+        Key key = SimClusterSpec.key(0);
         List<Integer> order = script.order(0);
         int owner = order.getFirst();
         int target = order.get(2);
@@ -95,7 +95,7 @@ class OldBackupTest {
     @Test
     @DisplayName("Hints whose value still exists are delivered")
     void hintsOfWhatStillExistsAreDelivered() {
-        Key key = ClusterSpec.key(0);
+        Key key = SimClusterSpec.key(0);
         List<Integer> order = script.order(0);
         int fallback = order.get(3);
         script.node(order.get(2)).endFor(SimNode.End.KILL, 6_000);
@@ -115,7 +115,7 @@ class OldBackupTest {
     @Test
     @DisplayName("Copies that it no longer owns bring no deleted value back")
     void copiesThatItNoLongerOwnsBringNothingBack() {
-        List<Key> keys = IntStream.range(0, 40).mapToObj(ClusterSpec::key).toList();
+        List<Key> keys = IntStream.range(0, 40).mapToObj(SimClusterSpec::key).toList();
         keys.forEach(key -> put(0, key));
         script.run(1_000);
         backUp(3);
@@ -124,7 +124,7 @@ class OldBackupTest {
                 .forEach(spare -> {
                     script.node(spare).bootAsNewcomer();
                     script.run(2_000);
-                    assertThat(script.change(0, now -> now.with(ClusterSpec.member(spare))))
+                    assertThat(script.change(0, now -> now.with(SimClusterSpec.member(spare))))
                             .isEmpty();
                     assertThat(script.runUntil(() -> script.isSettled(0, 1, 2, 3), 10_000))
                             .isTrue();

@@ -7,8 +7,8 @@ import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,13 +24,13 @@ import java.util.List;
  */
 class OwnerAndFallbackAwayTest {
 
-    private final SimScript script = new SimScript(4, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
+    private final SimScript script = new SimScript(4, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
 
     @ParameterizedTest(name = "the owner returns {0} ms later, and has missed {1} writes")
     @CsvSource({"15000, 1500", "0, 1500"})
     void aWriteOnTwoDisksSurvives(long laterMillis, int missed) {
-        script.cluster.observe(new ClusterObserver() {});
-        Key key = ClusterSpec.key(0);
+        script.cluster.observe(new SimClusterListener() {});
+        Key key = SimClusterSpec.key(0);
         List<Integer> order = script.order(0);
         int owner = order.get(0);
         int fallback = order.get(3);
@@ -47,7 +47,7 @@ class OwnerAndFallbackAwayTest {
             if (script.order(i)
                     .subList(0, 3)
                     .containsAll(List.of(owner, others.get(0), others.get(1)))) {
-                script.put(others.getFirst(), ClusterSpec.key(i), 2, QuorumMode.SLOPPY);
+                script.put(others.getFirst(), SimClusterSpec.key(i), 2, QuorumMode.SLOPPY);
                 written++;
             }
         }

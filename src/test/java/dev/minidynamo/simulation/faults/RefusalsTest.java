@@ -10,7 +10,7 @@ import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
-import dev.minidynamo.teaching.simulator.NodeFactory;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
 
 import org.junit.jupiter.api.Test;
@@ -41,9 +41,9 @@ class RefusalsTest {
 
     /** Builds nodes as in production, and notes why other nodes refuse their requests. */
     private NodeAssembly listening(NodeOptions options, NodePorts p) {
-        return new NodeFactory.Production(
+        return new SimNodeFactory.Production(
                 options,
-                NodeFactory.withRemote(
+                SimNodeFactory.withRemote(
                         p,
                         (to, request, priority, timeoutMillis, onReply) ->
                                 p.remote()

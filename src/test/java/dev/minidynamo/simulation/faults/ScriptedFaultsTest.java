@@ -14,7 +14,7 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.storage.wal.SyncMode;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimNodeTools;
@@ -38,8 +38,8 @@ class ScriptedFaultsTest {
     @Test
     @DisplayName("P1: what only hints hold outlives the removal of the nodes they were for")
     void anAcknowledgedWriteOutlivesTheRemovalOfNodesThatNeverHadIt() {
-        SimScript script = new SimScript(6, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
-        Key key = ClusterSpec.key(0);
+        SimScript script = new SimScript(6, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
+        Key key = SimClusterSpec.key(0);
         List<Integer> dead = script.order(0).subList(0, 3);
         List<Integer> left = script.order(0).subList(3, 6);
         dead.forEach(i -> script.node(i).endFor(SimNode.End.KILL, 100_000_000));
@@ -61,10 +61,10 @@ class ScriptedFaultsTest {
     @DisplayName("P1: with sync=interval(T), power loss takes no hint that has just been delivered")
     void aHintThatWasSyncedOutlivesThePowerLossOfItsTarget() {
         SyncMode sync = new SyncMode.Interval(500);
-        SimScript script = new SimScript(2, 1, 1, 1, ClusterSpec.Comparison.ALWAYS, sync);
+        SimScript script = new SimScript(2, 1, 1, 1, SimClusterSpec.Comparison.ALWAYS, sync);
         int owner = script.order(0).getFirst();
         int fallback = script.order(0).getLast();
-        Key key = ClusterSpec.key(0);
+        Key key = SimClusterSpec.key(0);
         script.cut(fallback, owner);
         script.run(5_000);
         assertThat(script.put(fallback, key, 1, QuorumMode.SLOPPY))
@@ -82,10 +82,10 @@ class ScriptedFaultsTest {
     @DisplayName("P1: with sync=interval(T), power loss takes no hint that was just adopted")
     void aHintThatWasSyncedOutlivesThePowerLossOfItsHolder() {
         SyncMode sync = new SyncMode.Interval(5_000);
-        SimScript script = new SimScript(2, 1, 1, 1, ClusterSpec.Comparison.ALWAYS, sync);
+        SimScript script = new SimScript(2, 1, 1, 1, SimClusterSpec.Comparison.ALWAYS, sync);
         int owner = script.order(0).getFirst();
         int holder = script.order(0).getLast();
-        Key key = ClusterSpec.key(0);
+        Key key = SimClusterSpec.key(0);
         script.cut(holder, owner);
         script.run(5_000);
         assertThat(script.put(holder, key, 1, QuorumMode.SLOPPY))
@@ -106,8 +106,8 @@ class ScriptedFaultsTest {
     @Test
     @DisplayName("P2: the coordinator's own copy is hinted for too, by another primary")
     void aCoordinatorWhoseDiskIsFullIsHintedForToo() {
-        SimScript script = new SimScript(3, 3, 2, 2, ClusterSpec.Comparison.NEVER);
-        Key key = ClusterSpec.key(0);
+        SimScript script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.NEVER);
+        Key key = SimClusterSpec.key(0);
         SimDisk disk = script.node(0).disk();
         disk.setCapacityBytes(disk.usedBytes());
         WriteOutcome last = null;
@@ -133,8 +133,8 @@ class ScriptedFaultsTest {
     @Test
     @DisplayName("P5: strict reads with different r never go backwards")
     void strictReadsOfDifferentRNeverGoBackwards() {
-        SimScript script = new SimScript(3, 3, 1, 3, ClusterSpec.Comparison.NEVER);
-        Key key = ClusterSpec.key(0);
+        SimScript script = new SimScript(3, 3, 1, 3, SimClusterSpec.Comparison.NEVER);
+        Key key = SimClusterSpec.key(0);
         script.cluster.nodes.forEach(node -> node.node().hints().setPaused(true));
         script.cut(0, 1);
         script.cut(0, 2);
@@ -152,8 +152,8 @@ class ScriptedFaultsTest {
     @Test
     @DisplayName("P6: a value that was read, and then deleted, does not come back")
     void aWriteThatOthersHaveSeenStaysBehindWhatCameAfterIt() {
-        SimScript script = new SimScript(3, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
-        Key key = ClusterSpec.key(0);
+        SimScript script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
+        Key key = SimClusterSpec.key(0);
         script.cluster.network.links().slow(2, 1, 300);
         WriteOutcome[] put = script.beginPut(2, key, 3, QuorumMode.STRICT, new byte[20]);
         script.run(100);
@@ -171,8 +171,8 @@ class ScriptedFaultsTest {
     @Test
     @DisplayName("P3: a strict read with R=W=2 needs no more than two of three nodes")
     void aStrictReadNeedsNoMoreThanItsQuorum() {
-        SimScript script = new SimScript(3, 3, 2, 2, ClusterSpec.Comparison.NEVER);
-        Key key = ClusterSpec.key(0);
+        SimScript script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.NEVER);
+        Key key = SimClusterSpec.key(0);
         assertThat(script.put(0, key, 2, QuorumMode.STRICT))
                 .isInstanceOf(WriteOutcome.Written.class);
         script.node(2).endFor(SimNode.End.KILL, 100_000);
@@ -184,8 +184,8 @@ class ScriptedFaultsTest {
     @ValueSource(booleans = {false, true})
     @DisplayName("P7: a coordinator that was suspended for longer than the grace revives nothing")
     void aCoordinatorThatWasPausedForLongerThanTheGraceBringsNothingBack(boolean asleep) {
-        SimScript script = new SimScript(5, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
-        Key key = ClusterSpec.key(0);
+        SimScript script = new SimScript(5, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
+        Key key = SimClusterSpec.key(0);
         List<Integer> order = script.order(0);
         int leader = order.get(0);
         int missing = order.get(1);
@@ -212,11 +212,11 @@ class ScriptedFaultsTest {
 
     /** A write that the first and the last of three owners took; then the first is taken out. */
     private static SimScript writeOfWhichOneHolderIsLeft(long millisAway) {
-        SimScript script = new SimScript(4, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
+        SimScript script = new SimScript(4, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
         List<Integer> order = script.order(0);
         List.of(0, 2, 3).forEach(i -> script.cut(order.get(1), order.get(i)));
         script.run(3_000);
-        assertThat(script.put(order.getFirst(), ClusterSpec.key(0), 2, QuorumMode.STRICT))
+        assertThat(script.put(order.getFirst(), SimClusterSpec.key(0), 2, QuorumMode.STRICT))
                 .isInstanceOf(WriteOutcome.Written.class);
         script.run(100);
         script.node(order.getFirst()).endFor(SimNode.End.KILL, 100_000_000);
@@ -236,7 +236,7 @@ class ScriptedFaultsTest {
             script.run(150);
             int at = left.get(i % 3);
             if (script.node(at).node() != null) {
-                ReadOutcome outcome = script.get(at, ClusterSpec.key(0), 2, QuorumMode.STRICT);
+                ReadOutcome outcome = script.get(at, SimClusterSpec.key(0), 2, QuorumMode.STRICT);
                 assertThat(outcome).isNotInstanceOf(ReadOutcome.NotFound.class);
                 found = outcome instanceof ReadOutcome.Value;
             }
@@ -248,7 +248,7 @@ class ScriptedFaultsTest {
     @CsvSource({"3, 2, 2, true", "3, 1, 3, true", "3, 2, 2, false", "3, 1, 3, false"})
     @DisplayName("P5: while some nodes have another nodes.json, all answer what was written last")
     void whoHasTheOldFileAnswersWhatWasWrittenLast(int n, int r, int w, boolean written) {
-        SimScript script = new SimScript(4, n, r, w, ClusterSpec.Comparison.ALWAYS);
+        SimScript script = new SimScript(4, n, r, w, SimClusterSpec.Comparison.ALWAYS);
         List<Integer> order = script.order(0);
         int joins = order.getFirst();
         int stays = order.get(n); // owns the key only as long as the first node is not there
@@ -258,7 +258,7 @@ class ScriptedFaultsTest {
         script.restartAlone(before, n, r, w);
         script.run(2_900);
         if (written) {
-            assertThat(script.put(stays, ClusterSpec.key(0), w, QuorumMode.STRICT))
+            assertThat(script.put(stays, SimClusterSpec.key(0), w, QuorumMode.STRICT))
                     .isInstanceOf(WriteOutcome.Written.class);
         }
         List<Integer> restarted = new ArrayList<>(order);
@@ -268,12 +268,12 @@ class ScriptedFaultsTest {
         for (int i = 0; i < 50 && !(last instanceof WriteOutcome.Written); i++) {
             script.run(200);
             if (script.node(order.get(1)).node() != null) {
-                last = script.put(order.get(1), ClusterSpec.key(0), w, QuorumMode.STRICT);
+                last = script.put(order.get(1), SimClusterSpec.key(0), w, QuorumMode.STRICT);
             }
         }
         assertThat(last).isInstanceOf(WriteOutcome.Written.class);
         Version version = ((WriteOutcome.Written) last).version();
-        assertThat(script.get(stays, ClusterSpec.key(0), r, QuorumMode.STRICT))
+        assertThat(script.get(stays, SimClusterSpec.key(0), r, QuorumMode.STRICT))
                 .isInstanceOfSatisfying(
                         ReadOutcome.Value.class,
                         value -> assertThat(value.cell().version()).isEqualTo(version));
@@ -287,7 +287,7 @@ class ScriptedFaultsTest {
         for (int i : script.order(0).subList(1, 4)) {
             assertThat(script.node(i).node().antiEntropy().status().partitionsToSynchronise())
                     .isZero();
-            assertThat(script.get(i, ClusterSpec.key(0), 2, QuorumMode.STRICT))
+            assertThat(script.get(i, SimClusterSpec.key(0), 2, QuorumMode.STRICT))
                     .isInstanceOf(ReadOutcome.Value.class);
         }
     }
@@ -295,32 +295,32 @@ class ScriptedFaultsTest {
     @Test
     @DisplayName("P3: a strict read of all replicas is served though they differ")
     void aStrictReadOfAllReplicasIsServedThoughTheyDiffer() {
-        SimScript script = new SimScript(3, 3, 3, 1, ClusterSpec.Comparison.NEVER);
+        SimScript script = new SimScript(3, 3, 3, 1, SimClusterSpec.Comparison.NEVER);
         script.cluster.nodes.forEach(node -> node.node().hints().setPaused(true));
         script.cut(0, 2);
-        script.put(0, ClusterSpec.key(0), 1, QuorumMode.SLOPPY);
+        script.put(0, SimClusterSpec.key(0), 1, QuorumMode.SLOPPY);
         script.join(0, 2);
         script.run(3_000);
-        assertThat(script.get(2, ClusterSpec.key(0), 3, QuorumMode.STRICT))
+        assertThat(script.get(2, SimClusterSpec.key(0), 3, QuorumMode.STRICT))
                 .isInstanceOf(ReadOutcome.Value.class);
     }
 
     @Test
     @DisplayName("P3: a fallback that does not answer has another one in its place")
     void aFallbackThatDoesNotAnswerHasAnotherInItsPlace() {
-        SimScript script = new SimScript(5, 3, 3, 3, ClusterSpec.Comparison.ALWAYS);
+        SimScript script = new SimScript(5, 3, 3, 3, SimClusterSpec.Comparison.ALWAYS);
         List<Integer> order = script.order(0);
         script.node(order.get(0)).endFor(SimNode.End.KILL, 100_000);
         script.node(order.get(3)).disk().setSyncMillis(3_600_000);
         script.run(3_000);
-        assertThat(script.put(order.get(1), ClusterSpec.key(0), 3, QuorumMode.SLOPPY))
+        assertThat(script.put(order.get(1), SimClusterSpec.key(0), 3, QuorumMode.SLOPPY))
                 .isInstanceOf(WriteOutcome.Written.class);
     }
 
     @Test
     @DisplayName("P3: a fallback that is overdue is asked only after one that is not")
     void aFallbackThatIsOverdueIsAskedLast() {
-        SimScript script = new SimScript(5, 3, 3, 3, ClusterSpec.Comparison.ALWAYS);
+        SimScript script = new SimScript(5, 3, 3, 3, SimClusterSpec.Comparison.ALWAYS);
         List<Integer> order = script.order(0);
         NodeId overdue = script.node(order.get(3)).id;
         script.node(order.get(0)).endFor(SimNode.End.KILL, 100_000);
@@ -331,7 +331,8 @@ class ScriptedFaultsTest {
                                 () -> livenessAt(script, order.get(1), overdue) == Liveness.SUSPECT,
                                 3_000))
                 .isTrue();
-        WriteOutcome outcome = script.put(order.get(1), ClusterSpec.key(0), 3, QuorumMode.SLOPPY);
+        WriteOutcome outcome =
+                script.put(order.get(1), SimClusterSpec.key(0), 3, QuorumMode.SLOPPY);
         assertThat(outcome)
                 .isInstanceOfSatisfying(
                         WriteOutcome.Written.class,
@@ -344,8 +345,8 @@ class ScriptedFaultsTest {
     @Test
     @DisplayName("P13: what was blank before a machine slept is not blank since")
     void aNodeThatLostItsDiskWaitsForTheOthersThoughAPeersMachineSlept() {
-        SimScript script = new SimScript(3, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
-        Key key = ClusterSpec.key(0);
+        SimScript script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
+        Key key = SimClusterSpec.key(0);
         SimNodeTools.sleep(script.node(1), 60_000);
         script.run(5_000);
         assertThat(script.put(0, key, 2, QuorumMode.STRICT))
@@ -377,13 +378,13 @@ class ScriptedFaultsTest {
     @Test
     @DisplayName("P12: what waits for a disk that hangs is bounded, and hinted elsewhere")
     void whatWaitsForAHangingDiskIsBounded() {
-        SimScript script = new SimScript(3, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
+        SimScript script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
         script.node(0).disk().setSyncMillis(3_600_000);
         int written = 0;
         for (int i = 0; i < 150; i++) {
             WriteOutcome[] outcome =
                     script.beginPut(
-                            1, ClusterSpec.key(i % 4), 2, QuorumMode.SLOPPY, new byte[4 << 10]);
+                            1, SimClusterSpec.key(i % 4), 2, QuorumMode.SLOPPY, new byte[4 << 10]);
             script.run(30);
             written += outcome[0] instanceof WriteOutcome.Written ? 1 : 0;
         }

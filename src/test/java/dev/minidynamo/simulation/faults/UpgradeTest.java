@@ -9,7 +9,7 @@ import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class UpgradeTest {
 
     private static final int QUORUM = 2;
-    private static final Key KEY = ClusterSpec.key(0);
+    private static final Key KEY = SimClusterSpec.key(0);
 
     /** Where no node is a fallback, one of its rounds is what a sloppy write is today. */
     private static WriteOutcome releasedPut(SimScript script, int at) {
@@ -34,7 +34,7 @@ class UpgradeTest {
     @Test
     @DisplayName("P5: a strict read finds the last write, whichever version wrote it")
     void aStrictReadFindsTheLastWriteOfEitherVersion() {
-        SimScript script = new SimScript(3, 3, QUORUM, QUORUM, ClusterSpec.Comparison.NEVER);
+        SimScript script = new SimScript(3, 3, QUORUM, QUORUM, SimClusterSpec.Comparison.NEVER);
         script.node(0).clock.jump(-200);
         script.node(1).clock.jump(200);
         for (int i = 0; i < 60; i++) {

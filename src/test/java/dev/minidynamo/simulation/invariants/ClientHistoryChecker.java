@@ -1,13 +1,13 @@
 package dev.minidynamo.simulation.invariants;
 
 import dev.minidynamo.store.Node;
-import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.ReplicaAnswer;
 import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
+import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
@@ -145,7 +145,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
             case PUT ->
                     coordinator.put(
                             operation.key,
-                            new ClientValue(
+                            new ValueToWrite(
                                     operation.value,
                                     Cell.DEFAULT_CONTENT_TYPE,
                                     operation.request.ttlMillis()),

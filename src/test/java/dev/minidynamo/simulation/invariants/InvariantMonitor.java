@@ -7,11 +7,11 @@ import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.DiskFullException;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.teaching.simulator.ClusterObserver;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimClients;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimNodeTools;
 
@@ -25,7 +25,7 @@ import java.util.List;
  * <p>It checks one promise itself. P9: a full disk neither ends a node nor keeps it from starting,
  * and hints that filled the disk leave it.
  */
-public final class InvariantMonitor implements ClusterObserver {
+public final class InvariantMonitor implements SimClusterListener {
 
     private static final long START_NANOS = 5_000_000_000L;
 

@@ -7,9 +7,9 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimOptions;
 
@@ -86,7 +86,7 @@ public final class LostWriteChecker {
     }
 
     void hintAcknowledged(SimNode holder, Request.Write write) {
-        Hinted hint = new Hinted(holder.index, ClusterSpec.index(write.hintFor()), write.key());
+        Hinted hint = new Hinted(holder.index, SimClusterSpec.index(write.hintFor()), write.key());
         hints.merge(hint, write.cell().version(), ClientHistoryChecker::higher);
     }
 
@@ -98,7 +98,7 @@ public final class LostWriteChecker {
     }
 
     private void lost(SimNode holder, NodeId target, Key key, HintManager.Loss loss) {
-        int to = ClusterSpec.index(target);
+        int to = SimClusterSpec.index(target);
         cluster.trace.add(
                 40,
                 to,
@@ -239,13 +239,13 @@ public final class LostWriteChecker {
                             || (!onRing(hint) && hasTaken(hint.holder, hint.key, version)),
                     "I4",
                     () ->
-                            ClusterSpec.id(hint.holder)
+                            SimClusterSpec.id(hint.holder)
                                     + " dropped its hint of "
                                     + version
                                     + " of "
                                     + hint.key
                                     + " for "
-                                    + ClusterSpec.id(hint.target)
+                                    + SimClusterSpec.id(hint.target)
                                     + ", which nobody has taken");
             settled.add(hint);
         });
@@ -265,7 +265,7 @@ public final class LostWriteChecker {
 
     private static boolean holds(Node holder, Hinted hint, Version version) {
         for (Reply.HeldHint held : holder.hints().heldFor(hint.key)) {
-            if (held.target().equals(ClusterSpec.id(hint.target))
+            if (held.target().equals(SimClusterSpec.id(hint.target))
                     && held.version().compareTo(version) >= 0) {
                 return true;
             }

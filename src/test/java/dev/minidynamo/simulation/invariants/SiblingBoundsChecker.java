@@ -7,9 +7,9 @@ import dev.minidynamo.store.model.SiblingLimits;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.storage.WalStore;
-import dev.minidynamo.teaching.simulator.ClusterObserver;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimOptions;
 
@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * <p>Each owner accepts clients' writes up to the limits, and each coordinator that reaches no
  * owner adds at most the values of a full key. A merged copy has at most the sum of these.
  */
-public final class SiblingBoundsChecker implements ClusterObserver {
+public final class SiblingBoundsChecker implements SimClusterListener {
 
     private record Stored(SimNode node, Key key, Siblings copy) {}
 

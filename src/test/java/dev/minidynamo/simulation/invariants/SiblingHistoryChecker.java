@@ -1,21 +1,21 @@
 package dev.minidynamo.simulation.invariants;
 
-import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.ContextCodec;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimClock;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimOptions;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
@@ -141,7 +141,7 @@ public final class SiblingHistoryChecker {
     }
 
     public static Key key(int index) {
-        return Key.utf8(ClusterSpec.SIBLINGS + index);
+        return Key.utf8(SimClusterSpec.SIBLINGS + index);
     }
 
     /** Has a client carry out a request: some puts are blind, all else reads before it writes. */
@@ -271,8 +271,9 @@ public final class SiblingHistoryChecker {
         if (write.deletes) {
             coordinator.delete(write.key, options, done);
         } else {
-            ClientValue value =
-                    new ClientValue(bytes(write.value), Cell.DEFAULT_CONTENT_TYPE, write.ttlMillis);
+            ValueToWrite value =
+                    new ValueToWrite(
+                            bytes(write.value), Cell.DEFAULT_CONTENT_TYPE, write.ttlMillis);
             coordinator.put(write.key, value, options, done);
         }
     }

@@ -2,10 +2,10 @@ package dev.minidynamo.simulation.invariants;
 
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimClock;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 /** The times that versions bear. P8: while most clocks are right, none is from the future. */
@@ -29,7 +29,7 @@ final class TimestampChecker {
     }
 
     void saw(Version version) {
-        int writer = ClusterSpec.index(version.writer());
+        int writer = SimClusterSpec.index(version.writer());
         last[writer] = Math.max(last[writer], version.timestamp());
     }
 

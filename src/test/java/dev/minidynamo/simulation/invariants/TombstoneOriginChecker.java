@@ -2,9 +2,9 @@ package dev.minidynamo.simulation.invariants;
 
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimOptions;
 
@@ -86,7 +86,7 @@ final class TombstoneOriginChecker {
             }
             boolean possible =
                     delete.mayBeStored()
-                            && ClusterSpec.id(delete.request.node()).equals(tombstone.writer());
+                            && SimClusterSpec.id(delete.request.node()).equals(tombstone.writer());
             first = first == null && possible ? delete : first;
         }
         return first;

@@ -7,8 +7,8 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
 import dev.minidynamo.store.storage.wal.SyncMode;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimNodeTools;
 
@@ -121,7 +121,7 @@ final class UnsyncedDataTracker {
     /** What is left of a hint that the node had when it ran last, or null. */
     Version left(SimNode node, Key key, Reply.HeldHint hint) {
         return withoutPower.get(node.index)
-                ? left(new Place(node.index, ClusterSpec.index(hint.target()), key))
+                ? left(new Place(node.index, SimClusterSpec.index(hint.target()), key))
                 : hint.version();
     }
 
@@ -170,7 +170,7 @@ final class UnsyncedDataTracker {
             BitSet ended = new BitSet();
             ended.set(0, cluster.nodes.size());
             for (Reply.HeldHint hint : running.hints().heldFor(key)) {
-                int target = ClusterSpec.index(hint.target());
+                int target = SimClusterSpec.index(hint.target());
                 ended.clear(target);
                 takes(node, new Place(node.index, target, key), hint.version());
             }
@@ -302,7 +302,8 @@ final class UnsyncedDataTracker {
                                 && place.target != STORE
                                 && running.hints().heldFor(place.key).stream()
                                         .noneMatch(hint ->
-                                                ClusterSpec.index(hint.target()) == place.target));
+                                                SimClusterSpec.index(hint.target())
+                                                        == place.target));
     }
 
     /** A node has nothing left but what it had synced. */

@@ -10,11 +10,11 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.storage.RingFile;
 import dev.minidynamo.store.storage.wal.SyncMode;
-import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.FaultInjector;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.teaching.simulator.SimNode;
 
@@ -30,11 +30,11 @@ import java.util.List;
 class FaultsDuringAJoinTest {
 
     private final SimScript script =
-            new SimScript(4, 1, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
+            new SimScript(4, 1, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
     private final Key key = StrictReadsDuringAJoinTest.keyThatMoves(script);
 
     FaultsDuringAJoinTest() {
-        script.cluster.observe(new ClusterObserver() {});
+        script.cluster.observe(new SimClusterListener() {});
     }
 
     private void isWritten(int at, Key key, String text, Siblings context) {
@@ -49,7 +49,7 @@ class FaultsDuringAJoinTest {
     }
 
     private void join() {
-        assertThat(script.change(0, now -> now.with(ClusterSpec.member(3)))).isEmpty();
+        assertThat(script.change(0, now -> now.with(SimClusterSpec.member(3)))).isEmpty();
     }
 
     private void slow(int a, int b, long millis) {
@@ -164,7 +164,7 @@ class FaultsDuringAJoinTest {
                         leader.rings()
                                 .changes()
                                 .change(
-                                        leader.ring().members().with(ClusterSpec.member(3)),
+                                        leader.ring().members().with(SimClusterSpec.member(3)),
                                         _ -> {}));
         assertThat(
                         script.runUntil(
@@ -202,7 +202,7 @@ class FaultsDuringAJoinTest {
         disk.setCapacityBytes(disk.usedBytes());
         script.node(3).bootAsNewcomer();
         script.run(2_000);
-        assertThat(script.change(1, now -> now.with(ClusterSpec.member(3)))).isEmpty();
+        assertThat(script.change(1, now -> now.with(SimClusterSpec.member(3)))).isEmpty();
         assertThat(script.runUntil(() -> script.isSettled(0, 1, 2, 3), 30_000)).isTrue();
         assertThat(strictRead(full, key)).isEqualTo("v");
     }

@@ -7,7 +7,7 @@ import dev.minidynamo.store.Node;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.DisplayName;
@@ -21,23 +21,23 @@ class FewerReplicasTest {
     private static final int KEYS = 4;
     private static final List<Integer> ALL = List.of(0, 1, 2);
 
-    private final SimScript script = new SimScript(3, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
+    private final SimScript script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
 
     @Test
     @DisplayName(
             "Strict requests do not wait until the former owners have handed over their copies")
     void strictRequestsSucceedBeforeTheHandOverHasEnded() {
         for (int key = 0; key < KEYS; key++) {
-            script.put(0, ClusterSpec.key(key), 3, QuorumMode.STRICT);
+            script.put(0, SimClusterSpec.key(key), 3, QuorumMode.STRICT);
         }
         script.restart(List.of(0, 1), ALL, 2, 2, 2);
         script.run(8_000);
         script.restart(List.of(2), ALL, 2, 2, 2);
         assertThat(script.runUntil(this::allHaveTheNewRing, 30_000)).isTrue();
 
-        assertThat(script.get(0, ClusterSpec.key(0), 2, QuorumMode.STRICT))
+        assertThat(script.get(0, SimClusterSpec.key(0), 2, QuorumMode.STRICT))
                 .isInstanceOf(ReadOutcome.Value.class);
-        assertThat(script.put(1, ClusterSpec.key(1), 2, QuorumMode.STRICT))
+        assertThat(script.put(1, SimClusterSpec.key(1), 2, QuorumMode.STRICT))
                 .isInstanceOf(WriteOutcome.Written.class);
         assertThat(copiesToHandOver()).isPositive();
         assertThat(script.runUntil(() -> copiesToHandOver() == 0, 30_000)).isTrue();

@@ -7,8 +7,8 @@ import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.storage.wal.SyncMode;
-import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.DisplayName;
@@ -25,27 +25,28 @@ class JoinWhileAnotherDiesTest {
     private static final int KEYS = 300;
 
     private final SimScript script =
-            new SimScript(4, 1, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
+            new SimScript(4, 1, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
 
     private int failures(QuorumMode mode) {
         int failed = 0;
         for (int key = 0; key < KEYS; key++) {
             int at = 1 + key % 2;
             boolean written =
-                    script.put(at, ClusterSpec.key(key), 2, mode) instanceof WriteOutcome.Written;
+                    script.put(at, SimClusterSpec.key(key), 2, mode)
+                            instanceof WriteOutcome.Written;
             boolean read =
-                    script.get(at, ClusterSpec.key(key), 2, mode) instanceof ReadOutcome.Value;
+                    script.get(at, SimClusterSpec.key(key), 2, mode) instanceof ReadOutcome.Value;
             failed += written && read ? 0 : 1;
         }
         return failed;
     }
 
     private void joinAndKill(int dead) {
-        script.cluster.observe(new ClusterObserver() {});
+        script.cluster.observe(new SimClusterListener() {});
         assertThat(failures(QuorumMode.STRICT)).isZero();
         script.node(3).bootAsNewcomer();
         script.run(2_000);
-        assertThat(script.change(1, now -> now.with(ClusterSpec.member(3)))).isEmpty();
+        assertThat(script.change(1, now -> now.with(SimClusterSpec.member(3)))).isEmpty();
         script.node(dead).endFor(SimNode.End.KILL, 300_000);
     }
 

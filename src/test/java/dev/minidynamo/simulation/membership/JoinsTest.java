@@ -5,19 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.simulation.invariants.ClientHistoryChecker;
 import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.Node;
-import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.wal.SyncMode;
-import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimRandom;
 
 import org.junit.jupiter.api.DisplayName;
@@ -66,7 +66,7 @@ class JoinsTest {
         private final int number;
         private final SimRandom random;
         private final SimScript script =
-                new SimScript(4, 1, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
+                new SimScript(4, 1, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
         private final List<Key> keys = new ArrayList<>();
         private final Map<Key, Version> acknowledged = new HashMap<>();
         private final List<String> stale = new ArrayList<>();
@@ -75,7 +75,7 @@ class JoinsTest {
         Join(int number) {
             this.number = number;
             this.random = new SimRandom(number);
-            script.cluster.observe(new ClusterObserver() {});
+            script.cluster.observe(new SimClusterListener() {});
         }
 
         List<String> staleReads() {
@@ -103,8 +103,10 @@ class JoinsTest {
         private void chooseKeys() {
             Ring next = SimCluster.ring(script.cluster.spec.config(0b1111));
             for (int i = 0; keys.size() < 6; i++) {
-                if (ClusterSpec.order(next, ClusterSpec.key(i)).subList(0, 3).contains(NEWCOMER)) {
-                    keys.add(ClusterSpec.key(i));
+                if (SimClusterSpec.order(next, SimClusterSpec.key(i))
+                        .subList(0, 3)
+                        .contains(NEWCOMER)) {
+                    keys.add(SimClusterSpec.key(i));
                 }
             }
         }
@@ -131,7 +133,7 @@ class JoinsTest {
                                     .change(
                                             asked.ring()
                                                     .members()
-                                                    .with(ClusterSpec.member(NEWCOMER)),
+                                                    .with(SimClusterSpec.member(NEWCOMER)),
                                             objection -> {}));
         }
 
@@ -152,7 +154,7 @@ class JoinsTest {
         }
 
         private void write(int at, Key key) {
-            ClientValue value = new ClientValue(new byte[9], Cell.DEFAULT_CONTENT_TYPE, 0);
+            ValueToWrite value = new ValueToWrite(new byte[9], Cell.DEFAULT_CONTENT_TYPE, 0);
             OperationOptions options = new OperationOptions(2, QuorumMode.STRICT, 1_000);
             script.call(
                     at,

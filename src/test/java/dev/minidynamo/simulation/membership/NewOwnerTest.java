@@ -9,7 +9,7 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.replica.Replica;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.DisplayName;
@@ -20,11 +20,11 @@ import java.util.List;
 @DisplayName("A node holds a hint for a key")
 class NewOwnerTest {
 
-    private final SimScript script = new SimScript(4, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
+    private final SimScript script = new SimScript(4, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
 
     /** Asks the fallback, which holds a hint for the last owner. */
     private Reply read(ReadEligibility may) {
-        Key key = ClusterSpec.key(0);
+        Key key = SimClusterSpec.key(0);
         List<Integer> order = script.order(0);
         script.node(order.get(2)).endFor(SimNode.End.KILL, 60_000);
         script.run(3_000);

@@ -9,10 +9,10 @@ import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.wal.SyncMode;
-import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +33,7 @@ class NewcomerMissesAnEarlierRingTest {
     private static final long THIRD = 0b1111110;
 
     private final SimScript script =
-            new SimScript(7, 4, 3, 2, 2, ClusterSpec.Comparison.SELDOM, SyncMode.ALWAYS);
+            new SimScript(7, 4, 3, 2, 2, SimClusterSpec.Comparison.SELDOM, SyncMode.ALWAYS);
 
     private boolean hasRing(int node, long members) {
         var running = script.node(node).node();
@@ -44,13 +44,13 @@ class NewcomerMissesAnEarlierRingTest {
 
     private List<Integer> owners(long members, Key key) {
         Ring ring = SimCluster.ring(script.cluster.spec.config(members));
-        return ClusterSpec.order(ring, key).subList(0, 3);
+        return SimClusterSpec.order(ring, key).subList(0, 3);
     }
 
     @Test
     void aStrictReadFindsWhatAllOwnersHadStored() {
-        script.cluster.observe(new ClusterObserver() {});
-        List<Key> keys = IntStream.range(0, KEYS).mapToObj(ClusterSpec::key).toList();
+        script.cluster.observe(new SimClusterListener() {});
+        List<Key> keys = IntStream.range(0, KEYS).mapToObj(SimClusterSpec::key).toList();
         keys.forEach(key ->
                 assertThat(script.put(0, key, 3, QuorumMode.STRICT))
                         .isInstanceOf(WriteOutcome.Written.class));

@@ -9,9 +9,9 @@ import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.storage.wal.SyncMode;
-import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.DisplayName;
@@ -22,17 +22,17 @@ import java.util.List;
 @DisplayName("Nodes restart with another nodes.json")
 class OtherNodesFileTest {
 
-    private static final Key KEY = ClusterSpec.key(0);
+    private static final Key KEY = SimClusterSpec.key(0);
 
     private final SimScript script =
-            new SimScript(4, 1, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
+            new SimScript(4, 1, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
 
     private static final int KEYS = 400;
 
     /** Old nodes go on with new ones; every key stays where a strict read finds it. */
     private static int mostMissing(SimScript script, long members) {
         for (int key = 0; key < KEYS; key++) {
-            assertThat(script.put(key % 3, ClusterSpec.key(key), 3, QuorumMode.STRICT))
+            assertThat(script.put(key % 3, SimClusterSpec.key(key), 3, QuorumMode.STRICT))
                     .isInstanceOf(WriteOutcome.Written.class);
         }
         script.run(3_000);
@@ -46,7 +46,7 @@ class OtherNodesFileTest {
             for (int key = 0; key < KEYS; key++) {
                 if (script.node(key % 3).node() != null) {
                     ReadOutcome read =
-                            script.get(key % 3, ClusterSpec.key(key), 2, QuorumMode.STRICT);
+                            script.get(key % 3, SimClusterSpec.key(key), 2, QuorumMode.STRICT);
                     missing += read instanceof ReadOutcome.NotFound ? 1 : 0;
                     found += read instanceof ReadOutcome.Value ? 1 : 0;
                 }
@@ -61,8 +61,8 @@ class OtherNodesFileTest {
     @DisplayName("P5: three nodes become seven, and no key is missing meanwhile")
     void moreNodesHideNoKey() {
         SimScript seven =
-                new SimScript(7, 4, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
-        seven.cluster.observe(new ClusterObserver() {});
+                new SimScript(7, 4, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
+        seven.cluster.observe(new SimClusterListener() {});
         assertThat(mostMissing(seven, 0b1111111)).isZero();
     }
 
@@ -105,7 +105,7 @@ class OtherNodesFileTest {
         script.run(6_000);
         script.node(3).bootAsNewcomer();
         script.run(2_000);
-        assertThat(script.change(1, now -> now.with(ClusterSpec.member(3)))).isEmpty();
+        assertThat(script.change(1, now -> now.with(SimClusterSpec.member(3)))).isEmpty();
         assertThat(config(0).nodes()).hasSize(4);
         assertThat(config(0).w()).isEqualTo(2);
         assertThat(config(3).w()).isEqualTo(2);

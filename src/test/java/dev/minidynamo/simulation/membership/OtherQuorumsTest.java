@@ -11,7 +11,7 @@ import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.storage.wal.SyncMode;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.DisplayName;
@@ -27,10 +27,10 @@ import java.util.List;
 @Execution(ExecutionMode.CONCURRENT)
 class OtherQuorumsTest {
 
-    private static final Key KEY = ClusterSpec.key(0);
+    private static final Key KEY = SimClusterSpec.key(0);
     private static final List<Integer> ALL = List.of(0, 1, 2);
 
-    private final SimScript script = new SimScript(3, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
+    private final SimScript script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
 
     private Version put() {
         WriteOutcome put = script.put(0, KEY, 2, QuorumMode.STRICT);
@@ -98,10 +98,10 @@ class OtherQuorumsTest {
             "A member that joined without a file follows the quorums on which the others agree")
     void aMemberWithoutAFileFollowsTheOthers() {
         SimScript four =
-                new SimScript(4, 1, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
+                new SimScript(4, 1, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
         four.node(3).bootAsNewcomer();
         four.run(2_000);
-        assertThat(four.change(0, now -> now.with(ClusterSpec.member(3)))).isEmpty();
+        assertThat(four.change(0, now -> now.with(SimClusterSpec.member(3)))).isEmpty();
 
         four.restart(ALL, ALL, 3, 1, 3);
 

@@ -11,8 +11,8 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.storage.wal.SyncMode;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimNodeTools;
 
@@ -36,11 +36,11 @@ class RingChangeTest {
     private static final int KEYS = 4;
 
     private final SimScript script =
-            new SimScript(4, 1, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
+            new SimScript(4, 1, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
 
     private void writeAll() {
         for (int key = 0; key < KEYS; key++) {
-            assertThat(script.put(key % 3, ClusterSpec.key(key), 2, QuorumMode.STRICT))
+            assertThat(script.put(key % 3, SimClusterSpec.key(key), 2, QuorumMode.STRICT))
                     .isInstanceOf(WriteOutcome.Written.class);
         }
     }
@@ -48,7 +48,7 @@ class RingChangeTest {
     private void readAll(int... at) {
         for (int key = 0; key < KEYS; key++) {
             for (int node : at) {
-                assertThat(script.get(node, ClusterSpec.key(key), 2, QuorumMode.STRICT))
+                assertThat(script.get(node, SimClusterSpec.key(key), 2, QuorumMode.STRICT))
                         .isInstanceOf(ReadOutcome.Value.class);
             }
         }
@@ -57,7 +57,7 @@ class RingChangeTest {
     private void join() {
         script.node(3).bootAsNewcomer();
         script.run(2_000);
-        assertThat(script.change(1, now -> now.with(ClusterSpec.member(3)))).isEmpty();
+        assertThat(script.change(1, now -> now.with(SimClusterSpec.member(3)))).isEmpty();
         assertThat(script.runUntil(() -> script.isSettled(0, 1, 2, 3), 20_000)).isTrue();
     }
 
@@ -68,7 +68,8 @@ class RingChangeTest {
         join();
         readAll(0, 1, 2, 3);
         assertThat(script.node(3).node().ring().members().epoch()).isEqualTo(1);
-        assertThat(script.node(3).node().ring().ownership(ClusterSpec.id(3))).isBetween(0.15, 0.35);
+        assertThat(script.node(3).node().ring().ownership(SimClusterSpec.id(3)))
+                .isBetween(0.15, 0.35);
     }
 
     @Test
@@ -77,7 +78,7 @@ class RingChangeTest {
         writeAll();
         script.node(3).bootAsNewcomer();
         script.run(2_000);
-        assertThat(script.change(1, now -> now.with(ClusterSpec.member(3)))).isEmpty();
+        assertThat(script.change(1, now -> now.with(SimClusterSpec.member(3)))).isEmpty();
         assertThat(script.runUntil(() -> script.node(3).node().ring().nodes().size() == 4, 5_000))
                 .isTrue();
         script.cut(3, 2);
@@ -85,7 +86,7 @@ class RingChangeTest {
                 .isPositive();
         script.node(0).endFor(SimNode.End.KILL, 10_000);
         for (int key = 0; key < KEYS; key++) {
-            assertThat(script.get(1, ClusterSpec.key(key), 2, QuorumMode.SLOPPY))
+            assertThat(script.get(1, SimClusterSpec.key(key), 2, QuorumMode.SLOPPY))
                     .isInstanceOf(ReadOutcome.Value.class);
         }
     }
@@ -97,7 +98,7 @@ class RingChangeTest {
         join();
         boolean[] left = {false};
         script.node(0).node().rings().onLeft(() -> left[0] = true);
-        assertThat(script.change(2, now -> now.leaving(ClusterSpec.id(0)))).isEmpty();
+        assertThat(script.change(2, now -> now.leaving(SimClusterSpec.id(0)))).isEmpty();
         assertThat(script.runUntil(() -> left[0], 20_000)).isTrue();
         assertThat(script.node(0).node().store().isEmpty()).isTrue();
         assertThat(script.isSettled(1, 2, 3)).isTrue();
@@ -111,14 +112,14 @@ class RingChangeTest {
         join();
         script.node(0).endFor(SimNode.End.KILL, 10_000);
         script.run(4_000);
-        assertThat(script.change(2, now -> now.leaving(ClusterSpec.id(1))))
+        assertThat(script.change(2, now -> now.leaving(SimClusterSpec.id(1))))
                 .contains("n1 does not answer");
-        assertThat(script.change(2, now -> now.without(ClusterSpec.id(0)))).isEmpty();
+        assertThat(script.change(2, now -> now.without(SimClusterSpec.id(0)))).isEmpty();
         assertThat(script.runUntil(() -> script.isSettled(1, 2, 3), 20_000)).isTrue();
         readAll(1, 2, 3);
         script.run(12_000);
         assertThat(script.node(0).node().rings().isMember()).isFalse();
-        assertThat(script.put(0, ClusterSpec.key(0), 2, QuorumMode.STRICT))
+        assertThat(script.put(0, SimClusterSpec.key(0), 2, QuorumMode.STRICT))
                 .isNotInstanceOf(WriteOutcome.Written.class);
         readAll(1, 2, 3);
     }
@@ -126,8 +127,8 @@ class RingChangeTest {
     @Test
     @DisplayName("Two dead members are taken out together, since each would await the other")
     void twoDeadMembersAreTakenOutTogether() {
-        SimScript five = new SimScript(5, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
-        NodeId[] dead = {ClusterSpec.id(0), ClusterSpec.id(3)};
+        SimScript five = new SimScript(5, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
+        NodeId[] dead = {SimClusterSpec.id(0), SimClusterSpec.id(3)};
         List.of(0, 3).forEach(i -> five.node(i).endFor(SimNode.End.KILL, 100_000));
         five.run(4_000);
         assertThat(five.change(1, now -> now.without(dead[0])))
@@ -142,11 +143,11 @@ class RingChangeTest {
     void whoDiesWhileItLeavesCanBeTakenOut() {
         writeAll();
         join();
-        assertThat(script.change(2, now -> now.leaving(ClusterSpec.id(0)))).isEmpty();
+        assertThat(script.change(2, now -> now.leaving(SimClusterSpec.id(0)))).isEmpty();
         script.node(0).endFor(SimNode.End.KILL, 100_000);
         script.run(4_000);
         assertThat(script.node(1).node().ring().nodes()).hasSize(4);
-        assertThat(script.change(2, now -> now.without(ClusterSpec.id(0)))).isEmpty();
+        assertThat(script.change(2, now -> now.without(SimClusterSpec.id(0)))).isEmpty();
         assertThat(script.runUntil(() -> script.isSettled(1, 2, 3), 20_000)).isTrue();
         readAll(1, 2, 3);
     }
@@ -157,12 +158,12 @@ class RingChangeTest {
     void whoLeavesStaysWhereAnotherOneDies() {
         writeAll();
         join();
-        assertThat(script.change(2, now -> now.leaving(ClusterSpec.id(3)))).isEmpty();
+        assertThat(script.change(2, now -> now.leaving(SimClusterSpec.id(3)))).isEmpty();
         script.node(1).endFor(SimNode.End.KILL, 100_000);
         script.run(4_000);
-        assertThat(script.change(2, now -> now.without(ClusterSpec.id(1)))).isEmpty();
+        assertThat(script.change(2, now -> now.without(SimClusterSpec.id(1)))).isEmpty();
         assertThat(script.runUntil(() -> script.isSettled(0, 2, 3), 20_000)).isTrue();
-        assertThat(script.node(3).node().ring().members().staying()).contains(ClusterSpec.id(3));
+        assertThat(script.node(3).node().ring().members().staying()).contains(SimClusterSpec.id(3));
         readAll(0, 2, 3);
     }
 
@@ -212,7 +213,7 @@ class RingChangeTest {
             "A file replaces a dead member although the change before it waits for that member")
     void aFileReplacesADeadMemberDuringAChange() {
         SimScript five =
-                new SimScript(5, 2, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
+                new SimScript(5, 2, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
         five.cluster.restartWith(new PlanStep.NewRing(0, 0b01111, 0));
         assertThat(
                         five.runUntil(
@@ -259,7 +260,7 @@ class RingChangeTest {
                         asked.rings()
                                 .changes()
                                 .change(
-                                        asked.ring().members().with(ClusterSpec.member(3)),
+                                        asked.ring().members().with(SimClusterSpec.member(3)),
                                         a -> {}));
         assertThat(script.runUntil(() -> anyIsOn(1), 5_000)).isTrue();
         script.node(crashing - 1).endFor(SimNode.End.POWER_LOSS, 2_000);
@@ -288,7 +289,7 @@ class RingChangeTest {
                             asked.rings()
                                     .changes()
                                     .change(
-                                            asked.ring().members().leaving(ClusterSpec.id(at)),
+                                            asked.ring().members().leaving(SimClusterSpec.id(at)),
                                             answers::add));
         }
         assertThat(script.runUntil(() -> answers.size() == 2, 10_000)).isTrue();
@@ -302,9 +303,9 @@ class RingChangeTest {
         writeAll();
         script.node(3).bootAsNewcomer();
         script.run(2_000);
-        assertThat(script.change(0, now -> now.with(ClusterSpec.member(3)))).isEmpty();
+        assertThat(script.change(0, now -> now.with(SimClusterSpec.member(3)))).isEmpty();
         for (int i = 0; i < 60; i++) {
-            Key key = ClusterSpec.key(i % KEYS);
+            Key key = SimClusterSpec.key(i % KEYS);
             WriteOutcome put = script.put(i % 4, key, 2, QuorumMode.STRICT);
             assertThat(put).isInstanceOf(WriteOutcome.Written.class);
             ReadOutcome get = script.get((i + 1) % 4, key, 2, QuorumMode.STRICT);
@@ -324,10 +325,12 @@ class RingChangeTest {
         script.node(3).bootAsNewcomer();
         script.run(2_000);
         serveDuring(
-                mode, now -> now.with(ClusterSpec.member(3)), () -> script.isSettled(0, 1, 2, 3));
+                mode,
+                now -> now.with(SimClusterSpec.member(3)),
+                () -> script.isSettled(0, 1, 2, 3));
         boolean[] left = {false};
         script.node(3).node().rings().onLeft(() -> left[0] = true);
-        serveDuring(mode, now -> now.leaving(ClusterSpec.id(3)), () -> left[0]);
+        serveDuring(mode, now -> now.leaving(SimClusterSpec.id(3)), () -> left[0]);
     }
 
     /**
@@ -348,7 +351,7 @@ class RingChangeTest {
                                         .changes()
                                         .change(change.apply(asked.ring().members()), a -> {}));
             }
-            puts.add(script.beginPut(i % 3, ClusterSpec.key(i % KEYS), 2, mode, new byte[20]));
+            puts.add(script.beginPut(i % 3, SimClusterSpec.key(i % KEYS), 2, mode, new byte[20]));
             script.run(1);
         }
         assertThat(over.getAsBoolean()).isTrue();

@@ -11,7 +11,7 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.storage.RingFile;
 import dev.minidynamo.store.storage.wal.SyncMode;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.DisplayName;
@@ -33,12 +33,12 @@ class RingFaultsTest {
 
     /** Four members and a fifth node that is to join. */
     private SimScript script =
-            new SimScript(5, 1, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
+            new SimScript(5, 1, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
 
     private void join() {
         script.node(4).bootAsNewcomer();
         script.run(2_000);
-        assertThat(script.change(1, now -> now.with(ClusterSpec.member(4)))).isEmpty();
+        assertThat(script.change(1, now -> now.with(SimClusterSpec.member(4)))).isEmpty();
         assertThat(script.runUntil(() -> script.isSettled(0, 1, 2, 3, 4), 20_000)).isTrue();
     }
 
@@ -62,10 +62,10 @@ class RingFaultsTest {
     void anEmptyDiskIsFilledByThoseWhoAnswer() {
         join();
         for (int key = 0; key < 4; key++) {
-            assertThat(script.put(0, ClusterSpec.key(key), 2, QuorumMode.STRICT))
+            assertThat(script.put(0, SimClusterSpec.key(key), 2, QuorumMode.STRICT))
                     .isInstanceOf(WriteOutcome.Written.class);
         }
-        NodeId dead = ClusterSpec.id(3);
+        NodeId dead = SimClusterSpec.id(3);
         script.node(3).endFor(SimNode.End.KILL, FOR_GOOD);
         script.cluster.nodes.get(1).endFor(SimNode.End.KILL, 100);
         script.node(1).disk().lose();
@@ -83,32 +83,32 @@ class RingFaultsTest {
     @ValueSource(ints = {2, 3, 4})
     @DisplayName("Who was taken out as dead stays out, though it alone knows of another change")
     void aRemovalStands(int leaving) {
-        beginChange(0, ring(0).leaving(ClusterSpec.id(leaving - 1)));
+        beginChange(0, ring(0).leaving(SimClusterSpec.id(leaving - 1)));
         killOnceWritten(1, 20_000);
         script.run(5_000);
         assertThat(ring(1).epoch()).isZero();
-        assertThat(script.change(1, now -> now.without(ClusterSpec.id(0)))).isEmpty();
+        assertThat(script.change(1, now -> now.without(SimClusterSpec.id(0)))).isEmpty();
         script.run(20_000);
         assertThat(script.node(0).node().rings().isMember()).isFalse();
-        assertThat(ring(1).contains(ClusterSpec.id(0))).isFalse();
+        assertThat(ring(1).contains(SimClusterSpec.id(0))).isFalse();
         assertThat(script.isSettled(1, 2, 3)).isTrue();
     }
 
     @Test
     @DisplayName("Who was taken out as dead stays out, though it alone knows of a removal of two")
     void aRemovalStandsAgainstAnUnknownRemovalOfTwo() {
-        script = new SimScript(5, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
+        script = new SimScript(5, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
         List.of(3, 4).forEach(i -> script.node(i).endFor(SimNode.End.KILL, 5_000));
         script.run(4_000);
-        beginChange(0, ring(0).without(ClusterSpec.id(3), ClusterSpec.id(4)));
+        beginChange(0, ring(0).without(SimClusterSpec.id(3), SimClusterSpec.id(4)));
         killOnceWritten(3, 30_000);
         assertThat(script.runUntil(() -> script.isSettled(1, 2, 3, 4), 10_000)).isTrue();
         script.node(1).endFor(SimNode.End.KILL, 100); // The next leader forgets what it agreed to.
         script.run(5_000);
-        assertThat(script.change(1, now -> now.without(ClusterSpec.id(0)))).isEmpty();
+        assertThat(script.change(1, now -> now.without(SimClusterSpec.id(0)))).isEmpty();
         script.run(30_000);
         assertThat(script.node(0).node().rings().isMember()).isFalse();
-        assertThat(ring(1).config().ids()).hasSize(4).doesNotContain(ClusterSpec.id(0));
+        assertThat(ring(1).config().ids()).hasSize(4).doesNotContain(SimClusterSpec.id(0));
         assertThat(script.isSettled(1, 2, 3, 4)).isTrue();
     }
 
@@ -117,12 +117,12 @@ class RingFaultsTest {
     void anOlderVersionIsUpgradedFirst() {
         script.node(4).bootAsNewcomer();
         script.run(2_000);
-        script.pretendToBeOlder(ClusterSpec.id(2));
-        assertThat(script.change(1, now -> now.with(ClusterSpec.member(4))))
+        script.pretendToBeOlder(SimClusterSpec.id(2));
+        assertThat(script.change(1, now -> now.with(SimClusterSpec.member(4))))
                 .isEqualTo("n3 runs an older version; upgrade it first");
         script.node(3).endFor(SimNode.End.KILL, FOR_GOOD);
         script.run(4_000);
-        assertThat(script.change(1, now -> now.without(ClusterSpec.id(3)))).isEmpty();
+        assertThat(script.change(1, now -> now.without(SimClusterSpec.id(3)))).isEmpty();
     }
 
     /**
@@ -145,14 +145,15 @@ class RingFaultsTest {
     @DisplayName("A change is not called done where another ring has won")
     void aChangeIsNotDoneWhereAnotherRingHasWon() {
         Membership now = ring(0);
-        Membership rival = new Membership(now.epoch() + 2, now.config(), ClusterSpec.id(2), false);
+        Membership rival =
+                new Membership(now.epoch() + 2, now.config(), SimClusterSpec.id(2), false);
         script.cluster.network.links().slow(0, 3, 300);
-        List<String> answers = beginChange(0, now.leaving(ClusterSpec.id(3)));
+        List<String> answers = beginChange(0, now.leaving(SimClusterSpec.id(3)));
         script.run(100);
         script.node(0)
                 .node()
                 .handler()
-                .handle(ClusterSpec.id(1), new Request.ShareRing(rival), reply -> {});
+                .handle(SimClusterSpec.id(1), new Request.ShareRing(rival), reply -> {});
         assertThat(script.runUntil(() -> !answers.isEmpty(), 5_000)).isTrue();
         assertThat(answers.getFirst()).contains("another change of the ring came first");
         assertThat(ring(0)).isEqualTo(rival);

@@ -8,9 +8,9 @@ import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.wal.SyncMode;
-import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 class SlowPeerDuringAJoinTest {
 
     private final SimScript script =
-            new SimScript(4, 1, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
+            new SimScript(4, 1, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
 
     private long slowReads(List<Key> keys) {
         return keys.stream()
@@ -36,13 +36,13 @@ class SlowPeerDuringAJoinTest {
 
     @Test
     void aSlowPeerIsBypassed() {
-        script.cluster.observe(new ClusterObserver() {});
+        script.cluster.observe(new SimClusterListener() {});
         Ring next = SimCluster.ring(script.cluster.spec.config(0b1111));
-        List<Key> keys = IntStream.range(0, 1_000).mapToObj(ClusterSpec::key).toList();
+        List<Key> keys = IntStream.range(0, 1_000).mapToObj(SimClusterSpec::key).toList();
         keys.forEach(key -> script.put(1, key, 3, QuorumMode.SLOPPY));
         List<Key> read =
                 keys.stream()
-                        .filter(key -> next.preferenceList(key).isPrimary(ClusterSpec.id(0)))
+                        .filter(key -> next.preferenceList(key).isPrimary(SimClusterSpec.id(0)))
                         .limit(60)
                         .toList();
         script.node(3).bootAsNewcomer();
@@ -53,7 +53,7 @@ class SlowPeerDuringAJoinTest {
         }
         script.run(5_000);
         assertThat(slowReads(read)).as("before the join").isZero();
-        assertThat(script.change(1, now -> now.with(ClusterSpec.member(3)))).isEmpty();
+        assertThat(script.change(1, now -> now.with(SimClusterSpec.member(3)))).isEmpty();
         script.run(10_000);
         assertThat(slowReads(read)).as("of 60 reads, ten seconds into the join").isZero();
         assertThat(script.node(3).node().antiEntropy().partitionsToCompare().cardinality())

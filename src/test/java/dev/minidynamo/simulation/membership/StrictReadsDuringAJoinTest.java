@@ -10,9 +10,9 @@ import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.wal.SyncMode;
-import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -24,14 +24,14 @@ import java.util.stream.IntStream;
 class StrictReadsDuringAJoinTest {
 
     private final SimScript script =
-            new SimScript(4, 1, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
+            new SimScript(4, 1, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
 
     /** Returns a key of which n4 takes over the copy of n3. */
     static Key keyThatMoves(SimScript script) {
         Ring next = SimCluster.ring(script.cluster.spec.config(0b1111));
         return IntStream.iterate(0, i -> i + 1)
-                .mapToObj(ClusterSpec::key)
-                .filter(key -> !next.preferenceList(key).isPrimary(ClusterSpec.id(2)))
+                .mapToObj(SimClusterSpec::key)
+                .filter(key -> !next.preferenceList(key).isPrimary(SimClusterSpec.id(2)))
                 .findFirst()
                 .orElseThrow();
     }
@@ -43,7 +43,7 @@ class StrictReadsDuringAJoinTest {
     @Test
     @DisplayName("The second of two strict reads finds a write that ended between them")
     void aStrictReadFindsAWriteThatBeganOnTheRingBefore() {
-        script.cluster.observe(new ClusterObserver() {});
+        script.cluster.observe(new SimClusterListener() {});
         Key key = keyThatMoves(script);
         script.put(0, key, 2, QuorumMode.STRICT);
         script.node(3).bootAsNewcomer();
@@ -58,7 +58,7 @@ class StrictReadsDuringAJoinTest {
                         leader.rings()
                                 .changes()
                                 .change(
-                                        leader.ring().members().with(ClusterSpec.member(3)),
+                                        leader.ring().members().with(SimClusterSpec.member(3)),
                                         _ -> {}));
         assertThat(script.runUntil(() -> hasNewRing(0), 5_000)).isTrue();
         script.run(1);

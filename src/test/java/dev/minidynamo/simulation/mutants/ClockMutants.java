@@ -27,7 +27,7 @@ import dev.minidynamo.store.protocol.RequestBatch;
 import dev.minidynamo.store.storage.WalStore;
 import dev.minidynamo.store.version.HybridLogicalClock;
 import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.teaching.simulator.NodeFactory;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
 
 import java.util.List;
 import java.util.Map;
@@ -54,7 +54,7 @@ final class ClockMutants {
                 new Mutant(
                         "a message is taken however old it is",
                         new Admitting(
-                                NodeFactory.PRODUCTION,
+                                SimNodeFactory.PRODUCTION,
                                 (real, batch) -> {
                                     var refusal = real.refusal(batch);
                                     return refusal != null
@@ -67,7 +67,7 @@ final class ClockMutants {
                 new Mutant(
                         "a node with another ring is listened to",
                         new Admitting(
-                                NodeFactory.PRODUCTION,
+                                SimNodeFactory.PRODUCTION,
                                 (real, batch) -> {
                                     var refusal = real.refusal(batch);
                                     return refusal != null
@@ -102,7 +102,7 @@ final class ClockMutants {
                         c.maxLargeReadBytes()));
     }
 
-    private static final class ForgetfulClock extends NodeFactory.Production {
+    private static final class ForgetfulClock extends SimNodeFactory.Production {
 
         private final NodePorts ports;
 
@@ -143,7 +143,7 @@ final class ClockMutants {
     }
 
     /** A blueprint that lets other batches in. */
-    private record Admitting(NodeFactory base, Judge judge) implements NodeFactory {
+    private record Admitting(SimNodeFactory base, Judge judge) implements SimNodeFactory {
 
         interface Judge {
             BatchAnswer.Refusal refusal(Admission real, RequestBatch batch);
@@ -161,7 +161,7 @@ final class ClockMutants {
         }
     }
 
-    private static final class GrudgingBlueprint implements NodeFactory {
+    private static final class GrudgingBlueprint implements SimNodeFactory {
 
         @Override
         public NodeAssembly assembly(NodeOptions options, NodePorts ports) {

@@ -1,10 +1,10 @@
 package dev.minidynamo.simulation.mutants;
 
 import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.CoordinatorPorts;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.ports.NodePorts;
@@ -39,7 +39,7 @@ class ForwardingCoordinator extends QuorumCoordinator {
 
     @Override
     public void put(
-            Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
+            Key key, ValueToWrite value, OperationOptions options, Consumer<WriteOutcome> done) {
         real.put(key, value, options, done);
     }
 

@@ -22,8 +22,8 @@ import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
 
 import java.io.IOException;
 import java.util.List;
@@ -139,7 +139,7 @@ final class HintMutants {
                 new Mutant(
                         "hints for a node that was removed from nodes.json are thrown away",
                         assembly((options, ports) ->
-                                new NodeFactory.Production(
+                                new SimNodeFactory.Production(
                                         options,
                                         withDisk(
                                                 ports,
@@ -149,7 +149,7 @@ final class HintMutants {
     }
 
     /** A node that passes on what it holds for others, though it may have been deleted. */
-    private static final class CheckingNoHints extends NodeFactory.Production {
+    private static final class CheckingNoHints extends SimNodeFactory.Production {
 
         CheckingNoHints(NodeOptions options, NodePorts ports) {
             super(options, ports);

@@ -1,8 +1,8 @@
 package dev.minidynamo.simulation.mutants;
 
-import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
@@ -22,7 +22,7 @@ final class LeakyCoordinator extends ForwardingCoordinator {
 
     @Override
     public void put(
-            Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
+            Key key, ValueToWrite value, OperationOptions options, Consumer<WriteOutcome> done) {
         real.put(
                 key,
                 value,
@@ -35,7 +35,7 @@ final class LeakyCoordinator extends ForwardingCoordinator {
                 });
     }
 
-    private void send(Key key, ClientValue value) {
+    private void send(Key key, ValueToWrite value) {
         Version version = parts.world().stamps().next();
         if (version == null) {
             return;

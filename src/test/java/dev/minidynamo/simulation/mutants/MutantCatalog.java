@@ -7,8 +7,8 @@ import dev.minidynamo.store.protocol.Request.Cause;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.protocol.Transport.Priority;
 import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.PlanQueries;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.util.ArrayList;
@@ -28,10 +28,11 @@ public final class MutantCatalog {
      * @param name what the code would do wrong, in one sentence
      * @param mayShowIn whether it may do anything wrong in a plan
      */
-    public record Mutant(String name, NodeFactory blueprint, Predicate<SimulationPlan> mayShowIn) {
+    public record Mutant(
+            String name, SimNodeFactory blueprint, Predicate<SimulationPlan> mayShowIn) {
 
         /** A bug that some faults bring out, or that needs none of them. */
-        Mutant(String name, NodeFactory nodeFactory, FaultKind... where) {
+        Mutant(String name, SimNodeFactory nodeFactory, FaultKind... where) {
             this(
                     name,
                     nodeFactory,

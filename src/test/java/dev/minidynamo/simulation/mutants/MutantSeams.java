@@ -20,8 +20,8 @@ import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.StoreOptions;
 import dev.minidynamo.store.storage.WalStore;
-import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
 
 import java.io.IOException;
 import java.util.function.Consumer;
@@ -37,13 +37,13 @@ final class MutantSeams {
     private MutantSeams() {}
 
     /** A node whose ports are tampered with. */
-    static NodeFactory ports(UnaryOperator<NodePorts> change) {
-        return (options, ports) -> new NodeFactory.Production(options, change.apply(ports));
+    static SimNodeFactory ports(UnaryOperator<NodePorts> change) {
+        return (options, ports) -> new SimNodeFactory.Production(options, change.apply(ports));
     }
 
     /** A node with other options. */
-    static NodeFactory options(UnaryOperator<NodeOptions> change) {
-        return (options, ports) -> new NodeFactory.Production(change.apply(options), ports);
+    static SimNodeFactory options(UnaryOperator<NodeOptions> change) {
+        return (options, ports) -> new SimNodeFactory.Production(change.apply(options), ports);
     }
 
     /** The same options but for these parts'. */
@@ -66,9 +66,9 @@ final class MutantSeams {
                 Consumer<Reply> onReply);
     }
 
-    static NodeFactory sending(Sending change) {
+    static SimNodeFactory sending(Sending change) {
         return ports(p ->
-                NodeFactory.withRemote(
+                SimNodeFactory.withRemote(
                         p,
                         (to, request, priority, timeout, onReply) ->
                                 change.send(p.remote(), to, request, priority, timeout, onReply)));
@@ -90,7 +90,7 @@ final class MutantSeams {
                 : reply;
     }
 
-    static NodeFactory replies(Rewriting change) {
+    static SimNodeFactory replies(Rewriting change) {
         return sending((real, to, request, priority, timeout, onReply) ->
                 real.send(
                         to,
@@ -101,12 +101,12 @@ final class MutantSeams {
     }
 
     /** Requests are changed on their way out. */
-    static NodeFactory requests(UnaryOperator<Request> change) {
+    static SimNodeFactory requests(UnaryOperator<Request> change) {
         return sending((real, to, request, priority, timeout, onReply) ->
                 real.send(to, change.apply(request), priority, timeout, onReply));
     }
 
-    static NodeFactory disk(UnaryOperator<Disk> change) {
+    static SimNodeFactory disk(UnaryOperator<Disk> change) {
         return ports(p -> withDisk(p, change.apply(p.disk())));
     }
 
@@ -139,12 +139,12 @@ final class MutantSeams {
         void handle(NodeId from, Request request, Consumer<Reply> onReply);
     }
 
-    static NodeFactory replica(Replicating change) {
+    static SimNodeFactory replica(Replicating change) {
         return (options, ports) -> new TamperedReplica(options, ports, change);
     }
 
     /** A replica that acknowledges such requests before they are durable. */
-    static NodeFactory acknowledgingAtOnce(Predicate<Request> which) {
+    static SimNodeFactory acknowledgingAtOnce(Predicate<Request> which) {
         return replica((parts, from, request, onReply) -> {
             if (which.test(request)) {
                 parts.real().handle(from, request, reply -> {});
@@ -155,7 +155,7 @@ final class MutantSeams {
         });
     }
 
-    private static final class TamperedReplica extends NodeFactory.Production {
+    private static final class TamperedReplica extends SimNodeFactory.Production {
 
         private final NodeOptions options;
         private final Replicating change;
@@ -199,9 +199,9 @@ final class MutantSeams {
     }
 
     /** A node whose coordinator does something wrong. */
-    static NodeFactory coordinatedBy(Coordinating change) {
+    static SimNodeFactory coordinatedBy(Coordinating change) {
         return (options, ports) ->
-                new NodeFactory.Production(options, ports) {
+                new SimNodeFactory.Production(options, ports) {
                     @Override
                     protected QuorumCoordinator coordinator(
                             QuorumCoordinator real, CoordinatorPorts world) {
@@ -218,12 +218,12 @@ final class MutantSeams {
         NodeAssembly make(NodeOptions options, NodePorts ports);
     }
 
-    static NodeFactory assembly(Assembling make) {
+    static SimNodeFactory assembly(Assembling make) {
         return make::make;
     }
 
     /** A disk whose files are wrapped. */
-    static NodeFactory files(UnaryOperator<DiskFile> wrap) {
+    static SimNodeFactory files(UnaryOperator<DiskFile> wrap) {
         return disk(real ->
                 new ForwardingDisk(real) {
                     @Override

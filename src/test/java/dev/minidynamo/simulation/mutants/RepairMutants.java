@@ -26,8 +26,8 @@ import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.storage.WalStore;
-import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -169,7 +169,7 @@ final class RepairMutants {
                 : reply;
     }
 
-    private static final class ServingWhatItGained extends NodeFactory.Production {
+    private static final class ServingWhatItGained extends SimNodeFactory.Production {
 
         ServingWhatItGained(NodeOptions options, NodePorts ports) {
             super(options, ports);
@@ -198,7 +198,7 @@ final class RepairMutants {
                 o.coordinator());
     }
 
-    private static final class EveryoneOwnsAll extends NodeFactory.Production {
+    private static final class EveryoneOwnsAll extends SimNodeFactory.Production {
 
         private final NodeOptions options;
 
@@ -228,14 +228,14 @@ final class RepairMutants {
     }
 
     /** Nor do its peers tell it that it once had more. */
-    private static final class AlwaysSynchronised extends NodeFactory.Production {
+    private static final class AlwaysSynchronised extends SimNodeFactory.Production {
 
         private final NodePorts ports;
 
         AlwaysSynchronised(NodeOptions options, NodePorts ports) {
             super(
                     options,
-                    NodeFactory.withRemote(
+                    SimNodeFactory.withRemote(
                             ports,
                             (to, request, priority, timeout, onReply) ->
                                     ports.remote()
@@ -260,7 +260,7 @@ final class RepairMutants {
     }
 
     /** Takes the differences in one half of a partition's leaves for those in the other. */
-    private static final class WrongHalf implements NodeFactory {
+    private static final class WrongHalf implements SimNodeFactory {
 
         private static final int LEAF_LEVEL = 3;
         private static final int HALF = 2;
@@ -285,7 +285,7 @@ final class RepairMutants {
                                 };
                         real.send(to, other, priority, timeout, compare);
                     };
-            return new NodeFactory.Production(options, NodeFactory.withRemote(ports, wrong)) {
+            return new SimNodeFactory.Production(options, SimNodeFactory.withRemote(ports, wrong)) {
                 @Override
                 protected RequestHandler handler(
                         RequestHandler answering, WalStore store, HintManager hints) {

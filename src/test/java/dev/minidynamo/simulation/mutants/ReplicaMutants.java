@@ -14,8 +14,8 @@ import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
-import dev.minidynamo.teaching.simulator.NodeFactory;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
 
 import java.util.List;
 import java.util.Map;
@@ -74,7 +74,7 @@ final class ReplicaMutants {
                         "a replica says it holds nothing",
                         replica((parts, from, request, onReply) -> {
                             if (request instanceof Request.Read
-                                    && parts.options().self().equals(ClusterSpec.id(0))) {
+                                    && parts.options().self().equals(SimClusterSpec.id(0))) {
                                 onReply.accept(new Reply.Missing());
                             } else {
                                 parts.real().handle(from, request, onReply);
@@ -111,7 +111,7 @@ final class ReplicaMutants {
         return key.equals(Key.utf8("key-1")) ? Key.utf8("key-0") : key;
     }
 
-    private static final class CachingBlueprint implements NodeFactory {
+    private static final class CachingBlueprint implements SimNodeFactory {
 
         @Override
         public NodeAssembly assembly(NodeOptions options, NodePorts ports) {

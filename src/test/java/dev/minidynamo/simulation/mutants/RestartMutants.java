@@ -9,9 +9,9 @@ import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
-import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
@@ -24,8 +24,8 @@ import dev.minidynamo.store.protocol.Transport.Priority;
 import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.storage.RingFile;
 import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.PlanQueries;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.io.IOException;
@@ -94,7 +94,7 @@ final class RestartMutants {
         Membership known = ring(ports);
         ClusterConfig cluster =
                 known == null ? o.cluster() : o.cluster().withQuorumsOf(known.config());
-        return new NodeFactory.Production(
+        return new SimNodeFactory.Production(
                 new NodeOptions(
                         o.self(), cluster, o.store(), o.hints(), o.antiEntropy(), o.coordinator()),
                 ports);
@@ -118,7 +118,10 @@ final class RestartMutants {
 
         @Override
         public void put(
-                Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
+                Key key,
+                ValueToWrite value,
+                OperationOptions options,
+                Consumer<WriteOutcome> done) {
             boolean strict = WriteMutants.isStrict(options, parts.options().cluster());
             real.put(
                     key,
@@ -128,7 +131,7 @@ final class RestartMutants {
         }
     }
 
-    private static final class CountingWhenCutOff extends NodeFactory.Production {
+    private static final class CountingWhenCutOff extends SimNodeFactory.Production {
 
         private boolean counts;
 

@@ -1,8 +1,8 @@
 package dev.minidynamo.simulation.mutants;
 
-import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
@@ -10,7 +10,7 @@ import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.teaching.simulator.NodeFactory;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -26,7 +26,7 @@ public final class SiblingMutants {
      *
      * @param name what the code would do wrong, in one sentence
      */
-    public record Mutant(String name, NodeFactory blueprint) {
+    public record Mutant(String name, SimNodeFactory blueprint) {
 
         @Override
         public String toString() {
@@ -65,7 +65,7 @@ public final class SiblingMutants {
     }
 
     /** Replicas that get other cells than the coordinator has made for clients' writes. */
-    private static NodeFactory written(UnaryOperator<Siblings> change) {
+    private static SimNodeFactory written(UnaryOperator<Siblings> change) {
         return MutantSeams.replica((parts, from, request, onReply) -> {
             Request wrong = request;
             if (request instanceof Request.Write(var key, Siblings sent, var cause, var hintFor)
@@ -106,7 +106,10 @@ public final class SiblingMutants {
 
         @Override
         public void put(
-                Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
+                Key key,
+                ValueToWrite value,
+                OperationOptions options,
+                Consumer<WriteOutcome> done) {
             Siblings seen = options.context() == null ? Siblings.NONE : options.context();
             real.put(
                     key,

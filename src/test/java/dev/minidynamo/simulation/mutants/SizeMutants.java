@@ -19,8 +19,8 @@ import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.protocol.Transport.Priority;
-import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.PlanQueries;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.SimOptions;
 
 import java.util.List;
@@ -64,7 +64,7 @@ public final class SizeMutants {
                         "hints do not wait for an owner to accept the write", HintingAtOnce::new));
     }
 
-    private static NodeFactory limits(UnaryOperator<SiblingLimits> change) {
+    private static SimNodeFactory limits(UnaryOperator<SiblingLimits> change) {
         return MutantSeams.options(
                 o -> PlanQueries.withLimits(o, change.apply(o.coordinator().siblingLimits())));
     }
@@ -139,7 +139,7 @@ public final class SizeMutants {
         }
     }
 
-    private static final class JoiningAtAnyTime extends NodeFactory.Production {
+    private static final class JoiningAtAnyTime extends SimNodeFactory.Production {
 
         JoiningAtAnyTime(NodeOptions options, NodePorts ports) {
             super(options, ports);
@@ -157,7 +157,7 @@ public final class SizeMutants {
     }
 
     /** Its coordinator takes a silent owner for a dead one, and sends any number of hints. */
-    private static final class HintingAtOnce extends NodeFactory.Production {
+    private static final class HintingAtOnce extends SimNodeFactory.Production {
 
         private final CoordinatorOptions unlimited;
         private ReplicaAccess own;

@@ -11,13 +11,13 @@ import static dev.minidynamo.simulation.mutants.MutantSeams.sending;
 
 import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
 import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
 import dev.minidynamo.store.coordinator.RoundsReport;
+import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
@@ -27,9 +27,9 @@ import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.storage.wal.LogOptions;
-import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -138,7 +138,10 @@ final class WriteMutants {
 
         @Override
         public void put(
-                Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
+                Key key,
+                ValueToWrite value,
+                OperationOptions options,
+                Consumer<WriteOutcome> done) {
             if (isStrict(options, parts.options().cluster())) {
                 real.put(
                         key,
@@ -187,7 +190,10 @@ final class WriteMutants {
 
         @Override
         public void put(
-                Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
+                Key key,
+                ValueToWrite value,
+                OperationOptions options,
+                Consumer<WriteOutcome> done) {
             real.put(
                     key,
                     value,
@@ -231,7 +237,7 @@ final class WriteMutants {
                         c.maxLargeReadBytes()));
     }
 
-    private static NodeFactory askingFew() {
+    private static SimNodeFactory askingFew() {
         return (options, ports) -> {
             int needed = Math.max(options.cluster().r(), options.cluster().w());
             Transport asking =
@@ -248,7 +254,7 @@ final class WriteMutants {
                             ports.remote().send(to, request, priority, timeout, onReply);
                         }
                     };
-            return new NodeFactory.Production(options, NodeFactory.withRemote(ports, asking));
+            return new SimNodeFactory.Production(options, SimNodeFactory.withRemote(ports, asking));
         };
     }
 

@@ -11,8 +11,8 @@ import dev.minidynamo.store.model.SiblingLimits;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.protocol.ContextCodec;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimOptions;
 
 import org.junit.jupiter.api.DisplayName;
@@ -33,10 +33,10 @@ class CartContextOutgrowsItsLimitTest {
 
     @Test
     void theContextOfAReadCanAlwaysBeSentBack() {
-        SimScript script = new SimScript(3, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
-        script.cluster.observe(new ClusterObserver() {});
+        SimScript script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
+        script.cluster.observe(new SimClusterListener() {});
         script.restartWithLimits(new SiblingLimits(100, 1 << 20, 10_000, 3_000, MAX_CACHED_CHAINS));
-        Key cart = Key.utf8(ClusterSpec.SIBLINGS + "ann");
+        Key cart = Key.utf8(SimClusterSpec.SIBLINGS + "ann");
         List<Request.Update> others =
                 IntStream.range(0, MAX_CACHED_CHAINS)
                         .mapToObj(i -> new Request.Update(Key.utf8("cart/" + i), Siblings.NONE))

@@ -3,19 +3,19 @@ package dev.minidynamo.simulation.siblings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.simulation.support.SimScript;
-import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.wal.SyncMode;
-import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimFile;
 import dev.minidynamo.teaching.simulator.SimNode;
 
@@ -38,14 +38,14 @@ class CartFaultsTest {
 
     private static final int MEGABYTE = 1_000_000;
 
-    private Key cart = Key.utf8(ClusterSpec.SIBLINGS + "ann");
+    private Key cart = Key.utf8(SimClusterSpec.SIBLINGS + "ann");
     private SimScript script;
 
     private void cluster(int nodes, int spares) {
         script =
                 new SimScript(
-                        nodes, spares, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
-        script.cluster.observe(new ClusterObserver() {}); // Watch knows no siblings
+                        nodes, spares, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
+        script.cluster.observe(new SimClusterListener() {}); // Watch knows no siblings
     }
 
     private void isWritten(int at, String text, Siblings context) {
@@ -106,7 +106,7 @@ class CartFaultsTest {
     void aWriteThatAllOwnersRefuseIsAnsweredByItsTimeout(String full, int linkMillis) {
         cluster(4, 0);
         Ring ring = SimCluster.ring(script.cluster.spec.config());
-        List<Integer> order = ClusterSpec.order(ring, cart);
+        List<Integer> order = SimClusterSpec.order(ring, cart);
         fill(full, order);
         int coordinator = order.get(3);
         for (int owner : order.subList(0, 3)) {
@@ -114,7 +114,7 @@ class CartFaultsTest {
             script.cluster.network.links().slow(coordinator, owner, linkMillis);
         }
         WriteOutcome[] put = {null};
-        ClientValue value = new ClientValue(new byte[9], "a/b", 0);
+        ValueToWrite value = new ValueToWrite(new byte[9], "a/b", 0);
         OperationOptions options = new OperationOptions(2, QuorumMode.SLOPPY, 2_000);
         script.call(coordinator, node -> node.put(cart, value, options, o -> put[0] = o));
         assertThat(script.runUntil(() -> put[0] != null, 2_100)).isTrue();
@@ -135,7 +135,7 @@ class CartFaultsTest {
             node.disk().setCapacityBytes(node.disk().usedBytes());
         }
         for (int i = 0; i < 60; i++) { // until the space that the logs have reserved is used
-            script.put(order.getFirst(), ClusterSpec.key(0), 2, QuorumMode.STRICT);
+            script.put(order.getFirst(), SimClusterSpec.key(0), 2, QuorumMode.STRICT);
             script.write(order.get(1), cart, "old", null);
         }
     }
@@ -188,9 +188,9 @@ class CartFaultsTest {
         Ring after = SimCluster.ring(script.cluster.spec.config(0b11111));
         List<Integer> owners = List.of();
         for (int i = 0; owners.isEmpty(); i++) {
-            cart = Key.utf8(ClusterSpec.SIBLINGS + i);
-            List<Integer> three = ClusterSpec.order(before, cart).subList(0, 3);
-            boolean stays = three.equals(ClusterSpec.order(after, cart).subList(0, 3));
+            cart = Key.utf8(SimClusterSpec.SIBLINGS + i);
+            List<Integer> three = SimClusterSpec.order(before, cart).subList(0, 3);
+            boolean stays = three.equals(SimClusterSpec.order(after, cart).subList(0, 3));
             owners = stays && !three.contains(0) ? three : List.of();
         }
         script.node(4).bootAsNewcomer();
@@ -207,7 +207,7 @@ class CartFaultsTest {
                         leader.rings()
                                 .changes()
                                 .change(
-                                        leader.ring().members().with(ClusterSpec.member(4)),
+                                        leader.ring().members().with(SimClusterSpec.member(4)),
                                         a -> {}));
         script.run(50);
         WriteOutcome[] put = script.beginPut(0, cart, 2, QuorumMode.SLOPPY, "milk".getBytes());

@@ -14,8 +14,8 @@ import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.replica.Replica;
 import dev.minidynamo.store.version.ExactVersionSource;
 import dev.minidynamo.store.version.VersionSource;
-import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,8 +29,8 @@ class ExpiredCartValuesTest {
     @ParameterizedTest
     @CsvSource({"true, 1", "false, 2"})
     void aNodeThatIsCutOffDoesNotTrustItsOwnClock(boolean knowsMajority, int left) {
-        SimScript script = new SimScript(3, 3, 2, 2, ClusterSpec.Comparison.NEVER);
-        script.cluster.observe(new ClusterObserver() {});
+        SimScript script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.NEVER);
+        script.cluster.observe(new SimClusterListener() {});
         Replica real = script.node(0).node().replica();
         long now = script.cluster.loop.nowMillis();
         Replica ahead =
@@ -41,7 +41,7 @@ class ExpiredCartValuesTest {
                         real.mayAnswer(),
                         inADay(real.stamps(), knowsMajority),
                         real.siblingLimits());
-        Key cart = Key.utf8(ClusterSpec.SIBLINGS + "ann");
+        Key cart = Key.utf8(SimClusterSpec.SIBLINGS + "ann");
         long expiresAtMillis = real.stamps().nowMillis() + 3_600_000;
         for (int chain = 0; chain < 2; chain++) {
             Version write = new Version(Version.timestampOf(now) + chain, WRITER, chain);

@@ -8,9 +8,9 @@ import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.Test;
@@ -27,19 +27,19 @@ import java.util.List;
  */
 class PruningOvertakenByHintsTest {
 
-    private final SimScript script = new SimScript(5, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
-    private final Key cart = Key.utf8(ClusterSpec.SIBLINGS + "ann");
+    private final SimScript script = new SimScript(5, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
+    private final Key cart = Key.utf8(SimClusterSpec.SIBLINGS + "ann");
 
     @Test
     void anAcknowledgedValueSurvivesPruning() {
         List<Integer> order =
-                ClusterSpec.order(SimCluster.ring(script.cluster.spec.config()), cart);
+                SimClusterSpec.order(SimCluster.ring(script.cluster.spec.config()), cart);
         List<Integer> owners = order.subList(0, 3);
         List<Integer> fallbacks = order.subList(3, 5);
         int first = owners.getFirst();
         List<Long> passes = new ArrayList<>();
         script.cluster.observe(
-                new ClusterObserver() {
+                new SimClusterListener() {
                     @Override
                     public void asked(SimNode from, SimNode to, Request request) {
                         if (from.index == first

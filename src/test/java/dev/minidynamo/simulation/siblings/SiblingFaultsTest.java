@@ -9,8 +9,8 @@ import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.storage.wal.SyncMode;
-import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimOptions;
 
@@ -27,12 +27,12 @@ import java.util.List;
 @Execution(ExecutionMode.CONCURRENT)
 class SiblingFaultsTest {
 
-    private final Key cart = Key.utf8(ClusterSpec.SIBLINGS + "ann");
+    private final Key cart = Key.utf8(SimClusterSpec.SIBLINGS + "ann");
     private SimScript script;
 
     private void cluster(int nodes, SyncMode sync) {
-        script = new SimScript(nodes, 3, 2, 2, ClusterSpec.Comparison.ALWAYS, sync);
-        script.cluster.observe(new ClusterObserver() {}); // Watch knows no siblings
+        script = new SimScript(nodes, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS, sync);
+        script.cluster.observe(new SimClusterListener() {}); // Watch knows no siblings
     }
 
     private void isWritten(int at, String text, Siblings context) {
@@ -193,8 +193,8 @@ class SiblingFaultsTest {
 
     @Test
     void aKeyIsNotSimplifiedWhileAValueOfItIsOnOneOwnerAlone() {
-        script = new SimScript(3, 3, 2, 2, ClusterSpec.Comparison.NEVER);
-        script.cluster.observe(new ClusterObserver() {});
+        script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.NEVER);
+        script.cluster.observe(new SimClusterListener() {});
         script.cluster.nodes.forEach(node -> node.node().hints().setPaused(true));
         List.of(0, 1).forEach(other -> script.cut(2, other));
         assertThat(script.put(2, cart, 1, QuorumMode.SLOPPY))
@@ -202,7 +202,7 @@ class SiblingFaultsTest {
         script.run(10);
         isWritten(0, "bread", null);
         List.of(0, 1).forEach(other -> script.join(2, other));
-        script.run(3 * SimOptions.graceMillis(ClusterSpec.Comparison.NEVER));
+        script.run(3 * SimOptions.graceMillis(SimClusterSpec.Comparison.NEVER));
         assertThat(script.get(1, cart, 3, QuorumMode.SLOPPY))
                 .isInstanceOfSatisfying(
                         ReadOutcome.Several.class, found -> assertThat(found.alive()).hasSize(2));

@@ -9,9 +9,9 @@ import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.SiblingLimits;
 import dev.minidynamo.store.model.Siblings;
-import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.DisplayName;
@@ -26,15 +26,15 @@ import java.util.stream.IntStream;
 @DisplayName("P14: hints do not carry writes into a full cart")
 class SlowOwnersBypassTheCartLimitTest {
 
-    private final SimScript script = new SimScript(5, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
-    private final Key cart = Key.utf8(ClusterSpec.SIBLINGS + "ann");
+    private final SimScript script = new SimScript(5, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
+    private final Key cart = Key.utf8(SimClusterSpec.SIBLINGS + "ann");
     private final List<Integer> order =
-            ClusterSpec.order(SimCluster.ring(script.cluster.spec.config()), cart);
+            SimClusterSpec.order(SimCluster.ring(script.cluster.spec.config()), cart);
     private final List<Integer> owners = order.subList(0, 3);
     private final int coordinator = order.get(3);
 
     SlowOwnersBypassTheCartLimitTest() {
-        script.cluster.observe(new ClusterObserver() {});
+        script.cluster.observe(new SimClusterListener() {});
     }
 
     private List<WriteOutcome> write(int times, IntFunction<String> text) {

@@ -8,8 +8,8 @@ import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
-import dev.minidynamo.teaching.simulator.ClusterObserver;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -20,11 +20,11 @@ import java.util.List;
 @DisplayName("P14: a write of a cart that no owner has stored replaces nothing")
 class UnstoredCartWriteTest {
 
-    private final Key cart = Key.utf8(ClusterSpec.SIBLINGS + "ann");
-    private final SimScript script = new SimScript(3, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
+    private final Key cart = Key.utf8(SimClusterSpec.SIBLINGS + "ann");
+    private final SimScript script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
 
     UnstoredCartWriteTest() {
-        script.cluster.observe(new ClusterObserver() {});
+        script.cluster.observe(new SimClusterListener() {});
     }
 
     private void isWritten(int at, Key key, String text, Siblings context) {
@@ -51,7 +51,7 @@ class UnstoredCartWriteTest {
             script.node(i).disk().setCapacityBytes(script.node(i).disk().usedBytes());
         }
         for (int i = 0; i < 200; i++) {
-            script.put(i % 3, ClusterSpec.key(1000 + i), 2, QuorumMode.STRICT);
+            script.put(i % 3, SimClusterSpec.key(1000 + i), 2, QuorumMode.STRICT);
         }
     }
 

@@ -8,7 +8,7 @@ import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Reply;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import java.nio.charset.StandardCharsets;
@@ -23,13 +23,13 @@ public abstract class FailingCluster {
     public static final String REFUSED = "refused";
     public static final String UNCERTAIN = "uncertain";
 
-    public final Key key = ClusterSpec.key(0);
+    public final Key key = SimClusterSpec.key(0);
     public SimScript cluster;
     public List<Integer> nodes;
 
     /** Starts this many nodes and waits until they know each other. */
     public void start(int size) {
-        cluster = new SimScript(size, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
+        cluster = new SimScript(size, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
         nodes = cluster.order(0);
     }
 

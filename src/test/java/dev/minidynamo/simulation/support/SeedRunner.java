@@ -1,7 +1,7 @@
 package dev.minidynamo.simulation.support;
 
-import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.PlanQueries;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.time.Duration;
@@ -57,7 +57,7 @@ public final class SeedRunner {
     }
 
     private final LongFunction<SimulationPlan> plans;
-    private final NodeFactory nodeFactory;
+    private final SimNodeFactory nodeFactory;
     private final int mostFailures;
     private final List<String> failures = Collections.synchronizedList(new ArrayList<>());
     private final AtomicLong events = new AtomicLong();
@@ -72,7 +72,7 @@ public final class SeedRunner {
     private final Set<Long> running = ConcurrentHashMap.newKeySet();
 
     public SeedRunner(
-            LongFunction<SimulationPlan> plans, NodeFactory nodeFactory, int mostFailures) {
+            LongFunction<SimulationPlan> plans, SimNodeFactory nodeFactory, int mostFailures) {
         this.plans = plans;
         this.nodeFactory = nodeFactory;
         this.mostFailures = mostFailures;

@@ -11,12 +11,12 @@ import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.teaching.simulator.FaultInjector;
-import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimCrash;
 import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.SimOptions;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 
@@ -52,7 +52,7 @@ public final class SiblingSimulation {
     private final ResourceBoundsChecker upkeep;
     private final SiblingBoundsChecker bounds;
 
-    SiblingSimulation(SimulationPlan plan, NodeFactory nodeFactory, boolean verbose) {
+    SiblingSimulation(SimulationPlan plan, SimNodeFactory nodeFactory, boolean verbose) {
         this.plan = plan;
         this.cluster = new SimCluster(plan, nodeFactory);
         this.trace = new TraceHash(cluster.loop, verbose);
@@ -64,7 +64,7 @@ public final class SiblingSimulation {
         this.upkeep = new ResourceBoundsChecker(cluster);
     }
 
-    public static Verdict run(SimulationPlan plan, NodeFactory nodeFactory, boolean verbose) {
+    public static Verdict run(SimulationPlan plan, SimNodeFactory nodeFactory, boolean verbose) {
         return new SiblingSimulation(plan, nodeFactory, verbose).run();
     }
 

@@ -6,11 +6,11 @@ import dev.minidynamo.simulation.invariants.InvariantMonitor;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
@@ -25,14 +25,14 @@ import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.storage.wal.SyncMode;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNetwork;
 import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.nio.charset.StandardCharsets;
@@ -49,7 +49,7 @@ public final class SimScript {
     private final RingOfNextStart rings = new RingOfNextStart();
 
     /** The shipped node, with the ring that holds when it starts. */
-    private static final class RingOfNextStart implements NodeFactory {
+    private static final class RingOfNextStart implements SimNodeFactory {
         private ClusterConfig config;
         private NodeId only;
         private NodeId older;
@@ -57,7 +57,7 @@ public final class SimScript {
 
         private NodePorts talkingToOlder(NodePorts ports) {
             Transport real = ports.remote();
-            return NodeFactory.withRemote(
+            return SimNodeFactory.withRemote(
                     ports,
                     (to, request, priority, timeout, onReply) -> {
                         boolean unknown =
@@ -97,12 +97,12 @@ public final class SimScript {
     }
 
     /** Starts the nodes and waits until they know each other. */
-    public SimScript(int nodes, int n, int r, int w, ClusterSpec.Comparison comparison) {
+    public SimScript(int nodes, int n, int r, int w, SimClusterSpec.Comparison comparison) {
         this(nodes, n, r, w, comparison, SyncMode.ALWAYS);
     }
 
     public SimScript(
-            int nodes, int n, int r, int w, ClusterSpec.Comparison comparison, SyncMode sync) {
+            int nodes, int n, int r, int w, SimClusterSpec.Comparison comparison, SyncMode sync) {
         this(nodes, 0, n, r, w, comparison, sync);
     }
 
@@ -113,39 +113,39 @@ public final class SimScript {
             int n,
             int r,
             int w,
-            ClusterSpec.Comparison comparison,
+            SimClusterSpec.Comparison comparison,
             SyncMode sync) {
         this(shape(nodes, spares, n, r, w, comparison, sync), List.of());
         cluster.nodes.forEach(SimNode::boot);
         run(6_000);
     }
 
-    private SimScript(ClusterSpec spec, List<PlanStep> faults) {
+    private SimScript(SimClusterSpec spec, List<PlanStep> faults) {
         cluster = new SimCluster(new SimulationPlan(1, spec, faults), rings);
         cluster.observe(new InvariantMonitor(cluster));
     }
 
-    private static ClusterSpec shape(
+    private static SimClusterSpec shape(
             int nodes,
             int spares,
             int n,
             int r,
             int w,
-            ClusterSpec.Comparison comparison,
+            SimClusterSpec.Comparison comparison,
             SyncMode sync) {
-        return new ClusterSpec(
+        return new SimClusterSpec(
                 nodes,
                 spares,
                 n,
                 r,
                 w,
-                ClusterSpec.Traffic.MIXED,
+                SimClusterSpec.Traffic.MIXED,
                 4,
                 1_000,
                 new SimNetwork.Rates(0, 0, 0, 100, 300),
                 comparison,
                 sync,
-                ClusterSpec.DEFAULT_VNODES,
+                SimClusterSpec.DEFAULT_VNODES,
                 false);
     }
 
@@ -157,7 +157,7 @@ public final class SimScript {
         }
         SimScript script =
                 new SimScript(
-                        shape(nodes, 0, n, r, w, ClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS),
+                        shape(nodes, 0, n, r, w, SimClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS),
                         faults);
         script.cluster.nodes.forEach(node -> node.clock.jump(millis));
         return script;
@@ -215,7 +215,7 @@ public final class SimScript {
         rings.config =
                 new ClusterConfig(
                         all.cluster(), all.nodes(), all.vnodes(), all.n(), r, w, all.siblings());
-        rings.only = ClusterSpec.id(node);
+        rings.only = SimClusterSpec.id(node);
     }
 
     /** Restarts nodes with a ring of these members; others that start later get it too. */
@@ -223,7 +223,7 @@ public final class SimScript {
         rings.only = null;
         List<ClusterConfig.Member> left =
                 cluster.spec.config().nodes().stream()
-                        .filter(member -> members.contains(ClusterSpec.index(member.id())))
+                        .filter(member -> members.contains(SimClusterSpec.index(member.id())))
                         .toList();
         rings.config = new ClusterConfig("sim", left, 8, n, r, w);
         nodes.forEach(i -> node(i).endFor(SimNode.End.KILL, 200));
@@ -270,7 +270,7 @@ public final class SimScript {
 
     private WriteOutcome[] begin(int at, Key key, byte[] value, OperationOptions options) {
         WriteOutcome[] outcome = {null};
-        ClientValue put = new ClientValue(value, Cell.DEFAULT_CONTENT_TYPE, 0);
+        ValueToWrite put = new ValueToWrite(value, Cell.DEFAULT_CONTENT_TYPE, 0);
         call(at, coordinator -> coordinator.put(key, put, options, o -> outcome[0] = o));
         return outcome;
     }

@@ -5,16 +5,16 @@ import dev.minidynamo.simulation.invariants.ConvergenceChecker;
 import dev.minidynamo.simulation.invariants.InvariantMonitor;
 import dev.minidynamo.simulation.invariants.InvariantViolation;
 import dev.minidynamo.simulation.invariants.ResourceBoundsChecker;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.FaultInjector;
 import dev.minidynamo.teaching.simulator.FaultKind;
-import dev.minidynamo.teaching.simulator.NodeFactory;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimClock;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimCrash;
 import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.SimOptions;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 
@@ -66,7 +66,7 @@ public final class Simulation {
     private final FaultInjector injector;
     private final ConvergenceChecker finalCheck;
 
-    private Simulation(SimulationPlan plan, NodeFactory nodeFactory, boolean verbose) {
+    private Simulation(SimulationPlan plan, SimNodeFactory nodeFactory, boolean verbose) {
         this.plan = plan;
         this.cluster = new SimCluster(plan, nodeFactory);
         this.trace = new TraceHash(cluster.loop, verbose);
@@ -77,12 +77,12 @@ public final class Simulation {
         this.finalCheck = new ConvergenceChecker(cluster, monitor);
     }
 
-    public static Verdict run(SimulationPlan plan, NodeFactory nodeFactory, boolean verbose) {
+    public static Verdict run(SimulationPlan plan, SimNodeFactory nodeFactory, boolean verbose) {
         return new Simulation(plan, nodeFactory, verbose).run();
     }
 
     public static Verdict run(SimulationPlan plan) {
-        return run(plan, NodeFactory.PRODUCTION, false);
+        return run(plan, SimNodeFactory.PRODUCTION, false);
     }
 
     private Verdict run() {
@@ -148,7 +148,7 @@ public final class Simulation {
     private void serveAgain() {
         runFor(MEETING_MILLIS);
         ClientHistoryChecker history = monitor.history();
-        ClusterSpec spec = plan.spec();
+        SimClusterSpec spec = plan.spec();
         List<SimNode> members = cluster.members();
         for (int i = 0; i < members.size(); i++) {
             int key = i % spec.keys();

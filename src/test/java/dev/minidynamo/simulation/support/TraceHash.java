@@ -1,7 +1,7 @@
 package dev.minidynamo.simulation.support;
 
 import dev.minidynamo.teaching.simulator.SimLoop;
-import dev.minidynamo.teaching.simulator.TraceListener;
+import dev.minidynamo.teaching.simulator.SimTraceListener;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** What happened, as a hash over all of it and, when asked for, as the last lines of text. */
-final class TraceHash implements TraceListener {
+final class TraceHash implements SimTraceListener {
 
     private static final int KEPT_LINES = 4000;
 

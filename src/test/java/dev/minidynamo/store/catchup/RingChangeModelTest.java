@@ -20,8 +20,8 @@ import java.util.function.Consumer;
  *
  * <p>Messages take any time, and may arrive several times or never. So a node may be silent for
  * ever, and a coordinator may keep an old ring as long as it wants. Hints, repairs and late
- * requests may bring the written value to any node at any time. {@link TransferProgress} decides
- * who may answer.
+ * requests may bring the written value to any node at any time. {@link PartitionCopyProgress}
+ * decides who may answer.
  *
  * <p>Sets of nodes are bits; bit 0 is n1. The value 0 was there before, and 1 is the written one.
  */
@@ -36,7 +36,7 @@ class RingChangeModelTest {
 
     /** Decides whether a node may answer, given its copies and N-W of the current ring. */
     private interface Rule {
-        boolean mayAnswer(TransferProgress copies, int spare);
+        boolean mayAnswer(PartitionCopyProgress copies, int spare);
     }
 
     /**
@@ -49,7 +49,7 @@ class RingChangeModelTest {
     private record Change(List<Integer> owners, List<Integer> w, boolean fenced, Rule rule) {
 
         Change(List<Integer> owners, List<Integer> w) {
-            this(owners, w, true, TransferProgress::suffice);
+            this(owners, w, true, PartitionCopyProgress::suffice);
         }
     }
 
@@ -145,8 +145,8 @@ class RingChangeModelTest {
                 boolean kept = has(owners, node);
                 int whole = state.copied.get(node) >> 4 * earlier & 0b1111 | (kept ? 1 << node : 0);
                 int gone = change.owners.size() == 3 && ring == 2 ? owners & ~whole & 1 : 0;
-                TransferProgress copies =
-                        new TransferProgress(
+                PartitionCopyProgress copies =
+                        new PartitionCopyProgress(
                                 N,
                                 change.w.get(earlier),
                                 kept,
@@ -333,7 +333,7 @@ class RingChangeModelTest {
     @DisplayName("The model finds each fault that is planted")
     void theModelFindsPlantedFaults() {
         List<Integer> w = List.of(2, 2);
-        assertThat(failure(new Change(JOIN, w, false, TransferProgress::suffice))).isNotNull();
+        assertThat(failure(new Change(JOIN, w, false, PartitionCopyProgress::suffice))).isNotNull();
         assertThat(failure(new Change(JOIN, w, true, (copies, _) -> copies.whole() > 0)))
                 .isNotNull();
         assertThat(failure(new Change(SAME, List.of(2, 3), true, (copies, _) -> copies.kept())))

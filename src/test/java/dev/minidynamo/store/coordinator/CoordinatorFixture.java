@@ -203,7 +203,7 @@ final class CoordinatorFixture implements Transport {
     // ---- what the client does
 
     void put(int w, QuorumMode mode) {
-        ClientValue value = new ClientValue(new byte[1], Cell.DEFAULT_CONTENT_TYPE, 0);
+        ValueToWrite value = new ValueToWrite(new byte[1], Cell.DEFAULT_CONTENT_TYPE, 0);
         coordinator.put(KEY, value, new OperationOptions(w, mode, 1_000), o -> written = o);
     }
 

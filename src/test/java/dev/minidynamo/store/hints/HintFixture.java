@@ -16,10 +16,10 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Failure;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
-import dev.minidynamo.store.storage.CellLog;
 import dev.minidynamo.store.storage.IndexMemoryBudget;
+import dev.minidynamo.store.storage.IndexedCellLog;
+import dev.minidynamo.store.storage.wal.DiskSpaceReserve;
 import dev.minidynamo.store.storage.wal.LogOptions;
-import dev.minidynamo.store.storage.wal.SpaceReserve;
 import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.teaching.simulator.SimLoop;
@@ -59,7 +59,7 @@ final class HintFixture implements Clock, Transport {
     SimProcess process = new SimProcess();
     NodePorts ports;
     IndexMemoryBudget memory;
-    SpaceReserve space;
+    DiskSpaceReserve space;
     @Nullable FailureDetector failureDetector;
     @Nullable HintManager manager;
     @Nullable IOException refusedToStart;
@@ -134,8 +134,9 @@ final class HintFixture implements Clock, Transport {
         }
 
         @Override
-        public CellLog.Ports logPorts() {
-            return new CellLog.Ports(ports, ports.hintWorker(), ports.hintWorker(), memory, space);
+        public IndexedCellLog.Ports logPorts() {
+            return new IndexedCellLog.Ports(
+                    ports, ports.hintWorker(), ports.hintWorker(), memory, space);
         }
 
         @Override
@@ -220,7 +221,7 @@ final class HintFixture implements Clock, Transport {
                 SimPorts.of(
                         loop, process, disk, this, new SimRandom(1), fatal::add, progress -> {});
         memory = new IndexMemoryBudget(memoryBytes);
-        space = new SpaceReserve(ports, LogOptions.defaults("", 1).withReserve(reserveBytes));
+        space = new DiskSpaceReserve(ports, LogOptions.defaults("", 1).withReserve(reserveBytes));
         loop.at(
                 loop.nowNanos(),
                 process,

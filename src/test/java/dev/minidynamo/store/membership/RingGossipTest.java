@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimDisk;
 
 import org.junit.jupiter.api.DisplayName;
@@ -18,23 +18,24 @@ class RingGossipTest {
 
     private static final int REQUESTS = 50;
 
-    private final SimScript script = new SimScript(4, 3, 2, 2, ClusterSpec.Comparison.ALWAYS);
+    private final SimScript script = new SimScript(4, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
     private final RingGossip rings = script.node(0).node().rings();
     private final AtomicInteger released = new AtomicInteger();
 
     /** The second node has a newer ring, and the first one meets it again and again. */
     private void meetANewerRing() {
         Membership now = rings.ring.members();
-        Membership newer = new Membership(now.epoch() + 1, now.config(), ClusterSpec.id(3), false);
+        Membership newer =
+                new Membership(now.epoch() + 1, now.config(), SimClusterSpec.id(3), false);
         script.node(0).process().pause();
         script.node(1)
                 .node()
                 .handler()
-                .handle(ClusterSpec.id(2), new Request.ShareRing(newer), reply -> {});
+                .handle(SimClusterSpec.id(2), new Request.ShareRing(newer), reply -> {});
         script.run(10);
         script.node(0).process().resume(script.cluster.loop);
         for (int i = 0; i < REQUESTS; i++) {
-            rings.exchange(ClusterSpec.id(1), released::incrementAndGet);
+            rings.exchange(SimClusterSpec.id(1), released::incrementAndGet);
             script.run(50);
         }
     }

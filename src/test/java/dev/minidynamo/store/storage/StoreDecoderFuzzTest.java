@@ -87,9 +87,9 @@ class StoreDecoderFuzzTest {
     }
 
     private static void small(byte[] bytes) {
-        DamageMap map = DamageMap.decode(bytes);
+        DamagedLeafTracker map = DamagedLeafTracker.decode(bytes);
         if (map != null) {
-            assertThat(DamageMap.decode(map.encode())).isNotNull();
+            assertThat(DamagedLeafTracker.decode(map.encode())).isNotNull();
         }
         BitSet complete = CompletePartitionsFile.decode(bytes);
         if (complete != null) {

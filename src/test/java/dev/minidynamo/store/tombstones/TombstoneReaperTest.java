@@ -10,7 +10,7 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.store.protocol.BatchAdmission;
+import dev.minidynamo.store.protocol.BatchAdmissionCheck;
 import dev.minidynamo.store.storage.wal.SyncMode;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -170,7 +170,7 @@ class TombstoneReaperTest {
         assertThat(AntiEntropyOptions.of(true, 1_000, 2_048).graceMillis())
                 .isGreaterThan(
                         HintOptions.of(true, SyncMode.ALWAYS).maxAgeMillis()
-                                + BatchAdmission.MAX_AGE_MILLIS);
+                                + BatchAdmissionCheck.MAX_AGE_MILLIS);
     }
 
     /**

@@ -13,7 +13,7 @@ import com.sun.net.httpserver.SimpleFileServer;
 
 import dev.minidynamo.ExternalProgram;
 import dev.minidynamo.system.support.Chromium;
-import dev.minidynamo.teaching.RecordingFactory;
+import dev.minidynamo.teaching.SimulationRecordingFactory;
 import dev.minidynamo.teaching.lessons.LessonCatalog;
 
 import org.junit.jupiter.api.AfterAll;
@@ -191,7 +191,9 @@ class LessonsFolderIT {
         List<String> hashes = new ArrayList<>();
         for (String life : RUNS.subList(0, most)) {
             var query = UriComponentsBuilder.fromUriString("?" + life).build().getQueryParams();
-            byte[] json = JsonMapper.shared().writeValueAsBytes(RecordingFactory.recording(query));
+            byte[] json =
+                    JsonMapper.shared()
+                            .writeValueAsBytes(SimulationRecordingFactory.recording(query));
             hashes.add(life + " " + HexFormat.of().formatHex(digest.digest(json)));
         }
         return hashes;

@@ -57,7 +57,7 @@ class CourseTest {
         assertThat(result.output.lines().filter(line -> line.matches(" +\\d+ ms .*")))
                 .as("the story")
                 .hasSizeLessThanOrEqualTo(8);
-        assertThat(result.status).isEqualTo(CourseCommand.FAILED);
+        assertThat(result.status).isEqualTo(CourseGrader.FAILED);
     }
 
     @Tag("thorough")
@@ -66,7 +66,7 @@ class CourseTest {
     void noRandomRunBlamesAnEarlierStep(
             String mistake, int step, String promise, String part, String right, String wrong)
             throws Exception {
-        assertThat(grade(solutionWith(right, wrong), CourseCommand.SEEDS).output)
+        assertThat(grade(solutionWith(right, wrong), CourseGrader.SEEDS).output)
                 .contains("FAIL  Step " + step);
     }
 
@@ -77,8 +77,8 @@ class CourseTest {
                         "-> copies.get(key);",
                         "-> key.equals(\"lunch\") ? copies.get(key) : null;");
 
-        assertThat(grade(forgetsDinner, 0, "--step=2").status).isEqualTo(CourseCommand.PASSED);
-        String output = grade(forgetsDinner, CourseCommand.SEEDS).output;
+        assertThat(grade(forgetsDinner, 0, "--step=2").status).isEqualTo(CourseGrader.PASSED);
+        String output = grade(forgetsDinner, CourseGrader.SEEDS).output;
         assertThat(output).contains("FAIL  Step 2", "Fresh reads");
         assertThat(output.lines().filter(line -> line.matches(" +\\d+ ms .*")))
                 .satisfiesExactly(
@@ -104,7 +104,7 @@ class CourseTest {
                         compile(Files.readString(SOLUTION)), SecondSolution::new)) {
             Result result = grade(node, seedsPerStep);
             assertThat(result.output).contains("All six steps pass.");
-            assertThat(result.status).isEqualTo(CourseCommand.PASSED);
+            assertThat(result.status).isEqualTo(CourseGrader.PASSED);
         }
     }
 
@@ -174,7 +174,7 @@ class CourseTest {
         Result result = grade(SecondSolution::new, 0, argument);
 
         assertThat(result.output).startsWith("Cannot use \"" + argument).contains("Usage:");
-        assertThat(result.status).isEqualTo(CourseCommand.WRONG_USAGE);
+        assertThat(result.status).isEqualTo(CourseGrader.WRONG_USAGE);
     }
 
     @Test
@@ -211,8 +211,7 @@ class CourseTest {
 
     private Result grade(Supplier<CourseNode> node, int seeds, String... args) throws Exception {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
-        int status =
-                new CourseCommand(node, seeds, new PrintStream(output), replayFile()).run(args);
+        int status = new CourseGrader(node, seeds, new PrintStream(output), replayFile()).run(args);
         return new Result(status, output.toString());
     }
 

@@ -3,7 +3,7 @@ package dev.minidynamo.teaching.exercises;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.minidynamo.teaching.RecordingFactory;
+import dev.minidynamo.teaching.SimulationRecordingFactory;
 import dev.minidynamo.teaching.lessons.Lesson;
 import dev.minidynamo.teaching.lessons.LessonCatalog;
 import dev.minidynamo.teaching.recording.Recording;
@@ -24,7 +24,8 @@ import java.util.Map;
 class PuzzleCatalogTest {
 
     private static Recording play(String puzzle, String acts) {
-        return RecordingFactory.recording(Map.of("puzzle", List.of(puzzle), "do", List.of(acts)));
+        return SimulationRecordingFactory.recording(
+                Map.of("puzzle", List.of(puzzle), "do", List.of(acts)));
     }
 
     @ParameterizedTest

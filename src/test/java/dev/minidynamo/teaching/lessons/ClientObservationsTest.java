@@ -2,7 +2,7 @@ package dev.minidynamo.teaching.lessons;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.teaching.RecordingFactory;
+import dev.minidynamo.teaching.SimulationRecordingFactory;
 import dev.minidynamo.teaching.recording.ClientObservations;
 import dev.minidynamo.teaching.recording.Recording;
 
@@ -57,10 +57,10 @@ public class ClientObservationsTest {
     void withoutTheMemoryOfDeletesStrictRequestsBreakTheirPromise() {
         Map<String, List<String>> life =
                 Map.of("lesson", List.of("own"), "do", List.of(DELETED_WHILE_ONE_IS_DOWN));
-        assertThat(RecordingFactory.recording(life).told().contradictions()).isEmpty();
+        assertThat(SimulationRecordingFactory.recording(life).told().contradictions()).isEmpty();
         Map<String, List<String>> other = new HashMap<>(life);
         other.put("without", List.of("TOMBSTONES"));
-        assertThat(RecordingFactory.recording(other).told().contradictions())
+        assertThat(SimulationRecordingFactory.recording(other).told().contradictions())
                 .containsExactly(
                         new ClientObservations.Contradiction(
                                 1,
@@ -79,7 +79,7 @@ public class ClientObservationsTest {
                         Stream.iterate(0, seed -> seed + 1)
                                 .limit(15)
                                 .map(seed ->
-                                        RecordingFactory.recording(
+                                        SimulationRecordingFactory.recording(
                                                 Map.of("seed", List.of("" + seed))))
                                 .flatMap(recording -> recording.told().contradictions().stream()))
                 .isNotEmpty()

@@ -3,7 +3,7 @@ package dev.minidynamo.teaching.lessons;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.minidynamo.teaching.RecordingFactory;
+import dev.minidynamo.teaching.SimulationRecordingFactory;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.simulator.FaultGroup;
 import dev.minidynamo.teaching.simulator.FaultKind;
@@ -33,7 +33,7 @@ class LessonCatalogTest {
     static Recording lesson(String name, Map<String, Integer> knobs) {
         Map<String, List<String>> address = new HashMap<>(Map.of("lesson", List.of(name)));
         knobs.forEach((knob, value) -> address.put(knob, List.of(value.toString())));
-        return RecordingFactory.recording(address);
+        return SimulationRecordingFactory.recording(address);
     }
 
     static List<String> lessons() {
@@ -79,7 +79,7 @@ class LessonCatalogTest {
                         .findFirst()
                         .orElseThrow();
         Recording recording =
-                RecordingFactory.recording(
+                SimulationRecordingFactory.recording(
                         Map.of(
                                 "seed", List.of(Long.toString(seed)),
                                 "faults", List.of("MESSAGES", "DISKS")));
@@ -125,10 +125,11 @@ class LessonCatalogTest {
 
     @Test
     void aSeedLivesTheSameLifeTwice() {
-        Recording recording = RecordingFactory.recording(Map.of("seed", List.of("7")));
+        Recording recording = SimulationRecordingFactory.recording(Map.of("seed", List.of("7")));
         assertThat(recording.events()).hasSizeGreaterThan(100);
         assertThat(recording.steps().getLast().text()).isEqualTo("All copies are the same again.");
-        assertThat(RecordingFactory.recording(Map.of("seed", List.of("7")))).isEqualTo(recording);
+        assertThat(SimulationRecordingFactory.recording(Map.of("seed", List.of("7"))))
+                .isEqualTo(recording);
     }
 
     @Test

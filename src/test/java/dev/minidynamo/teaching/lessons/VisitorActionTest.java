@@ -3,7 +3,7 @@ package dev.minidynamo.teaching.lessons;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.minidynamo.teaching.RecordingFactory;
+import dev.minidynamo.teaching.SimulationRecordingFactory;
 import dev.minidynamo.teaching.lessons.Lesson.Trial;
 import dev.minidynamo.teaching.recording.Recording;
 
@@ -22,7 +22,8 @@ import java.util.Map;
 class VisitorActionTest {
 
     private static Recording life(String name, String value, String acts) {
-        return RecordingFactory.recording(Map.of(name, List.of(value), "do", List.of(acts)));
+        return SimulationRecordingFactory.recording(
+                Map.of(name, List.of(value), "do", List.of(acts)));
     }
 
     private static List<String> told(Recording recording) {
@@ -75,7 +76,7 @@ class VisitorActionTest {
     void withoutItsPartALessonBecomesAnotherStory(Lesson lesson) {
         Trial trial = lesson.trial();
         Recording other =
-                RecordingFactory.recording(
+                SimulationRecordingFactory.recording(
                         Map.of(
                                 "lesson", List.of(lesson.name()),
                                 "without", List.of(trial.part().name()),
@@ -95,7 +96,7 @@ class VisitorActionTest {
     })
     void theEndSaysWhatHasBecomeOfIt(String lesson, String without, String acts, String end) {
         Recording recording =
-                RecordingFactory.recording(
+                SimulationRecordingFactory.recording(
                         Map.of(
                                 "lesson", List.of(lesson),
                                 "without", List.of(without),

@@ -3,7 +3,7 @@ package dev.minidynamo.teaching.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.teaching.recording.Recording;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.Test;
@@ -41,7 +41,7 @@ class AudienceTest {
     @ParameterizedTest
     @CsvSource({"3, NEVER, 60", "3, ALWAYS, 10", "4, ALWAYS, 30", "5, NEVER, 30"})
     void withTrafficAKillAndARestartTakeAtMostFifteenSteps(
-            int count, ClusterSpec.Comparison comparison, int seconds) {
+            int count, SimClusterSpec.Comparison comparison, int seconds) {
         nodes = new NotedCluster(count, 0, comparison);
         nodes.put(1, "lunch", "soup");
         traffic(seconds);

@@ -5,7 +5,7 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
-import dev.minidynamo.store.storage.CellLog;
+import dev.minidynamo.store.storage.IndexedCellLog;
 import dev.minidynamo.teaching.replay.capture.Note;
 import dev.minidynamo.teaching.simulator.SimNode;
 
@@ -84,7 +84,7 @@ final class ClusterTruth {
             set(
                     one.id + " thinks " + peer,
                     node.failureDetector().liveness(peer).name().toLowerCase(Locale.ROOT));
-            CellLog hints = node.hints().logs().get(peer);
+            IndexedCellLog hints = node.hints().logs().get(peer);
             keys.forEach(key ->
                     set(
                             one.id + " hint " + key + " " + peer,

@@ -2,10 +2,10 @@ package dev.minidynamo.teaching.replay;
 
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
@@ -19,9 +19,9 @@ import dev.minidynamo.teaching.replay.capture.NoteBuffer;
 import dev.minidynamo.teaching.replay.capture.NoteTakingAssembly;
 import dev.minidynamo.teaching.replay.merge.CollectedNotes;
 import dev.minidynamo.teaching.replay.merge.NoteArchive;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.SimClock;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNetwork;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
@@ -50,15 +50,15 @@ final class NotedCluster {
     private long processes;
     private @Nullable Siblings seen;
 
-    NotedCluster(int nodes, int spares, ClusterSpec.Comparison comparison) {
-        ClusterSpec spec =
-                new ClusterSpec(
+    NotedCluster(int nodes, int spares, SimClusterSpec.Comparison comparison) {
+        SimClusterSpec spec =
+                new SimClusterSpec(
                         nodes,
                         spares,
                         3,
                         2,
                         2,
-                        ClusterSpec.Traffic.SLOPPY,
+                        SimClusterSpec.Traffic.SLOPPY,
                         1,
                         1_000,
                         new SimNetwork.Rates(0, 0, 0, 100, 300),
@@ -73,7 +73,7 @@ final class NotedCluster {
     }
 
     static NotedCluster of(int nodes) {
-        return new NotedCluster(nodes, 0, ClusterSpec.Comparison.NEVER);
+        return new NotedCluster(nodes, 0, SimClusterSpec.Comparison.NEVER);
     }
 
     private NodeAssembly assembly(NodeOptions options, NodePorts ports) {
@@ -114,7 +114,7 @@ final class NotedCluster {
     }
 
     void tell(int node, CollectedNotes.State state) {
-        archive.add(new CollectedNotes.Event(nowMicros(), ClusterSpec.id(node - 1), state));
+        archive.add(new CollectedNotes.Event(nowMicros(), SimClusterSpec.id(node - 1), state));
     }
 
     Replay replay(@Nullable String key) {
@@ -235,8 +235,8 @@ final class NotedCluster {
         faults.forEach((node, all) ->
                 all.values()
                         .forEach(fault -> {
-                            int a = ClusterSpec.index(node);
-                            int b = ClusterSpec.index(fault.peer());
+                            int a = SimClusterSpec.index(node);
+                            int b = SimClusterSpec.index(fault.peer());
                             links.cut(a, b, fault.cut() ? 1 : 0);
                             links.cut(b, a, fault.cut() ? 1 : 0);
                             links.slow(a, b, fault.delayMillis());
@@ -250,11 +250,11 @@ final class NotedCluster {
         return put(
                 node,
                 key,
-                new ClientValue(
+                new ValueToWrite(
                         value.getBytes(StandardCharsets.UTF_8), Cell.DEFAULT_CONTENT_TYPE, 0));
     }
 
-    NotedCluster put(int node, String key, ClientValue what) {
+    NotedCluster put(int node, String key, ValueToWrite what) {
         OperationOptions options = new OperationOptions(2, QuorumMode.SLOPPY, 2_000, seen);
         node(node).node().coordinator().put(Key.utf8(key), what, options, _ -> {});
         return run(400);

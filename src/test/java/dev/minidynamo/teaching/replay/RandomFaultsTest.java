@@ -3,17 +3,17 @@ package dev.minidynamo.teaching.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.teaching.recording.RecordedNodeState;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.replay.ClusterTruth.ClientRequest;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.parallel.Execution;
@@ -61,8 +61,8 @@ class RandomFaultsTest {
                         count,
                         0,
                         seed % 2 == 0
-                                ? ClusterSpec.Comparison.NEVER
-                                : ClusterSpec.Comparison.ALWAYS);
+                                ? SimClusterSpec.Comparison.NEVER
+                                : SimClusterSpec.Comparison.ALWAYS);
         truth = new ClusterTruth(nodes, KEYS);
         nodes.run(1_000);
         for (int act = 1; act <= ACTS; act++) {
@@ -150,8 +150,8 @@ class RandomFaultsTest {
             case "delete" -> coordinator.delete(Key.utf8(key), options, written);
             default -> {
                 request.value = "v" + truth.requests.size();
-                ClientValue value =
-                        new ClientValue(request.value.getBytes(StandardCharsets.UTF_8), "", 0);
+                ValueToWrite value =
+                        new ValueToWrite(request.value.getBytes(StandardCharsets.UTF_8), "", 0);
                 coordinator.put(Key.utf8(key), value, options, written);
             }
         }

@@ -47,7 +47,7 @@ class ReplayEventExtractorTest {
     }
 
     private static List<ReplayChapter> story(MergedHistory history) {
-        return ReplayEventExtractor.of(history, List.of(), new ValueTimeline(history));
+        return ReplayEventExtractor.of(history, List.of(), new NodeCopyHistory(history));
     }
 
     static List<Arguments> writes() {
@@ -146,8 +146,8 @@ class ReplayEventExtractorTest {
         Note.Holds first = new Note.Holds(LUNCH, PIZZA, List.of(old, late));
         List<TimedNote> notes = List.of(new TimedNote(150, N1, 0, first));
         MergedHistory history = new MergedHistory(List.of(exchange), notes, List.of(), List.of());
-        assertThat(new ValueTimeline(history).earlierHints(first)).containsExactly(old);
-        assertThat(new ValueTimeline(history).at(N1, LUNCH, 149)).isNull();
+        assertThat(new NodeCopyHistory(history).earlierHints(first)).containsExactly(old);
+        assertThat(new NodeCopyHistory(history).at(N1, LUNCH, 149)).isNull();
         assertThat(story(history))
                 .extracting(ReplayChapter::what)
                 .containsExactly(new ReplayEvent.HintKept("n1", "n3", "lunch = pizza", false));

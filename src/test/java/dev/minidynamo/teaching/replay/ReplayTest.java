@@ -11,7 +11,7 @@ import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.replay.capture.Note;
 import dev.minidynamo.teaching.replay.capture.NotePage;
 import dev.minidynamo.teaching.replay.merge.CollectedNotes;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -317,7 +317,7 @@ class ReplayTest {
 
     @Test
     void aNodeThatJoinsAndOneThatLeaves() {
-        NotedCluster nodes = new NotedCluster(5, 1, ClusterSpec.Comparison.ALWAYS);
+        NotedCluster nodes = new NotedCluster(5, 1, SimClusterSpec.Comparison.ALWAYS);
         nodes.put(1, "lunch", "soup").run(1_000);
         nodes.cluster.operator.wishOther(nodes.node(5));
         nodes.run(6_000).get(5, "lunch");

@@ -2,7 +2,7 @@ package dev.minidynamo.teaching.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.coordinator.ClientValue;
+import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.replay.merge.CollectedNotes;
 import dev.minidynamo.teaching.replay.merge.NoteArchive;
@@ -22,7 +22,7 @@ class ReplayValuesTest {
     void aValueThatLooksLikeATombstoneOrLikeTwoValuesIsQuoted() {
         NotedCluster nodes = NotedCluster.of(3).put(1, "lunch", "deleted").put(1, "lunch", "1 + 1");
         byte[] latin = "Käse".getBytes(StandardCharsets.ISO_8859_1);
-        nodes.put(1, "lunch", new ClientValue(latin, "text/plain; charset=iso-8859-1", 0));
+        nodes.put(1, "lunch", new ValueToWrite(latin, "text/plain; charset=iso-8859-1", 0));
         assertThat(nodes.replay(null).recording().versions())
                 .noneMatch(Recording.Version::deleted)
                 .extracting(Recording.Version::value)
@@ -34,7 +34,9 @@ class ReplayValuesTest {
     void theAnswerForACartHasNoValueThatHasExpired() {
         NotedCluster nodes = NotedCluster.of(3).put(1, "cart/ann", "tea");
         nodes.put(
-                2, "cart/ann", new ClientValue("milk".getBytes(StandardCharsets.UTF_8), "", 1_000));
+                2,
+                "cart/ann",
+                new ValueToWrite("milk".getBytes(StandardCharsets.UTF_8), "", 1_000));
         assertThat(nodes.run(2_000).get(3, "cart/ann").steps(null))
                 .last()
                 .asString()

@@ -93,7 +93,7 @@ public final class PlanQueries {
 
     /** Returns how many times as long as usual the nodes may take to converge. */
     public static int slowness(SimulationPlan plan) {
-        return plan.spec().sizes() == ClusterSpec.Sizes.TIGHT ? 3 : 1;
+        return plan.spec().sizes() == SimClusterSpec.Sizes.TIGHT ? 3 : 1;
     }
 
     /** The highest N that it has. */

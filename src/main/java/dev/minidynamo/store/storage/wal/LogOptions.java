@@ -10,8 +10,8 @@ package dev.minidynamo.store.storage.wal;
  * @param growBytes the number of zeros by which a segment is extended before its records need the
  *     space; 0 for none
  * @param maxQueueBytes the maximum number of bytes that may wait to be written
- * @param reserveBytes the size of the {@link SpaceReserve}, whose space urgent records use when the
- *     disk is full; 0 for none
+ * @param reserveBytes the size of the {@link DiskSpaceReserve}, whose space urgent records use when
+ *     the disk is full; 0 for none
  */
 public record LogOptions(
         String directory,

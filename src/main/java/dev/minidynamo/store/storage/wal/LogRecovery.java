@@ -21,7 +21,7 @@ import java.util.TreeMap;
 final class LogRecovery {
 
     private final NodePorts ports;
-    private final SpaceReserve space;
+    private final DiskSpaceReserve space;
     private final LogOptions options;
     private final LogOpenRequest request;
     private final LogOpenRequest.Replay replay;
@@ -59,7 +59,7 @@ final class LogRecovery {
         this.from = request.from();
         this.files = new SegmentFiles(this.ports.disk(), options.directory());
         this.quarantine = new DamageQuarantine(this.ports.disk());
-        this.manifest = new ManifestFinder(this.ports, options, damage, notes).find();
+        this.manifest = new LogSegmentFinder(this.ports, options, damage, notes).find();
     }
 
     /**
@@ -218,7 +218,8 @@ final class LogRecovery {
 
     /**
      * Writes the last records again and syncs them. If the disk is too full for this, deletes the
-     * {@link SpaceReserve} and tries again. If there is no reserve, the records stay as they are.
+     * {@link DiskSpaceReserve} and tries again. If there is no reserve, the records stay as they
+     * are.
      */
     private void syncAgain(DiskFile active, long from) throws IOException {
         try {

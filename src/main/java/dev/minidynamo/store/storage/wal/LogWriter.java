@@ -31,7 +31,7 @@ final class LogWriter {
     private final LogOptions options;
     private final SegmentFiles files;
     private final ChecksummedFile manifestFile;
-    private final SpaceReserve reserve;
+    private final DiskSpaceReserve reserve;
     private SegmentManifest manifest;
     private DiskFile active;
     private RecordFrame frame;
@@ -61,11 +61,15 @@ final class LogWriter {
             long syncNanos,
             @Nullable SegmentReader begun) {}
 
-    LogWriter(NodePorts ports, LogOptions options, SpaceReserve reserve, LogRecovery.Ready ready) {
+    LogWriter(
+            NodePorts ports,
+            LogOptions options,
+            DiskSpaceReserve reserve,
+            LogRecovery.Ready ready) {
         this.ports = ports;
         this.options = options;
         this.files = new SegmentFiles(ports.disk(), options.directory());
-        this.manifestFile = ManifestFinder.file(ports, options);
+        this.manifestFile = LogSegmentFinder.file(ports, options);
         this.reserve = reserve;
         this.manifest = ready.manifest();
         this.active = ready.active();
@@ -252,8 +256,8 @@ final class LogWriter {
     }
 
     /**
-     * Writes the manifest. If the disk is full, deletes the {@link SpaceReserve} and tries again;
-     * returns false if there is no reserve to delete.
+     * Writes the manifest. If the disk is full, deletes the {@link DiskSpaceReserve} and tries
+     * again; returns false if there is no reserve to delete.
      */
     private boolean replaceManifest(SegmentManifest next) throws IOException {
         try {

@@ -2,9 +2,9 @@ package dev.minidynamo.store.storage.wal;
 
 import dev.minidynamo.store.ports.DiskFullException;
 import dev.minidynamo.store.ports.DiskWorker;
-import dev.minidynamo.store.ports.Invariants;
 import dev.minidynamo.store.ports.LatencyWindow;
 import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.RuntimeAssertions;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.storage.wal.GroupCommitQueue.Waiting;
 
@@ -39,7 +39,7 @@ public final class SegmentedLog {
     private final LogWriter writer;
     private final RecoveryResult recovery;
     private final Map<Long, SegmentReader> readers;
-    private final SpaceReserve space;
+    private final DiskSpaceReserve space;
     private final GroupCommitQueue queue;
     private final LatencyWindow syncs = new LatencyWindow();
     private final List<Runnable> afterRotation = new ArrayList<>();
@@ -60,7 +60,7 @@ public final class SegmentedLog {
      *
      * @param worker the only worker that writes the log
      */
-    public record Ports(NodePorts node, DiskWorker worker, SpaceReserve space) {}
+    public record Ports(NodePorts node, DiskWorker worker, DiskSpaceReserve space) {}
 
     /** Called on the event loop once a record is as durable as {@link SyncMode} says. */
     public interface Durable {
@@ -113,13 +113,13 @@ public final class SegmentedLog {
      * sync of the log has failed.
      *
      * @param payload 1 byte to 8 MiB, which must not be modified any more
-     * @param urgent whether the record may use the {@link SpaceReserve} when the disk is full
+     * @param urgent whether the record may use the {@link DiskSpaceReserve} when the disk is full
      */
     public void append(byte[] payload, boolean urgent, Durable written, Refused refused) {
-        Invariants.check(
+        RuntimeAssertions.check(
                 payload.length > 0 && payload.length <= RecordFrame.MAX_PAYLOAD,
                 "a record has 1 byte to 8 MiB");
-        Invariants.check(closed == null, "nothing is appended to a closed log");
+        RuntimeAssertions.check(closed == null, "nothing is appended to a closed log");
         if (space.isShort() && !urgent) {
             ports.scheduler().execute(() -> refused.because(true, "the disk is full"));
         } else if (queue.offer(new Waiting(payload, urgent, written, refused))) {
@@ -219,7 +219,7 @@ public final class SegmentedLog {
 
     /**
      * Handles a failed sync. If the disk is full, no record is lost ({@link UnsyncedTail}): deletes
-     * the {@link SpaceReserve} to make room, and runs {@code full}.
+     * the {@link DiskSpaceReserve} to make room, and runs {@code full}.
      */
     private void syncFailed(IOException failure, Runnable full) {
         if (failure instanceof DiskFullException) {

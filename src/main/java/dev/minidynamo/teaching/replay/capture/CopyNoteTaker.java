@@ -6,9 +6,9 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.store.storage.CellLog;
 import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.store.storage.IndexEntryPage;
+import dev.minidynamo.store.storage.IndexedCellLog;
 import dev.minidynamo.store.storage.WalStore;
 import dev.minidynamo.store.version.CellMerge;
 
@@ -63,7 +63,7 @@ final class CopyNoteTaker {
 
     /** Begins with the keys of the hints that an earlier process has left. */
     void lookAtHints() {
-        for (CellLog log : hints.logs().values()) {
+        for (IndexedCellLog log : hints.logs().values()) {
             int leaf = 0;
             while (leaf != IndexEntryPage.END && keys.size() < MAX_KEYS) {
                 IndexEntryPage page = log.page(Long.MAX_VALUE, leaf, MAX_KEYS - keys.size());
@@ -98,7 +98,7 @@ final class CopyNoteTaker {
 
     private void look(Key key, LastSeen seen, Request.@Nullable Write written) {
         seen.copy = stored(store.cells(), key, seen.copy, cellFor(null, written));
-        Map<NodeId, CellLog> logs = hints.logs();
+        Map<NodeId, IndexedCellLog> logs = hints.logs();
         seen.hints.keySet().retainAll(logs.keySet());
         logs.forEach((target, log) ->
                 seen.hints.compute(
@@ -122,7 +122,7 @@ final class CopyNoteTaker {
 
     /** Returns what a log has for a key, or null if it has nothing. */
     private static @Nullable Stored stored(
-            CellLog log, Key key, @Nullable Stored last, @Nullable Cell written) {
+            IndexedCellLog log, Key key, @Nullable Stored last, @Nullable Cell written) {
         IndexEntry meta = log.meta(key);
         if (meta == null) {
             return null;

@@ -1,11 +1,11 @@
 package dev.minidynamo.teaching.replay.capture;
 
-import dev.minidynamo.store.coordinator.ClientValue;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.coordinator.CoordinatorPorts;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.merkle.ReplicaAccess;
 import dev.minidynamo.store.model.Cell;
@@ -38,7 +38,7 @@ final class NoteTakingCoordinator extends QuorumCoordinator {
 
     @Override
     public void put(
-            Key key, ClientValue value, OperationOptions options, Consumer<WriteOutcome> done) {
+            Key key, ValueToWrite value, OperationOptions options, Consumer<WriteOutcome> done) {
         if (buffer.isNoted(key)) {
             String text = ValueTruncator.text(value.bytes(), value.contentType());
             super.put(key, value, options, noted(key, Wish.WRITE, text, ClientResult::of, done));

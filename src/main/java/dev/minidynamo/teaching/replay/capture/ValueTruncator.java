@@ -5,7 +5,7 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.teaching.recording.VersionTable;
+import dev.minidynamo.teaching.recording.RecordedVersionTable;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 /** Shortens values, so that notes need little memory and a replay can show them. */
 final class ValueTruncator {
 
-    private static final int MAX_BYTES_READ = 4 * VersionTable.MAX_LENGTH_IN_TEXT;
+    private static final int MAX_BYTES_READ = 4 * RecordedVersionTable.MAX_LENGTH_IN_TEXT;
     private static final int NOTE_BYTES = 200;
     private static final int VERSION_BYTES = 60;
     private static final Pattern SPACES = Pattern.compile("\\s+");
@@ -49,7 +49,7 @@ final class ValueTruncator {
         String whole = value.length > MAX_BYTES_READ ? text + "…" : text;
         return MISTAKABLE.matcher(whole).matches()
                 ? "“" + whole + "”"
-                : VersionTable.shortened(whole, VersionTable.MAX_LENGTH_IN_TEXT);
+                : RecordedVersionTable.shortened(whole, RecordedVersionTable.MAX_LENGTH_IN_TEXT);
     }
 
     /** Decodes the first bytes; returns null if they are not valid in the charset. */

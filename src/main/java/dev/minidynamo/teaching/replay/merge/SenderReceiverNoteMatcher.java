@@ -19,19 +19,21 @@ import java.util.function.Predicate;
 /** Connects the notes of the sender of each request with those of its receiver. */
 final class SenderReceiverNoteMatcher {
 
-    private final Map<NotedCall.Content, List<NotedCall>> sent = new LinkedHashMap<>();
-    private final Map<NotedCall.Content, List<NotedCall>> received = new LinkedHashMap<>();
+    private final Map<NotedPeerRequest.Content, List<NotedPeerRequest>> sent =
+            new LinkedHashMap<>();
+    private final Map<NotedPeerRequest.Content, List<NotedPeerRequest>> received =
+            new LinkedHashMap<>();
 
     SenderReceiverNoteMatcher(List<CollectedNotes.Notes> processes, Predicate<Key> isShown) {
         for (int i = 0; i < processes.size(); i++) {
-            Map<Long, NotedCall> calls = new LinkedHashMap<>();
+            Map<Long, NotedPeerRequest> calls = new LinkedHashMap<>();
             for (NotePage.Entry entry : processes.get(i).entries()) {
                 Key key = entry.note().key();
                 if (key != null && isShown.test(key)) {
                     add(calls, i + 1, processes.get(i), entry);
                 }
             }
-            for (NotedCall call : calls.values()) {
+            for (NotedPeerRequest call : calls.values()) {
                 boolean own = call.from().equals(processes.get(i).node());
                 (own ? sent : received)
                         .computeIfAbsent(call.content(), _ -> new ArrayList<>())
@@ -48,7 +50,7 @@ final class SenderReceiverNoteMatcher {
     }
 
     private static void add(
-            Map<Long, NotedCall> calls,
+            Map<Long, NotedPeerRequest> calls,
             int process,
             CollectedNotes.Notes by,
             NotePage.Entry entry) {
@@ -57,18 +59,20 @@ final class SenderReceiverNoteMatcher {
             case Note.Sent(var call, var key, var to, var request) ->
                     calls.put(
                             call,
-                            new NotedCall(process, by.node(), to, key, request, at, null, NEVER));
+                            new NotedPeerRequest(
+                                    process, by.node(), to, key, request, at, null, NEVER));
             case Note.Received(var call, var key, var from, var request) ->
                     calls.put(
                             call,
-                            new NotedCall(process, from, by.node(), key, request, at, null, NEVER));
+                            new NotedPeerRequest(
+                                    process, from, by.node(), key, request, at, null, NEVER));
             case Note.Heard(var call, _, var reply) -> answer(calls, call, reply, at);
             case Note.Replied(var call, _, var reply) -> answer(calls, call, reply, at);
             default -> {}
         }
     }
 
-    private static void answer(Map<Long, NotedCall> calls, long call, Reply reply, long at) {
+    private static void answer(Map<Long, NotedPeerRequest> calls, long call, Reply reply, long at) {
         calls.computeIfPresent(call, (_, known) -> known.answered(reply, at));
     }
 
@@ -79,10 +83,10 @@ final class SenderReceiverNoteMatcher {
     List<MessageTimes> flights() {
         List<MessageTimes> flights = new ArrayList<>();
         sent.forEach((content, calls) -> {
-            List<NotedCall> others = received.getOrDefault(content, List.of());
+            List<NotedPeerRequest> others = received.getOrDefault(content, List.of());
             if (calls.size() == 1 && others.size() == 1) {
-                NotedCall from = calls.getFirst();
-                NotedCall to = others.getFirst();
+                NotedPeerRequest from = calls.getFirst();
+                NotedPeerRequest to = others.getFirst();
                 flights.add(
                         new MessageTimes(from.process(), from.began(), to.process(), to.began()));
                 boolean heard = from.reply() != null && !(from.reply() instanceof Reply.Failed);
@@ -102,17 +106,17 @@ final class SenderReceiverNoteMatcher {
      */
     List<MessageExchange> exchanges(long[] corrections) {
         List<MessageExchange> all = new ArrayList<>();
-        Map<NotedCall.Content, List<NotedCall>> open = new HashMap<>();
+        Map<NotedPeerRequest.Content, List<NotedPeerRequest>> open = new HashMap<>();
         sent.forEach((content, calls) -> open.put(content, moved(calls, corrections)));
         received.forEach((content, calls) -> {
-            List<NotedCall> candidates = open.getOrDefault(content, List.of());
-            for (NotedCall call : moved(calls, corrections)) {
+            List<NotedPeerRequest> candidates = open.getOrDefault(content, List.of());
+            for (NotedPeerRequest call : moved(calls, corrections)) {
                 candidates.stream()
                         .min(Comparator.comparingLong(one -> Math.abs(one.began() - call.began())))
                         .ifPresentOrElse(
                                 one -> {
                                     candidates.remove(one);
-                                    all.add(NotedCall.both(one, call));
+                                    all.add(NotedPeerRequest.both(one, call));
                                 },
                                 () -> all.add(call.byReceiver()));
             }
@@ -122,8 +126,8 @@ final class SenderReceiverNoteMatcher {
         return all;
     }
 
-    private static List<NotedCall> moved(List<NotedCall> calls, long[] corrections) {
-        List<NotedCall> moved = new ArrayList<>();
+    private static List<NotedPeerRequest> moved(List<NotedPeerRequest> calls, long[] corrections) {
+        List<NotedPeerRequest> moved = new ArrayList<>();
         calls.forEach(call -> moved.add(call.moved(corrections[call.process()])));
         return moved;
     }

@@ -2,9 +2,9 @@ package dev.minidynamo.teaching.simulator.generator;
 
 import static dev.minidynamo.teaching.simulator.FaultKind.*;
 
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimRandom;
 
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.List;
  * a plan never shows what happens if, for example, a write is stored by one replica long after the
  * ring has changed at the others.
  */
-record DiskAndLinkDelayGenerator(SimRandom random, ClusterSpec shape, List<PlanStep> steps) {
+record DiskAndLinkDelayGenerator(SimRandom random, SimClusterSpec shape, List<PlanStep> steps) {
 
     private static final int MAX_LATE = 5;
 

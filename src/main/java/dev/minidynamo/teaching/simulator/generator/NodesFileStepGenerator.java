@@ -1,15 +1,18 @@
 package dev.minidynamo.teaching.simulator.generator;
 
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimRandom;
 
 import java.util.List;
 
 /** Adds steps that restart all nodes with another {@code nodes.json}. */
 record NodesFileStepGenerator(
-        SimRandom random, ClusterSpec shape, List<PlanStep> steps, RequestGenerator workload) {
+        SimRandom random,
+        SimClusterSpec shape,
+        List<PlanStep> steps,
+        ClientRequestGenerator workload) {
 
     /**
      * Changes the {@code nodes.json} of all nodes once or twice, and sometimes adds all spare nodes
@@ -61,7 +64,7 @@ record NodesFileStepGenerator(
      * Strict requests need this while some nodes have the old file and some the new one.
      */
     private boolean overlap(PlanStep.Copies reads, PlanStep.Copies writes) {
-        return shape.traffic() == ClusterSpec.Traffic.SLOPPY
+        return shape.traffic() == SimClusterSpec.Traffic.SLOPPY
                 || reads.r() + writes.w() > Math.min(reads.n(), writes.n());
     }
 }

@@ -4,11 +4,11 @@ import static dev.minidynamo.teaching.simulator.FaultKind.*;
 import static dev.minidynamo.teaching.simulator.generator.PlanTheme.*;
 
 import dev.minidynamo.store.storage.wal.SyncMode;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
-import dev.minidynamo.teaching.simulator.ClusterSpec.Comparison;
-import dev.minidynamo.teaching.simulator.ClusterSpec.Traffic;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
+import dev.minidynamo.teaching.simulator.SimClusterSpec.Comparison;
+import dev.minidynamo.teaching.simulator.SimClusterSpec.Traffic;
 import dev.minidynamo.teaching.simulator.SimNetwork;
 import dev.minidynamo.teaching.simulator.SimOptions;
 import dev.minidynamo.teaching.simulator.SimRandom;
@@ -76,7 +76,7 @@ public final class PlanGenerator {
     private int removalsLeft;
 
     @SuppressWarnings("NullAway.Init") // set in generate() before its first use
-    private RequestGenerator workload;
+    private ClientRequestGenerator workload;
 
     private PlanGenerator(long seed) {
         this.seed = seed;
@@ -101,7 +101,7 @@ public final class PlanGenerator {
 
     private SimulationPlan generate(Set<FaultKind> all) {
         PlanTheme theme = theme();
-        ClusterSpec spec = spec(theme);
+        SimClusterSpec spec = spec(theme);
         Set<FaultKind> menu = EnumSet.copyOf(theme.menu);
         menu.retainAll(all);
         destructionsLeft = spec.w() - 1;
@@ -118,7 +118,7 @@ public final class PlanGenerator {
                 chosen.add(kind);
             }
         }
-        workload = new RequestGenerator(random, theme, spec, steps);
+        workload = new ClientRequestGenerator(random, theme, spec, steps);
         workload.addAll();
         if (!chosen.isEmpty()) {
             List<FaultKind> kinds = List.copyOf(chosen);
@@ -135,7 +135,7 @@ public final class PlanGenerator {
                 new NodesFileStepGenerator(random, spec, steps, workload)
                         .add(spec.w() - 1 - destructionsLeft);
             } else {
-                new ThemeFaults(random, spec, steps, workload).stage(theme, removalsLeft);
+                new ThemeFaultGenerator(random, spec, steps, workload).stage(theme, removalsLeft);
             }
             losePower(spec);
         }
@@ -160,12 +160,12 @@ public final class PlanGenerator {
      * Adds power losses if nodes sync at intervals. Plans with an old backup get none, because a
      * node recognises that its data is old only with the help of a peer that has not restarted.
      */
-    private void losePower(ClusterSpec spec) {
+    private void losePower(SimClusterSpec spec) {
         boolean backup =
                 steps.stream()
                         .anyMatch(s -> s instanceof PlanStep.Fault f && f.kind() == OLD_BACKUP);
         if (spec.sync() instanceof SyncMode.Interval interval && !backup) {
-            new ThemeFaults(late, spec, steps, workload).losePower(interval);
+            new ThemeFaultGenerator(late, spec, steps, workload).losePower(interval);
         }
     }
 
@@ -203,7 +203,7 @@ public final class PlanGenerator {
         };
     }
 
-    private ClusterSpec spec(PlanTheme theme) {
+    private SimClusterSpec spec(PlanTheme theme) {
         int[] sizes = {3, 3, 3, 4, 5, 5, 6, 7};
         int[][] quorums = {
             {3, 2, 2}, {3, 2, 2}, {3, 2, 2}, {3, 2, 2}, {3, 1, 3}, {3, 3, 1}, {2, 1, 2}, {3, 1, 1},
@@ -231,7 +231,7 @@ public final class PlanGenerator {
                 comparison = Comparison.AFTER_HEAL;
                 rates = new SimNetwork.Rates(0, 5, 0, 100, rates.maxMicros());
             }
-            case MISLED -> millis = ThemeFaults.MISLED_MILLIS + 3_000;
+            case MISLED -> millis = ThemeFaultGenerator.MISLED_MILLIS + 3_000;
             case EXPIRING -> millis = 8_000L + random.nextInt(6_000);
             case FULL_DISK -> {
                 nodes = Math.min(nodes, 5);
@@ -295,7 +295,7 @@ public final class PlanGenerator {
                 }
             }
         }
-        return new ClusterSpec(
+        return new SimClusterSpec(
                 nodes,
                 spares,
                 quorum[0],
@@ -307,7 +307,7 @@ public final class PlanGenerator {
                 seed >= SPEEDS ? rates.withSweeps() : rates,
                 comparison,
                 theme == SOME_DOWN || theme == FULL_DISK ? SyncMode.ALWAYS : sync(comparison),
-                ClusterSpec.DEFAULT_VNODES,
+                SimClusterSpec.DEFAULT_VNODES,
                 patient);
     }
 
@@ -336,7 +336,7 @@ public final class PlanGenerator {
 
     // ---- faults
 
-    private void fault(PlanTheme theme, ClusterSpec spec, FaultKind kind) {
+    private void fault(PlanTheme theme, SimClusterSpec spec, FaultKind kind) {
         if (DESTROYS.contains(kind)) {
             if (destructionsLeft == 0) {
                 return;
@@ -367,7 +367,7 @@ public final class PlanGenerator {
         steps.add(new PlanStep.Fault(at, kind, node, other, millis, amount(spec, kind)));
     }
 
-    private long amount(ClusterSpec spec, FaultKind kind) {
+    private long amount(SimClusterSpec spec, FaultKind kind) {
         return switch (kind) {
             case CRASH_AT_DISK_OPERATION -> 1L + random.nextInt(200);
             case SPLIT -> 1L + random.nextInt((1 << spec.nodes()) - 2);

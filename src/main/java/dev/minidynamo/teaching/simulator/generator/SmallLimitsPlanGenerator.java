@@ -1,10 +1,10 @@
 package dev.minidynamo.teaching.simulator.generator;
 
 import dev.minidynamo.store.storage.wal.SyncMode;
-import dev.minidynamo.teaching.simulator.ClusterSpec;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.PlanStep.Verb;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNetwork;
 import dev.minidynamo.teaching.simulator.SimOptions;
 import dev.minidynamo.teaching.simulator.SimRandom;
@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Generates the plans in which sizes matter ({@link ClusterSpec.Sizes#TIGHT}). Copying the keys of
- * a node takes many seconds, so the next event comes while a node still catches up. A few writes
+ * Generates the plans in which sizes matter ({@link SimClusterSpec.Sizes#TIGHT}). Copying the keys
+ * of a node takes many seconds, so the next event comes while a node still catches up. A few writes
  * fill a key that keeps siblings.
  *
  * <p>Each plan writes all keys, and then has one of three themes:
@@ -63,7 +63,7 @@ public final class SmallLimitsPlanGenerator {
     /** Generates a plan without the faults that {@code menu} lacks. */
     static SimulationPlan of(long seed, Set<FaultKind> menu) {
         SmallLimitsPlanGenerator generator = new SmallLimitsPlanGenerator(seed, menu);
-        ClusterSpec spec =
+        SimClusterSpec spec =
                 switch ((int) (seed % 3)) {
                     case 0 -> generator.changeRingTwice();
                     case 1 -> generator.cutOffThenStayAway();
@@ -73,8 +73,8 @@ public final class SmallLimitsPlanGenerator {
         return new SimulationPlan(seed, spec, generator.steps);
     }
 
-    private ClusterSpec changeRingTwice() {
-        ClusterSpec spec = begin(7, 4, ClusterSpec.Traffic.STRICT, 18_000);
+    private SimClusterSpec changeRingTwice() {
+        SimClusterSpec spec = begin(7, 4, SimClusterSpec.Traffic.STRICT, 18_000);
         long first = random.nextInt(4) == 0 ? 0b1111 : 0b11111;
         long second =
                 ((1L << spec.nodes()) - 1)
@@ -105,8 +105,8 @@ public final class SmallLimitsPlanGenerator {
         return spec;
     }
 
-    private ClusterSpec cutOffThenStayAway() {
-        ClusterSpec spec = begin(4 + random.nextInt(2), 0, ClusterSpec.Traffic.MIXED, 40_000);
+    private SimClusterSpec cutOffThenStayAway() {
+        SimClusterSpec spec = begin(4 + random.nextInt(2), 0, SimClusterSpec.Traffic.MIXED, 40_000);
         int one = random.nextInt(spec.nodes());
         int other = another(spec, one);
         long down = FILLED_MILLIS + 5_000;
@@ -135,8 +135,8 @@ public final class SmallLimitsPlanGenerator {
         return spec;
     }
 
-    private ClusterSpec slowDownAndRestart() {
-        ClusterSpec spec = begin(5, 0, ClusterSpec.Traffic.SLOPPY, 40_000);
+    private SimClusterSpec slowDownAndRestart() {
+        SimClusterSpec spec = begin(5, 0, SimClusterSpec.Traffic.SLOPPY, 40_000);
         for (long at = FILLED_MILLIS; at < spec.activeMillis(); ) {
             int slow = random.nextInt(spec.nodes());
             long millis = 5_000L + random.nextInt(20_000);
@@ -164,12 +164,12 @@ public final class SmallLimitsPlanGenerator {
     }
 
     /** Returns the shape, and adds a write of each of the first keys. */
-    private ClusterSpec begin(
-            int nodes, int spares, ClusterSpec.Traffic traffic, long activeMillis) {
+    private SimClusterSpec begin(
+            int nodes, int spares, SimClusterSpec.Traffic traffic, long activeMillis) {
         SimNetwork.Rates rates =
                 new SimNetwork.Rates(0, 5, 0, 100, 300 + random.nextInt(2) * 4_000);
-        ClusterSpec spec =
-                new ClusterSpec(
+        SimClusterSpec spec =
+                new SimClusterSpec(
                         nodes,
                         spares,
                         3,
@@ -179,11 +179,11 @@ public final class SmallLimitsPlanGenerator {
                         KEYS + KEYS / 10,
                         activeMillis,
                         rates,
-                        ClusterSpec.Comparison.ALWAYS,
+                        SimClusterSpec.Comparison.ALWAYS,
                         SyncMode.ALWAYS,
-                        ClusterSpec.DEFAULT_VNODES,
+                        SimClusterSpec.DEFAULT_VNODES,
                         false,
-                        ClusterSpec.Sizes.TIGHT);
+                        SimClusterSpec.Sizes.TIGHT);
         for (int key = 0; key < KEYS; key++) {
             request(
                     spec,
@@ -196,7 +196,7 @@ public final class SmallLimitsPlanGenerator {
     }
 
     /** Writes the first key all the time. In half of the plans, no client reads it first. */
-    private void keepFirstKeyBusy(ClusterSpec spec) {
+    private void keepFirstKeyBusy(SimClusterSpec spec) {
         int readingPercent = random.nextInt(2) == 0 ? 0 : 5 + random.nextInt(50);
         for (long at = 1_500; at < spec.activeMillis(); at += BUSY_PERIOD_MILLIS) {
             Style style = random.nextInt(100) < readingPercent ? Style.READING_FIRST : Style.SLOPPY;
@@ -204,13 +204,13 @@ public final class SmallLimitsPlanGenerator {
         }
     }
 
-    private void request(ClusterSpec spec, long at, Verb verb, int node, int key) {
+    private void request(SimClusterSpec spec, long at, Verb verb, int node, int key) {
         add(
                 at,
                 verb,
                 node,
                 key,
-                spec.traffic() == ClusterSpec.Traffic.STRICT ? Style.STRICT : Style.SLOPPY);
+                spec.traffic() == SimClusterSpec.Traffic.STRICT ? Style.STRICT : Style.SLOPPY);
     }
 
     private void add(long at, Verb verb, int node, int key, Style style) {
@@ -225,7 +225,7 @@ public final class SmallLimitsPlanGenerator {
         }
     }
 
-    private int another(ClusterSpec spec, int node) {
+    private int another(SimClusterSpec spec, int node) {
         return (node + 1 + random.nextInt(spec.nodes() - 1)) % spec.nodes();
     }
 }

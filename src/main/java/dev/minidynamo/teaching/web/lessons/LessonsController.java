@@ -1,7 +1,7 @@
 package dev.minidynamo.teaching.web.lessons;
 
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
-import dev.minidynamo.teaching.RecordingFactory;
+import dev.minidynamo.teaching.SimulationRecordingFactory;
 import dev.minidynamo.teaching.StaleReadOdds;
 import dev.minidynamo.teaching.exercises.PuzzleCatalog;
 import dev.minidynamo.teaching.exercises.RuleExercise;
@@ -78,7 +78,7 @@ public class LessonsController {
     @GetMapping("/simulate/recording")
     @ResponseBody
     Recording recording(@RequestParam MultiValueMap<String, String> life) {
-        return make(() -> RecordingFactory.recording(life));
+        return make(() -> SimulationRecordingFactory.recording(life));
     }
 
     /**

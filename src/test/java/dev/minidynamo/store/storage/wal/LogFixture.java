@@ -63,7 +63,7 @@ final class LogFixture {
         refused = null;
         LogOpenRequest request = new LogOpenRequest(from, durable, sentence -> {});
         NodePorts ports = ports();
-        SpaceReserve space = new SpaceReserve(ports, options);
+        DiskSpaceReserve space = new DiskSpaceReserve(ports, options);
         ports.logWorker()
                 .submit(
                         () ->

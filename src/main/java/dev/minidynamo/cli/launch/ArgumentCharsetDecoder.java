@@ -1,0 +1,103 @@
+package dev.minidynamo.cli.launch;
+
+import dev.minidynamo.server.config.CommandException;
+
+import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Restores characters that the locale does not support. For example, the locale {@code C} supports
+ * only ASCII; it is usual under cron, under systemd and in many containers.
+ *
+ * <p>In such a locale, Java replaces each byte of these characters with a question mark, in
+ * arguments and in output. Different keys could then become the same key.
+ */
+final class ArgumentCharsetDecoder {
+
+    /**
+     * The name of the system property with the process id of the launcher. The launcher has its own
+     * copy of this constant, because it is compiled separately, for an older Java.
+     */
+    private static final String LAUNCHER_PID = "launcher.pid";
+
+    private static final char LOST = '\uFFFD';
+
+    private ArgumentCharsetDecoder() {}
+
+    /** Returns the arguments as they were typed. */
+    static String[] typed(String... arguments) {
+        Charset locale =
+                Charset.forName(System.getProperty("sun.jnu.encoding"), StandardCharsets.UTF_8);
+        return typed(commandLine(), locale, arguments);
+    }
+
+    /**
+     * Returns the arguments as they were typed. {@code commandLine} is the command line of the
+     * process, with one character for each byte; it ends with the arguments.
+     */
+    static String[] typed(List<String> commandLine, Charset locale, String... arguments) {
+        String[] typed = arguments.clone();
+        int before = commandLine.size() - arguments.length;
+        for (int i = 0; i < typed.length; i++) {
+            boolean unclear = !locale.equals(StandardCharsets.UTF_8) && arguments[i].contains("?");
+            if (unclear || arguments[i].indexOf(LOST) >= 0) {
+                String raw = before < 0 ? "" : commandLine.get(before + i);
+                typed[i] = typed(arguments[i], raw.getBytes(StandardCharsets.ISO_8859_1), locale);
+            }
+        }
+        return typed;
+    }
+
+    private static String typed(String argument, byte[] raw, Charset locale) {
+        if (!marked(new String(raw, locale)).equals(marked(argument))) {
+            if (!marked(argument).contains("??")) {
+                return argument; // the user typed a question mark
+            }
+        } else {
+            for (Charset charset : List.of(locale, StandardCharsets.UTF_8)) {
+                try {
+                    return charset.newDecoder().decode(ByteBuffer.wrap(raw)).toString();
+                } catch (CharacterCodingException e) {
+                    // try the next encoding
+                }
+            }
+        }
+        throw new CommandException(
+                ("the argument \"%s\" is not valid in the locale's encoding, %s; use a UTF-8"
+                                + " locale, such as LC_ALL=C.UTF-8.")
+                        .formatted(marked(argument), locale));
+    }
+
+    private static String marked(String text) {
+        return text.replace(LOST, '?');
+    }
+
+    /** Returns the command line of this process, or of its launcher; empty if it is unknown. */
+    private static List<String> commandLine() {
+        String process = System.getProperty(LAUNCHER_PID, "self");
+        try {
+            byte[] line = Files.readAllBytes(Path.of("/proc", process, "cmdline"));
+            String[] parts = new String(line, StandardCharsets.ISO_8859_1).split("\0", -1);
+            return List.of(parts).subList(0, parts.length - 1);
+        } catch (IOException e) {
+            return List.of(); // only Linux has this file
+        }
+    }
+
+    /** Returns a writer in the locale's encoding, or in UTF-8 if the locale's encoding is ASCII. */
+    static PrintWriter writer(PrintStream stream) {
+        Charset charset = stream.charset();
+        boolean plain = charset.equals(StandardCharsets.US_ASCII);
+        return new PrintWriter(
+                new OutputStreamWriter(stream, plain ? StandardCharsets.UTF_8 : charset), true);
+    }
+}

@@ -1,0 +1,171 @@
+package dev.minidynamo.cli.launch;
+
+import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.server.config.HostPort;
+import dev.minidynamo.server.runtime.DataDirectoryInUseException;
+import dev.minidynamo.server.runtime.FileDisk;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.ClusterConfig.Member;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.storage.RingFile;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.FileSystemUtils;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The data folders of a cluster that runs entirely on this machine, one for each node. */
+record NodeDataFolders(Path root) {
+
+    Path of(NodeId node) {
+        return root.resolve(node.value());
+    }
+
+    /** Fails if a node already runs with one of the folders. */
+    void requireUnused() {
+        for (Path folder : all()) {
+            try {
+                FileDisk.user(folder).ifPresent(this::refuse);
+            } catch (IOException unreadable) {
+                // The node reports this when it starts.
+            }
+        }
+    }
+
+    private void refuse(ProcessHandle node) {
+        boolean child = node.info().commandLine().orElse("").contains("--supervised");
+        ProcessHandle program = child ? node.parent().orElse(node) : node;
+        throw new CommandException(
+                CommandException.UNAVAILABLE,
+                "Mini Dynamo already runs here, with the data in %s. To stop it, press Ctrl-C in its terminal, or end process %d."
+                        .formatted(root.toAbsolutePath(), program.pid()));
+    }
+
+    /** Returns the folders in {@link #root}, which may not exist. */
+    private List<Path> all() {
+        if (!Files.isDirectory(root)) {
+            return List.of();
+        }
+        try (Stream<Path> folders = Files.list(root)) {
+            return folders.toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns the newest ring that a node of this cluster has saved, or null if there is none. */
+    @Nullable Membership newestRing(String cluster) {
+        return all().stream()
+                .map(NodeDataFolders::ring)
+                .filter(Objects::nonNull)
+                .filter(ring -> ring.config().cluster().equals(cluster))
+                .max(Comparator.comparingLong(Membership::epoch))
+                .orElse(null);
+    }
+
+    /** Returns the ring that a node saved last, or null if it has saved none. */
+    static @Nullable Membership ring(Path folder) {
+        try {
+            return RingFile.decode(Files.readAllBytes(folder.resolve(RingFile.NAME)));
+        } catch (IOException none) {
+            return null;
+        }
+    }
+
+    /**
+     * Returns the cluster with the members of the saved ring {@code last}, and with the addresses
+     * and quorums in nodes.json. It is called if users have added or removed members, because
+     * nodes.json then does not list the current ones. If the addresses in the file have changed,
+     * the local nodes that are not in the file move to the free ports after them. For example, if
+     * the file moves n1, n2 and n3 to the ports 9101 to 9103, n4 moves to 9104.
+     */
+    ClusterConfig members(Membership last, ClusterConfig file) {
+        List<Member> before = last.config().nodes();
+        List<Member> nodes = new ArrayList<>();
+        for (Member node : before) {
+            if (file.ids().contains(node.id())) {
+                nodes.add(node.at(file.member(node.id())));
+            }
+        }
+        boolean moved = !before.containsAll(nodes);
+        for (Member node : before) {
+            if (!file.ids().contains(node.id())) {
+                boolean moves = moved && Files.exists(of(node.id()));
+                nodes.add(moves ? beside(nodes, node) : node);
+            }
+        }
+        try {
+            return last.config().withNodes(nodes).withQuorumsOf(file);
+        } catch (IllegalArgumentException taken) {
+            throw new CommandException(taken.getMessage() + ".");
+        }
+    }
+
+    private static Member beside(List<Member> nodes, Member node) {
+        HostPort free = HostPort.freeBeside(nodes);
+        return free == null
+                ? node
+                : new Member(node.id(), free.toString(), node.zone(), node.agent());
+    }
+
+    /**
+     * Writes the addresses of the members to the ring files of the nodes, before the nodes start.
+     * If a member is not in nodes.json, the other nodes know its address only from their ring
+     * files.
+     */
+    void update(ClusterConfig members) {
+        for (NodeId node : members.ids()) {
+            Membership known = ring(of(node));
+            if (known != null // otherwise the node gets the newest ring from other nodes
+                    && Set.copyOf(known.config().ids()).equals(Set.copyOf(members.ids()))
+                    && !known.updatedBy(members).equals(known)) {
+                write(node, known.updatedBy(members));
+            }
+        }
+    }
+
+    private void write(NodeId node, Membership ring) {
+        try (FileDisk disk = FileDisk.open(of(node))) {
+            new RingFile(disk).write(ring);
+        } catch (DataDirectoryInUseException e) {
+            throw new CommandException(String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            throw new CommandException(
+                    "%s cannot be written: %s."
+                            .formatted(of(node).resolve(RingFile.NAME), CommandException.cause(e)));
+        }
+    }
+
+    /**
+     * Whether a new node can use this name: no folder has the name, or its node has left the ring.
+     */
+    boolean isFree(NodeId node) {
+        return !Files.exists(of(node)) || hasLeft(node);
+    }
+
+    /**
+     * Whether the node has left the ring. As its last step, a leaving node saves a ring without
+     * itself.
+     */
+    private boolean hasLeft(NodeId node) {
+        Membership last = ring(of(node));
+        return last != null && !last.contains(node);
+    }
+
+    /** Deletes the folder of a node if that node has left the ring. */
+    void clear(NodeId node) throws IOException {
+        if (hasLeft(node)) {
+            FileSystemUtils.deleteRecursively(of(node));
+        }
+    }
+}

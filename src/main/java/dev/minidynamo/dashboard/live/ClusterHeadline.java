@@ -1,0 +1,204 @@
+package dev.minidynamo.dashboard.live;
+
+import dev.minidynamo.client.CopiesReport;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.cluster.NodeCondition;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+
+/** The headline of the page: what is wrong, whether writes go on, and who keeps hints. */
+record ClusterHeadline(ClusterSnapshot snapshot) {
+
+    /** The time for which the headline says how a restarted node has caught up. */
+    private static final long BACK_MILLIS = 30_000;
+
+    String text() {
+        List<String> faults = faults();
+        String hints = hints();
+        if (faults.isEmpty() && hints.isEmpty()) {
+            return back().orElseGet(() -> allUp() + ", and " + service("reads and writes succeed"))
+                    + ".";
+        }
+        String state =
+                faults.isEmpty()
+                        ? allUp()
+                        : DisplayFormat.list(faults)
+                                + (isServing() ? ", but " : ", so ")
+                                + service(writesGoOn());
+        String sentence = state + (hints.isEmpty() ? "" : "; " + hints) + ".";
+        return sentence.startsWith("the ") ? "T" + sentence.substring(1) : sentence;
+    }
+
+    private String writesGoOn() {
+        boolean allRun = snapshot.running().count() == snapshot.nodes().size();
+        return allRun && split().isPresent() ? "each side takes writes" : "writes go on";
+    }
+
+    private String allUp() {
+        int nodes = snapshot.nodes().size();
+        return nodes == 1 ? "The only node is up" : "All " + nodes + " nodes are up";
+    }
+
+    private List<String> faults() {
+        List<String> faults = new ArrayList<>();
+        Optional<String> split = split();
+        split.ifPresent(faults::add);
+        for (NodeCondition condition : NodeCondition.values()) {
+            if (condition != NodeCondition.UP
+                    && (condition != NodeCondition.CUT_OFF || split.isEmpty())) {
+                List<String> nodes =
+                        ids(
+                                snapshot.nodes().stream()
+                                        .filter(n -> n.condition() == condition)
+                                        .toList());
+                clause(faults, nodes, phrase(condition));
+            }
+        }
+        if (split.isEmpty()) {
+            links(faults, true);
+        }
+        links(faults, false);
+        clause(faults, snapshot.onAnotherRing(), "on a different ring than this page");
+        clause(faults, snapshot.shortOfMemory(), "almost out of memory for keys");
+        List<NodeSnapshot> late =
+                snapshot.catchingUp().stream().filter(NodeSnapshot::healthy).toList();
+        clause(faults, ids(late), "catching up");
+        return faults;
+    }
+
+    private static String phrase(NodeCondition condition) {
+        return switch (condition) {
+            case SUSPECT -> "slow to answer";
+            case DISK_FULL -> "out of disk space";
+            case UNKNOWN -> "not answering";
+            default -> condition.word();
+        };
+    }
+
+    private static void clause(List<String> faults, List<String> nodes, String phrase) {
+        if (!nodes.isEmpty()) {
+            faults.add(DisplayFormat.list(nodes) + (nodes.size() == 1 ? " is " : " are ") + phrase);
+        }
+    }
+
+    private void links(List<String> faults, boolean cut) {
+        List<ClusterSnapshot.Link> links =
+                snapshot.links().stream().filter(link -> link.fault().drop() == cut).toList();
+        String word = cut ? "cut" : "slow";
+        if (links.size() == 1) {
+            ClusterSnapshot.Link link = links.getFirst();
+            faults.add("the link between " + link.a() + " and " + link.b() + " is " + word);
+        } else if (!links.isEmpty()) {
+            faults.add(links.size() + " links are " + word);
+        }
+    }
+
+    /** Names the sides if cut links divide the nodes, or if the nodes believe that they do. */
+    private Optional<String> split() {
+        BiPredicate<NodeSnapshot, NodeSnapshot> cut =
+                (a, b) -> snapshot.links().stream().anyMatch(link -> link.cuts(a.id(), b.id()));
+        BiPredicate<NodeSnapshot, NodeSnapshot> unheard =
+                (a, b) -> a.report().misses(b.id()) && b.report().misses(a.id());
+        List<NodeSnapshot> running = snapshot.running().toList();
+        return sides(snapshot.nodes(), cut)
+                .or(() -> sides(running, cut))
+                .map(sides -> "the network is split " + sides)
+                .or(() -> sides(running, unheard).map(sides -> "the nodes see a split " + sides));
+    }
+
+    private static Optional<String> sides(
+            List<NodeSnapshot> nodes, BiPredicate<NodeSnapshot, NodeSnapshot> apart) {
+        List<NodeSnapshot> left = new ArrayList<>(nodes);
+        List<String> sides = new ArrayList<>();
+        while (!left.isEmpty()) {
+            List<NodeSnapshot> side = new ArrayList<>(List.of(left.removeFirst()));
+            for (int i = 0; i < side.size(); i++) {
+                NodeSnapshot member = side.get(i);
+                List<NodeSnapshot> near =
+                        left.stream().filter(n -> !apart.test(member, n)).toList();
+                side.addAll(near);
+                left.removeIf(node -> !apart.test(member, node));
+            }
+            sides.add(String.join(", ", ids(side)));
+        }
+        return sides.size() < 2
+                ? Optional.empty()
+                : Optional.of(sides.stream().collect(Collectors.joining(" | ", "(", ")")));
+    }
+
+    private static List<String> ids(List<NodeSnapshot> nodes) {
+        return nodes.stream().map(NodeSnapshot::id).toList();
+    }
+
+    private boolean isServing() {
+        return snapshot.takesWrites()
+                && snapshot.refusingWrites().isEmpty()
+                && snapshot.readsEveryKey();
+    }
+
+    /** Says which requests fail; returns {@code otherwise} if none do. */
+    private String service(String otherwise) {
+        if (!snapshot.takesWrites()) {
+            return snapshot.answersReads() ? "writes are refused" : "reads and writes are refused";
+        }
+        if (!snapshot.refusingWrites().isEmpty()) {
+            return "writes succeed only through " + DisplayFormat.list(snapshot.takingWrites());
+        }
+        if (!snapshot.answersReads()) {
+            return "reads are refused";
+        }
+        return snapshot.readsEveryKey() ? otherwise : "some keys cannot be read";
+    }
+
+    private String hints() {
+        List<String> targets =
+                snapshot.nodes().stream()
+                        .map(NodeSnapshot::id)
+                        .filter(id -> snapshot.hintsFor(id) > 0)
+                        .toList();
+        List<String> keepers =
+                targets.stream()
+                        .flatMap(id -> snapshot.keepersFor(id).stream())
+                        .distinct()
+                        .toList();
+        String count = DisplayFormat.count(snapshot.hints(), "hint");
+        if (targets.isEmpty()) {
+            return "";
+        }
+        if (targets.size() > 1) {
+            return count + " wait";
+        }
+        String keep = keepers.size() == 1 ? " keeps " : " keep ";
+        return DisplayFormat.list(keepers) + keep + count + " for " + targets.getFirst();
+    }
+
+    /** Describes a node that has just started and has received hints. */
+    private Optional<String> back() {
+        for (NodeSnapshot node : snapshot.nodes()) {
+            CopiesReport report = snapshot.copies().of(node.view().id()).report();
+            if (report != null
+                    && report.hintsReceived() > 0
+                    && report.start().foundData()
+                    && report.startedMillis() == node.report().startedMillis()
+                    && node.uptimeMillis() < BACK_MILLIS) {
+                return Optional.of(
+                        "%s is back: it %sreplayed %s from its disk, then received %s"
+                                .formatted(
+                                        node.id(),
+                                        report.start().snapshotKeys() == null
+                                                ? ""
+                                                : "loaded a snapshot and ",
+                                        DisplayFormat.count(
+                                                report.start().recovery().records(), "record"),
+                                        DisplayFormat.count(report.hintsReceived(), "hint")));
+            }
+        }
+        return Optional.empty();
+    }
+}

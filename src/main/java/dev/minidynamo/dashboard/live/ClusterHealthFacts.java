@@ -1,0 +1,109 @@
+package dev.minidynamo.dashboard.live;
+
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The state of the cluster as a list of facts, which All controls shows below the {@link
+ * ClusterHeadline}.
+ */
+public record ClusterHealthFacts(ClusterSnapshot snapshot) {
+
+    public String sentence() {
+        return String.join(" · ", parts(true));
+    }
+
+    /** Returns the sentence without parts that change every second, for screen readers. */
+    String announcement() {
+        return String.join(", ", parts(false));
+    }
+
+    /** Returns the state that the icon shows: {@code ok}, {@code degraded} or {@code lost}. */
+    public String level() {
+        if (snapshot.spare() < 0) {
+            return "lost";
+        }
+        boolean whole =
+                snapshot.up() == snapshot.nodes().size()
+                        && snapshot.links().isEmpty()
+                        && snapshot.hints() == 0
+                        && snapshot.shortOfMemory().isEmpty()
+                        && snapshot.onAnotherRing().isEmpty()
+                        && snapshot.spare() >= snapshot.spareThen();
+        return whole ? "ok" : "degraded";
+    }
+
+    private List<String> parts(boolean moving) {
+        List<String> parts = new ArrayList<>();
+        parts.add(snapshot.up() + " of " + snapshot.nodes().size() + " nodes up");
+        List<String> strangers = snapshot.onAnotherRing();
+        if (!strangers.isEmpty()) {
+            parts.add(String.join(", ", strangers) + " on a different ring than this page");
+        }
+        parts.add(writes() + " (W=" + snapshot.config().w() + ")");
+        if (!snapshot.answersReads()) {
+            parts.add("reads refused (R=" + snapshot.config().r() + ")");
+        } else if (!snapshot.readsEveryKey()) {
+            parts.add("some keys cannot be read");
+        }
+        for (NodeSnapshot node : snapshot.nodes()) {
+            if (!node.healthy()) {
+                String words = node.id() + " " + node.condition().word();
+                long lasted = snapshot.atMillis() - node.sinceMillis();
+                parts.add(moving ? words + " " + DisplayFormat.duration(lasted) : words);
+            }
+        }
+        List<String> full = snapshot.shortOfMemory();
+        if (!full.isEmpty()) {
+            parts.add(DisplayFormat.list(full) + " almost out of memory for keys");
+        }
+        int disturbed = snapshot.links().size();
+        if (disturbed > 0) {
+            parts.add(DisplayFormat.count(disturbed, "link") + " cut or slow");
+        }
+        String hints = moving ? DisplayFormat.count(snapshot.hints(), "hint") : "hints";
+        parts.add((snapshot.hints() == 0 ? "no hints" : hints) + " waiting");
+        parts.add(spare());
+        return parts;
+    }
+
+    /** Says through which nodes writes succeed, if some nodes answer but refuse writes. */
+    private String writes() {
+        if (!snapshot.takesWrites()) {
+            return "writes refused";
+        }
+        return snapshot.refusingWrites().isEmpty()
+                ? "writes OK"
+                : "writes only through " + DisplayFormat.list(snapshot.takingWrites());
+    }
+
+    /**
+     * Returns a phrase such as " until n4 has caught up" if the cluster can lose more than {@code
+     * spare} nodes after that, or else an empty text.
+     */
+    private String until(int spare) {
+        List<String> late = snapshot.catchingUp().stream().map(NodeSnapshot::id).toList();
+        if (late.isEmpty() || snapshot.spareThen() <= spare) {
+            return "";
+        }
+        return " until "
+                + DisplayFormat.list(late)
+                + (late.size() == 1 ? " has" : " have")
+                + " caught up";
+    }
+
+    private String spare() {
+        int spare = snapshot.spare();
+        if (spare < 0) {
+            return "needs "
+                    + DisplayFormat.count(snapshot.missing(), "more node")
+                    + " to serve all keys";
+        }
+        String node = snapshot.up() < snapshot.nodes().size() ? "more node" : "node";
+        return "can lose " + DisplayFormat.count(spare, node) + until(spare);
+    }
+}

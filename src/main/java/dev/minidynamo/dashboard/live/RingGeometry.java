@@ -1,0 +1,180 @@
+package dev.minidynamo.dashboard.live;
+
+import dev.minidynamo.client.NodeReport;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.ring.Vnode;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * The geometry of the ring's picture. Tokens run clockwise from twelve o'clock, in degrees. A
+ * virtual node covers the arc from the token of its predecessor to its own token. All arcs of a
+ * physical node are drawn as the dashes of one circle.
+ */
+public record RingGeometry(List<Node> nodes, List<Line> lines) {
+
+    private static final double CENTRE = 400;
+    private static final double RADIUS = 186;
+    private static final double GAP = 0.14;
+    private static final int COLOURS = 8;
+
+    /** One node. The slot selects its colour and pattern; its disc is at x and y. */
+    record Node(
+            String id,
+            int slot,
+            String zone,
+            String dashes,
+            long vnodes,
+            String share,
+            double x,
+            double y) {
+
+        /** Returns the name, shortened in the middle if it does not fit into the disc. */
+        public String label() {
+            return DisplayFormat.shortened(id, 8);
+        }
+    }
+
+    record Line(Node a, Node b) {}
+
+    /** A part of the circle; its ends are in degrees. */
+    private record Arc(double from, double to) {}
+
+    public static RingGeometry of(ClusterConfig config, Ring ring) {
+        List<Node> nodes = new ArrayList<>();
+        List<Integer> slots = slots(config.ids());
+        double radius = slots.size() == 1 ? 0 : RADIUS;
+        for (ClusterConfig.Member member : config.nodes()) {
+            NodeId id = member.id();
+            int place = nodes.size();
+            double angle = 2 * Math.PI * place / slots.size();
+            nodes.add(
+                    new Node(
+                            id.value(),
+                            slots.get(place),
+                            member.zone(),
+                            dashes(ring.vnodes(), id),
+                            ring.vnodes().stream().filter(v -> v.node().equals(id)).count(),
+                            DisplayFormat.percent(ring.ownership(id)),
+                            CENTRE + radius * Math.sin(angle),
+                            CENTRE - radius * Math.cos(angle)));
+        }
+        List<Line> lines = new ArrayList<>();
+        for (int a = 0; a < nodes.size(); a++) {
+            for (Node b : nodes.subList(a + 1, nodes.size())) {
+                lines.add(new Line(nodes.get(a), b));
+            }
+        }
+        return new RingGeometry(nodes, lines);
+    }
+
+    /**
+     * Chooses the colour of each node by the number in its name, so that n3 keeps its colour when
+     * n2 leaves. If two nodes would have the same colour, chooses all colours by the positions of
+     * the nodes.
+     */
+    private static List<Integer> slots(List<NodeId> ids) {
+        List<Integer> slots =
+                ids.stream()
+                        .map(id -> id.value().replaceAll(".*?(\\d{0,4})$", "$1"))
+                        .map(digits -> digits.isEmpty() ? 0 : Integer.parseInt(digits) - 1)
+                        .map(number -> Math.floorMod(number, COLOURS))
+                        .toList();
+        return Set.copyOf(slots).size() == slots.size()
+                ? slots
+                : IntStream.range(0, ids.size()).boxed().toList();
+    }
+
+    /** Returns the factor by which the discs shrink, so that they do not touch. */
+    public double scale() {
+        return Math.min(1, 5.6 / nodes.size());
+    }
+
+    /** Returns the position of the label of a key at this angle, for {@code transform} in SVG. */
+    public String labelAt(double degrees) {
+        double angle = Math.toRadians(degrees);
+        double x = Math.clamp(CENTRE + 376 * Math.sin(angle), 75, 725);
+        return String.format(
+                Locale.ROOT, "translate(%.0f %.0f)", x, CENTRE - 376 * Math.cos(angle));
+    }
+
+    /** Returns the slot that determines the colour of a node. */
+    public int slot(String id) {
+        return nodes.stream().filter(node -> node.id().equals(id)).mapToInt(Node::slot).sum();
+    }
+
+    /**
+     * Returns the arcs of a node as the lengths of dashes and gaps, for {@code stroke-dasharray} in
+     * SVG.
+     */
+    public static String dashes(List<Vnode> vnodes, NodeId node) {
+        List<Arc> arcs = new ArrayList<>();
+        double from = 0;
+        for (Vnode vnode : vnodes) {
+            double to = degrees(vnode.token());
+            if (vnode.node().equals(node)) {
+                arcs.add(new Arc(from, to));
+            }
+            from = to;
+        }
+        if (vnodes.getFirst().node().equals(node)) {
+            arcs.add(
+                    new Arc(
+                            from,
+                            360)); // the first vnode also covers the tokens after the last one
+        }
+        return dashes(arcs);
+    }
+
+    /**
+     * Returns the dashes for the arcs of which a node is the first replica, but whose keys it has
+     * not received yet.
+     */
+    static String awaited(Ring ring, NodeSnapshot node) {
+        NodeId id = node.view().id();
+        BitSet pending = new BitSet();
+        node.report().pending().stream()
+                .filter(p -> ring.preferenceList(p).primaries().getFirst().equals(id))
+                .forEach(pending::set);
+        double each = 360.0 / Ring.PARTITIONS;
+        return dashes(
+                NodeReport.runs(pending).stream()
+                        .map(run -> new Arc(run.getFirst() * each, (run.getLast() + 1) * each))
+                        .toList());
+    }
+
+    private static String dashes(List<Arc> arcs) {
+        StringBuilder dashes = new StringBuilder("0");
+        double drawn = 0;
+        for (Arc arc : arcs) {
+            double gap = Math.min(GAP, (arc.to() - arc.from()) / 4);
+            dashes.append(length(arc.from() + gap - drawn));
+            dashes.append(length(arc.to() - arc.from() - 2 * gap));
+            drawn = arc.to() - gap;
+        }
+        return dashes.append(length(360 - drawn)).toString();
+    }
+
+    private static String length(double value) {
+        return String.format(Locale.ROOT, " %.2f", value);
+    }
+
+    /** Returns the angle of a token that is written in hexadecimal. */
+    public String angle(String token) {
+        return String.format(Locale.ROOT, "%.3f", degrees(Long.parseUnsignedLong(token, 16)));
+    }
+
+    /** Returns the angle of a token, clockwise from twelve o'clock. */
+    static double degrees(long token) {
+        return (token >>> 11) * 360.0 / (1L << 53);
+    }
+}

@@ -1,0 +1,103 @@
+package dev.minidynamo.server.copies;
+
+import dev.minidynamo.client.CopiesReport.Change;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Clock;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.Request.Cause;
+import dev.minidynamo.store.protocol.RequestHandler;
+import dev.minidynamo.store.storage.IndexEntry;
+import dev.minidynamo.store.storage.IndexedCellLog;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.function.Consumer;
+
+/**
+ * Remembers which copies and hints of a node changed last, and why. All methods are called on the
+ * event loop.
+ */
+final class RecentCopyChanges {
+
+    static final int MAX_CHANGES = 256;
+
+    private final IndexedCellLog store;
+    private final Clock clock;
+    private final SequencedMap<Subject, Entry> changes = new LinkedHashMap<>();
+    private long count;
+    private long hintsReceived;
+
+    /** The copy of a key or, with {@code hintFor}, a hint for it. */
+    private record Subject(Key key, @Nullable NodeId hintFor) {}
+
+    private record Entry(long number, Cause cause, NodeId from, long atNanos) {}
+
+    RecentCopyChanges(IndexedCellLog store, Clock clock) {
+        this.store = store;
+        this.clock = clock;
+    }
+
+    /** Returns a handler that passes every request on, and records the writes among them. */
+    RequestHandler observing(RequestHandler handler) {
+        return (from, request, onReply) ->
+                handler.handle(
+                        from,
+                        request,
+                        request instanceof Request.Write write
+                                ? recording(from, write, onReply)
+                                : onReply);
+    }
+
+    private Consumer<Reply> recording(NodeId from, Request.Write write, Consumer<Reply> onReply) {
+        // A repair is also acknowledged if the node already had the cell.
+        boolean repair = write.cause() != Cause.CLIENT && write.hintFor() == null;
+        IndexEntry before = repair ? store.meta(write.key()) : null;
+        return reply -> {
+            if (write.cause() == Cause.HINT && reply.isStored()) {
+                hintsReceived++;
+            }
+            boolean same = repair && Objects.equals(before, store.meta(write.key()));
+            if (reply instanceof Reply.Written && !same) {
+                add(from, write);
+            }
+            onReply.accept(reply);
+        };
+    }
+
+    private void add(NodeId from, Request.Write write) {
+        Entry entry = new Entry(++count, write.cause(), from, clock.monotonicNanos());
+        changes.putLast(new Subject(write.key(), write.hintFor()), entry);
+        if (changes.size() > MAX_CHANGES) {
+            changes.pollFirstEntry();
+        }
+    }
+
+    /** Returns the keys whose copies or hints changed last, newest first. */
+    List<Key> keys(int limit) {
+        return changes.reversed().keySet().stream()
+                .map(Subject::key)
+                .distinct()
+                .limit(limit)
+                .toList();
+    }
+
+    /** Returns the last change of a copy or, with {@code hintFor}, of a hint; null if unknown. */
+    @Nullable Change last(Key key, @Nullable NodeId hintFor) {
+        Entry entry = changes.get(new Subject(key, hintFor));
+        if (entry == null) {
+            return null;
+        }
+        long ageMillis = (clock.monotonicNanos() - entry.atNanos) / 1_000_000;
+        return new Change(entry.number, entry.cause, entry.from, ageMillis);
+    }
+
+    long hintsReceived() {
+        return hintsReceived;
+    }
+}

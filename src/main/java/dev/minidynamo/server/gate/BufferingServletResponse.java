@@ -1,0 +1,90 @@
+package dev.minidynamo.server.gate;
+
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.BufferUtil;
+import org.eclipse.jetty.util.Callback;
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/**
+ * A response that keeps what the servlets write, so that writing never waits for the client. The
+ * gate sends it when the servlets have finished.
+ *
+ * <p>A thread of the web server may wait. So there, a stream of events, a very long body and what
+ * another thread writes later are sent while they are written.
+ */
+final class BufferingServletResponse extends Response.Wrapper {
+
+    private static final int MAX_BYTES_ON_THREADS = 2 << 20;
+
+    private enum State {
+        EMPTY,
+        COLLECTING,
+        STREAMING
+    }
+
+    private final boolean mayWait;
+    private final Thread serving = Thread.currentThread();
+    private volatile State state = State.EMPTY;
+    private byte[] bytes = BufferUtil.EMPTY_BYTES;
+    private int length;
+
+    /** Must be called on the thread that calls the servlets. */
+    BufferingServletResponse(Request request, Response response, boolean mayWait) {
+        super(request, response);
+        this.mayWait = mayWait;
+    }
+
+    @Override
+    public void write(boolean last, @Nullable ByteBuffer content, Callback callback) {
+        if (state == State.STREAMING) {
+            super.write(last, content, callback);
+            return;
+        }
+        if (content != null) {
+            append(content);
+        }
+        if (mayWait
+                && !last
+                && (length > MAX_BYTES_ON_THREADS
+                        || isEventStream()
+                        || !Thread.currentThread().equals(serving))) {
+            state = State.STREAMING;
+            super.write(false, takeBody(), callback);
+        } else {
+            state = State.COLLECTING;
+            callback.succeeded();
+        }
+    }
+
+    private void append(ByteBuffer content) {
+        int end = length + content.remaining();
+        if (end > bytes.length) {
+            bytes = Arrays.copyOf(bytes, Math.max(end, 2 * bytes.length));
+        }
+        content.get(bytes, length, end - length);
+        length = end;
+    }
+
+    private boolean isEventStream() {
+        String type = getHeaders().get(HttpHeader.CONTENT_TYPE);
+        return type != null && type.startsWith("text/event-stream");
+    }
+
+    /** Removes and returns what has been written and not sent. */
+    ByteBuffer takeBody() {
+        ByteBuffer body = ByteBuffer.wrap(bytes, 0, length);
+        bytes = BufferUtil.EMPTY_BYTES;
+        length = 0;
+        return body;
+    }
+
+    @Override
+    public boolean isCommitted() {
+        return state != State.EMPTY;
+    }
+}

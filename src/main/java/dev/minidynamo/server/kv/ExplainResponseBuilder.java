@@ -1,0 +1,170 @@
+package dev.minidynamo.server.kv;
+
+import dev.minidynamo.client.ExplainResponse;
+import dev.minidynamo.client.KeyPlacement;
+import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.ReplicaAnswer;
+import dev.minidynamo.store.coordinator.RoundsReport;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.ring.PreferenceList;
+import dev.minidynamo.store.ring.Ring;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Creates the answers to {@code explain=true}: a key's nodes, their answers, and the result. */
+public record ExplainResponseBuilder(Ring ring) {
+
+    /** The maximum total size of values in an answer; beyond it, only their length is shown. */
+    private static final int MAX_SHOWN_BYTES = 64 * 1024;
+
+    private static final String FOUND = "the highest version among the answers wins";
+
+    /**
+     * The result of an operation.
+     *
+     * @param acknowledged the number of successful replicas, if there were too few
+     * @param held the siblings of a key that keeps them
+     */
+    private record Result(
+            String outcome,
+            @Nullable String why,
+            @Nullable Integer acknowledged,
+            @Nullable Version version,
+            List<Cell.Live> values,
+            @Nullable Siblings held) {
+
+        Result(String outcome, @Nullable String why, @Nullable Integer acknowledged) {
+            this(outcome, why, acknowledged, null, List.of(), null);
+        }
+    }
+
+    ExplainResponse explain(KeyRequest request, WriteOutcome outcome, long micros) {
+        Result result =
+                switch (outcome) {
+                    case WriteOutcome.Written is ->
+                            new Result("written", null, null, is.version(), List.of(), null);
+                    case WriteOutcome.Conflict is -> new Result("conflict", is.why(), null);
+                    case WriteOutcome.Rejected is -> new Result("rejected", is.why(), null);
+                    case WriteOutcome.Indeterminate is ->
+                            new Result("indeterminate", null, is.acks());
+                    case WriteOutcome.DiskFull is -> new Result("disk full", null, is.acks());
+                };
+        return explained(request, micros, result, outcome.rounds(), outcome.replicas());
+    }
+
+    ExplainResponse explain(KeyRequest request, ReadOutcome outcome, long micros) {
+        Result result =
+                switch (outcome) {
+                    case ReadOutcome.Value(Cell.Live cell, _) ->
+                            new Result("found", FOUND, null, cell.version(), List.of(cell), null);
+                    case ReadOutcome.Several(Siblings held, List<Cell.Live> alive, _) ->
+                            new Result(
+                                    "found",
+                                    "these values are concurrent: no write has replaced them",
+                                    null,
+                                    alive.getLast().version(),
+                                    alive,
+                                    held);
+                    case ReadOutcome.NotFound(Cell winner, _) -> {
+                        Version version = winner == null ? null : winner.version();
+                        String why = whyNothing(winner);
+                        yield new Result("not found", why, null, version, List.of(), null);
+                    }
+                    case ReadOutcome.Unavailable is ->
+                            new Result("unavailable", is.why(), is.answered());
+                };
+        return explained(request, micros, result, outcome.rounds(), outcome.replicas());
+    }
+
+    private ExplainResponse explained(
+            KeyRequest request,
+            long micros,
+            Result result,
+            RoundsReport rounds,
+            List<ReplicaAnswer> replicas) {
+        boolean reads = request.what() == KeyRequest.Kind.GET;
+        List<Cell.Live> values = result.values();
+        Cell.Live one = values.size() == 1 ? values.getFirst() : null;
+        long bytes = values.stream().mapToLong(value -> value.value().length).sum();
+        boolean isShown = bytes <= MAX_SHOWN_BYTES;
+        Siblings held = isShown ? result.held() : null;
+        Version version = result.version();
+        return new ExplainResponse(
+                null,
+                place(request.key()),
+                request.options().mode() == QuorumMode.STRICT ? "strict" : "sloppy",
+                request.options().quorum(),
+                rounds.strict() ? "strict" : "sloppy",
+                micros,
+                result.outcome(),
+                result.why(),
+                result.acknowledged(),
+                one == null ? null : one.contentType(),
+                one == null && isShown ? null : (Long) bytes,
+                one == null || !isShown ? null : one.value(),
+                one == null ? null : SiblingResponses.expiry(one),
+                held == null ? List.of() : SiblingResponses.json(values),
+                held == null ? null : SiblingResponses.context(request.key(), held),
+                version == null ? null : version.toString(),
+                version == null ? null : version.writer().value(),
+                version == null ? null : (Long) version.wallMillis(),
+                KeyResponses.replicas(replicas),
+                rounds(rounds),
+                having(replicas, reads ? null : ReplicaAnswer.Kind.HINTED),
+                having(replicas, reads ? ReplicaAnswer.Kind.STALE : null));
+    }
+
+    public KeyPlacement place(Key key) {
+        long token = key.token();
+        PreferenceList nodes = ring.preferenceList(key);
+        return new KeyPlacement(
+                key.toString(),
+                UriKeyParser.encode(key.bytes()),
+                String.format("%016x", token),
+                Ring.partitionOf(token),
+                names(nodes.primaries()),
+                names(nodes.fallbacks()));
+    }
+
+    /** Returns the rounds of the request in their order, without those that were not necessary. */
+    private static List<ExplainResponse.Round> rounds(RoundsReport rounds) {
+        return Stream.of(round("ask", rounds.asked()), round("store", rounds.stored()))
+                .filter(round -> round.required() > 0)
+                .toList();
+    }
+
+    private static ExplainResponse.Round round(String name, RoundsReport.Round round) {
+        return new ExplainResponse.Round(
+                name, round.required(), KeyResponses.replicas(round.replicas()));
+    }
+
+    private static String whyNothing(@Nullable Cell winner) {
+        return switch (winner) {
+            case null -> "no replica that answered has the key";
+            case Cell.Tombstone _ -> "the newest version is a delete";
+            case Cell.Live _ -> "the newest version has expired";
+            case Siblings _ -> "all values have been deleted or have expired";
+        };
+    }
+
+    private static List<String> having(
+            List<ReplicaAnswer> answers, ReplicaAnswer.@Nullable Kind answer) {
+        return answers.stream()
+                .filter(one -> one.answer() == answer)
+                .map(one -> one.node().value())
+                .toList();
+    }
+
+    private static List<String> names(List<NodeId> nodes) {
+        return nodes.stream().map(NodeId::value).toList();
+    }
+}

@@ -1,0 +1,105 @@
+package dev.minidynamo.server.kv;
+
+import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.store.model.Key;
+
+import org.springframework.web.util.UriUtils;
+
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+
+/**
+ * Reads the key of a request as bytes, from the URI as it was sent. Clients and servers normalise
+ * paths: they merge {@code //}, remove {@code ;…} and resolve {@code ..}. A store that used the
+ * normalised path would access another key. Many clients resolve the segments {@code .} and {@code
+ * ..} before they send a request, so keys with such segments are refused in a path.
+ */
+public final class UriKeyParser {
+
+    private static final String KEY_HINT =
+            "send such a key as a percent-encoded parameter: /kv?key=…";
+
+    /** A segment of one or two dots, plain or percent-encoded, with or without parameters. */
+    private static final Pattern DOT_SEGMENT =
+            Pattern.compile("(^|/)(\\.|%2e){1,2}(;|/|\\z)", Pattern.CASE_INSENSITIVE);
+
+    /** The character with which servers replace bytes that are not valid UTF-8. */
+    private static final char NOT_UTF8 = '\uFFFD';
+
+    private UriKeyParser() {}
+
+    /** Whether a raw path is {@code /kv} or lies below it. */
+    public static boolean isKeyRoute(String path) {
+        return path.startsWith(KeyRequest.PATH) || path.equals(KeyRequest.PARAMETER_PATH);
+    }
+
+    /** Throws 400 if a raw path cannot name a key. */
+    public static void checkPath(String path) {
+        if (hasDotSegment(path)) {
+            throw ProblemException.badRequest(
+                    "the path contains a segment \".\" or \"..\", which clients and servers change;"
+                            + " "
+                            + KEY_HINT);
+        }
+        checkEncoding(path);
+    }
+
+    /** Throws 400 if the percent-encoding of a part of a URL is wrong. */
+    public static void checkEncoding(String raw) {
+        if (raw.indexOf('%') >= 0) {
+            byte[] _ = decode(raw);
+        }
+    }
+
+    /** Returns the key after {@code prefix} in a raw URI. */
+    public static Key fromPath(String uri, String prefix) {
+        return of(decode(uri.substring(prefix.length())));
+    }
+
+    public static Key of(byte[] bytes) {
+        if (bytes.length == 0) {
+            throw ProblemException.badRequest("the key is empty; it must have 1 to 1,024 bytes");
+        }
+        if (bytes.length > Key.MAX_BYTES) {
+            throw new ProblemException(
+                    414, "the key has " + bytes.length + " bytes; the limit is 1,024");
+        }
+        return Key.of(bytes);
+    }
+
+    /** Whether a raw path has a segment {@code .} or {@code ..}, in any encoding. */
+    public static boolean hasDotSegment(String uri) {
+        // Most paths have no dot; they skip the slower regular expression.
+        return (uri.contains(".") || uri.contains("%2")) && DOT_SEGMENT.matcher(uri).find();
+    }
+
+    /**
+     * Decodes percent-encoded text (RFC 3986, §2.1). A {@code +} is unchanged, and characters above
+     * 127 become UTF-8, as {@code curl} sends them.
+     */
+    static byte[] decode(String raw) {
+        if (raw.indexOf(NOT_UTF8) >= 0) {
+            throw ProblemException.badRequest(
+                    "the URL contains bytes that are not UTF-8; percent-encode them");
+        }
+        try {
+            String bytes = oneCharEach(raw.getBytes(StandardCharsets.UTF_8));
+            return UriUtils.decode(bytes, StandardCharsets.ISO_8859_1)
+                    .getBytes(StandardCharsets.ISO_8859_1);
+        } catch (IllegalArgumentException e) {
+            throw ProblemException.badRequest(
+                    "a % in the URL is not followed by two hexadecimal digits; write a percent sign"
+                            + " as %25");
+        }
+    }
+
+    /** Percent-encodes bytes for a path or a query; {@link #decode} reverses it. */
+    static String encode(byte[] bytes) {
+        return UriUtils.encode(oneCharEach(bytes), StandardCharsets.ISO_8859_1);
+    }
+
+    /** Converts each byte to one character (Latin-1), because Spring's methods need text. */
+    private static String oneCharEach(byte[] bytes) {
+        return new String(bytes, StandardCharsets.ISO_8859_1);
+    }
+}

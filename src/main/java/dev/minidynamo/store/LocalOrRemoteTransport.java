@@ -1,0 +1,189 @@
+package dev.minidynamo.store;
+
+import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.membership.RingGossip;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Clock;
+import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Reply.Reason;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.RequestHandler;
+import dev.minidynamo.store.protocol.Transport;
+import dev.minidynamo.store.ring.Ring;
+
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/**
+ * The transport for all parts of a node. Requests to this node itself go to its handler, on the
+ * event loop. All other requests go to the network, and the failure detector learns their outcomes.
+ */
+final class LocalOrRemoteTransport implements Transport {
+
+    private static final long NANOS_PER_MILLI = 1_000_000;
+
+    private static final Reply LATE =
+            new Reply.Failed(Reply.Failure.TIMEOUT, "the own disk did not answer");
+
+    /** The reply if the ring has changed meanwhile. The request may have been carried out. */
+    static final Reply RING_CHANGED =
+            new Reply.Refused(Reason.RING_MISMATCH, "the ring has changed");
+
+    private final NodeId self;
+    private final Clock clock;
+    private final Scheduler scheduler;
+    private final Transport remote;
+
+    private final Ring ring;
+
+    /**
+     * The parts that the transport calls. They need the transport themselves, so they are set after
+     * its construction, before anything is sent.
+     */
+    @SuppressWarnings("NullAway.Init")
+    private Parts parts;
+
+    /** The parts of the node that the transport calls. */
+    record Parts(RequestHandler handler, FailureDetector failureDetector, RingGossip rings) {}
+
+    LocalOrRemoteTransport(NodeId self, NodePorts ports, Ring ring) {
+        this.ring = ring;
+        this.self = self;
+        this.clock = ports.clock();
+        this.scheduler = ports.scheduler();
+        this.remote = ports.remote();
+    }
+
+    void connect(Parts all) {
+        parts = all;
+    }
+
+    RequestHandler handler() {
+        return (from, request, onReply) -> parts.handler.handle(from, request, onReply);
+    }
+
+    void intercept(UnaryOperator<RequestHandler> interceptor) {
+        parts = new Parts(interceptor.apply(parts.handler), parts.failureDetector, parts.rings);
+    }
+
+    /** A pending request. It is answered exactly once, at the latest when it times out. */
+    private final class Call {
+
+        final NodeId to;
+        final Request request;
+        final Priority priority;
+        final long deadlineNanos;
+        final Consumer<Reply> onReply;
+        final long fingerprint = ring.fingerprint();
+        Scheduler.Timer timer = () -> {};
+        boolean answered;
+
+        Call(
+                NodeId to,
+                Request request,
+                Priority priority,
+                long timeoutMillis,
+                Consumer<Reply> onReply) {
+            this.to = to;
+            this.request = request;
+            this.priority = priority;
+            this.deadlineNanos = clock.monotonicNanos() + timeoutMillis * NANOS_PER_MILLI;
+            this.onReply = onReply;
+        }
+
+        boolean isOutdated() {
+            return fingerprint != ring.fingerprint() && !request.isAboutTheRing();
+        }
+
+        long leftMillis() {
+            return (deadlineNanos - clock.monotonicNanos()) / NANOS_PER_MILLI;
+        }
+
+        void answerIfLate(Reply reply) {
+            timer = scheduler.after(Math.max(0, leftMillis()) + 1, () -> answer(reply));
+        }
+
+        void answer(Reply reply) {
+            if (!answered) {
+                answered = true;
+                timer.cancel();
+                scheduler.attempt(() -> onReply.accept(reply));
+            }
+        }
+    }
+
+    @Override
+    public void send(
+            NodeId to,
+            Request request,
+            Priority priority,
+            long timeoutMillis,
+            Consumer<Reply> onReply) {
+        Call call = new Call(to, request, priority, timeoutMillis, onReply);
+        if (to.equals(self)) {
+            scheduler.execute(() -> handleHere(call));
+        } else {
+            sendAway(call, timeoutMillis, true);
+        }
+    }
+
+    private void handleHere(Call call) {
+        if (call.isOutdated()) {
+            call.answer(RING_CHANGED);
+        } else if (!scheduler.attempt(
+                () -> parts.handler.handle(self, call.request, call::answer))) {
+            call.answer(new Reply.Failed(Reply.Failure.BROKEN, "this node failed, by a bug"));
+        }
+        if (!call.answered) {
+            call.answerIfLate(LATE);
+        }
+    }
+
+    /**
+     * Sends a request to another node. If that node refuses the request because the two rings
+     * differ, both nodes adopt the newer ring. If this is the ring of this node, the request is
+     * sent once more. Otherwise, the caller gets the refusal, and has to look up the owners of the
+     * key again.
+     */
+    private void sendAway(Call call, long timeoutMillis, boolean first) {
+        long sent = clock.monotonicNanos();
+        Consumer<Reply> heard =
+                received -> {
+                    if (!(call.request instanceof Request.Ping)) {
+                        long took = clock.monotonicNanos() - sent;
+                        parts.failureDetector.observe(call.to, received, took);
+                    }
+                    Reply reply = isOfAnotherRing(call, received) ? RING_CHANGED : received;
+                    if (first
+                            && reply.isRefusal(Reason.RING_MISMATCH)
+                            && !call.request.isAboutTheRing()) {
+                        call.answerIfLate(reply);
+                        parts.rings.exchange(call.to, () -> sendAgain(call, reply));
+                    } else {
+                        call.answer(reply);
+                    }
+                };
+        remote.send(call.to, call.request, call.priority, timeoutMillis, heard);
+    }
+
+    /**
+     * Whether the other node had another ring when it answered. Nodes of this version refuse such
+     * requests themselves ({@link Node#handle}); earlier versions do not.
+     */
+    private boolean isOfAnotherRing(Call call, Reply reply) {
+        return !call.request.isAboutTheRing()
+                && !(reply instanceof Reply.Refused || reply instanceof Reply.Failed)
+                && parts.failureDetector.peer(call.to).ringFingerprint() != call.fingerprint;
+    }
+
+    private void sendAgain(Call call, Reply refusal) {
+        if (!call.answered && call.leftMillis() > 0 && !call.isOutdated()) {
+            call.timer.cancel();
+            sendAway(call, call.leftMillis(), false);
+        } else {
+            call.answer(refusal);
+        }
+    }
+}

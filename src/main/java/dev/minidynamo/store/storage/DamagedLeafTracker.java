@@ -1,0 +1,110 @@
+package dev.minidynamo.store.storage;
+
+import dev.minidynamo.store.storage.IndexBucket.Slot;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.BitSet;
+
+/**
+ * The leaves of the Merkle tree that may lack a key because of damaged records, and the part of the
+ * log whose records are still reliable.
+ *
+ * <p>The records of a key lie in the log in the order of their versions. So a record after the
+ * damage is newer than all damaged records of its key.
+ *
+ * <p>This is not true of a record that was written after the damage was found. Example: version 2
+ * of a key is lost, and then a late hint adds version 1 to the log. So records that were written
+ * after the damage was found are not reliable either, until {@link #clear} is called for their
+ * leaf.
+ */
+final class DamagedLeafTracker {
+
+    static final int MAGIC = 0x4d444447; // MDDG
+
+    private BitSet leaves = new BitSet();
+    private long certainFrom;
+    private long certainTo = Long.MAX_VALUE;
+
+    /** Returns a map with all leaves, for a node that no longer knows which are damaged. */
+    static DamagedLeafTracker ofUnknown() {
+        DamagedLeafTracker all = new DamagedLeafTracker();
+        all.addUnknown(Long.MAX_VALUE, 0);
+        return all;
+    }
+
+    BitSet leaves() {
+        return (BitSet) leaves.clone();
+    }
+
+    int count() {
+        return leaves.cardinality();
+    }
+
+    /**
+     * Whether an entry is damaged, or outdated because a newer record of its key is lost. Siblings
+     * may also lack the values of a damaged record that they have replaced.
+     */
+    boolean doubts(Slot entry) {
+        long position = entry.position();
+        boolean certain = position >= certainFrom && position < certainTo && !entry.siblings();
+        return entry.damaged() || (leaves.get(KeyIndex.leafOf(entry.token())) && !certain);
+    }
+
+    /** Whether the record of a key may be lost if {@code leaf} has no entry for the key. */
+    boolean doubtsMissing(int leaf) {
+        boolean unknown = certainFrom > 0 || certainTo != Long.MAX_VALUE;
+        return unknown && leaves.get(leaf);
+    }
+
+    /**
+     * Marks a leaf because the record of one of its index entries is damaged. The entry itself is
+     * marked by {@link KeyIndex#markDamaged}.
+     */
+    void addLeaf(int leaf) {
+        leaves.set(leaf);
+    }
+
+    /**
+     * Marks all leaves, because records of unknown keys before {@code damageEnd} are lost. Records
+     * from there to {@code logEnd} are reliable.
+     */
+    void addUnknown(long damageEnd, long logEnd) {
+        leaves.set(0, KeyIndex.LEAVES);
+        certainFrom = Math.max(certainFrom, damageEnd);
+        certainTo = Math.min(certainTo, logEnd);
+    }
+
+    boolean clear(int leaf) {
+        boolean was = leaves.get(leaf);
+        leaves.clear(leaf);
+        if (leaves.isEmpty()) {
+            certainFrom = 0;
+            certainTo = Long.MAX_VALUE;
+        }
+        return was;
+    }
+
+    byte[] encode() {
+        byte[] bits = leaves.toByteArray();
+        return ByteBuffer.allocate(16 + bits.length)
+                .putLong(certainFrom)
+                .putLong(certainTo)
+                .put(bits)
+                .array();
+    }
+
+    static @Nullable DamagedLeafTracker decode(byte[] body) {
+        if (body.length < 16 || body.length > 16 + KeyIndex.LEAVES / Byte.SIZE) {
+            return null;
+        }
+        ByteBuffer in = ByteBuffer.wrap(body);
+        DamagedLeafTracker map = new DamagedLeafTracker();
+        map.certainFrom = in.getLong();
+        map.certainTo = in.getLong();
+        map.leaves = BitSet.valueOf(Arrays.copyOfRange(body, in.position(), body.length));
+        return map;
+    }
+}

@@ -1,0 +1,197 @@
+package dev.minidynamo.store.storage.wal;
+
+import dev.minidynamo.store.ports.Disk;
+import dev.minidynamo.store.ports.DiskFile;
+import dev.minidynamo.store.ports.DiskFullException;
+import dev.minidynamo.store.ports.DiskWorker;
+import dev.minidynamo.store.ports.NodePorts;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.function.Consumer;
+
+/**
+ * A file that reserves disk space for urgent writes (promise P9). It is deleted when the disk is
+ * full and the delete of a key, a compaction or one of the node's small files needs the space.
+ *
+ * <p>All logs of a node share the reserve. Once the disk has refused a write, the node accepts only
+ * urgent records. Every second, it checks whether the disk has room for the reserve and, in
+ * addition, for some records. If so, it creates the reserve again and accepts all records. Without
+ * the additional room, it does not create the reserve, because this could take the last space from
+ * other nodes on the same disk.
+ *
+ * <p>The file contains random bytes, because a file system that compresses files reserves no space
+ * for zeros. The same {@value #STEP_BYTES} bytes are repeated, because it takes long to generate
+ * random bytes.
+ */
+public final class DiskSpaceReserve {
+
+    private static final long PROBE_MILLIS = 1000;
+
+    /**
+     * The number of random bytes that the file repeats. It is a prime number, so that no two blocks
+     * of the file are equal, and a file system cannot save space by storing equal blocks once.
+     */
+    private static final int STEP_BYTES = 1_000_003;
+
+    private final NodePorts ports;
+    private final LogOptions options;
+    private final Disk disk;
+    private final String path;
+    private boolean spaceShort;
+    private boolean probing;
+    private boolean released;
+    private boolean stopped;
+
+    /**
+     * Prepares a reserve of {@code options.reserveBytes()} bytes in the log's directory. The file
+     * is created after {@link #begin}.
+     */
+    public DiskSpaceReserve(NodePorts ports, LogOptions options) {
+        this.ports = ports;
+        this.options = options;
+        this.disk = ports.disk();
+        this.path = options.directory() + "/reserve";
+    }
+
+    // ---- on the event loop
+
+    public void begin() {
+        if (options.reserveBytes() > 0) {
+            probing = true;
+            probe();
+        }
+    }
+
+    public void stop() {
+        stopped = true;
+    }
+
+    public boolean isShort() {
+        return spaceShort;
+    }
+
+    /**
+     * Handles a write that the full disk has refused. From now on, only urgent records are
+     * accepted. If the write is urgent, {@code worker} deletes the reserve before its next job.
+     *
+     * @param worker the worker that tried the write
+     * @return whether the reserve is deleted now, so that the write can be tried again
+     */
+    boolean foundFull(boolean urgent, DiskWorker worker) {
+        spaceShort = true;
+        probeLater();
+        if (!urgent || released || options.reserveBytes() == 0) {
+            return false;
+        }
+        released = true;
+        worker.submit(this::release, done -> {}, failure -> {});
+        return true;
+    }
+
+    /** Runs a job that writes. If the disk is full, deletes the reserve and runs the job again. */
+    public <T> void writeUrgently(
+            DiskWorker worker,
+            DiskWorker.Job<T> job,
+            Consumer<T> written,
+            Consumer<IOException> failed) {
+        worker.submit(
+                job,
+                written,
+                failure -> {
+                    if (failure instanceof DiskFullException && foundFull(true, worker)) {
+                        worker.submit(job, written, failed);
+                    } else {
+                        failed.accept(failure);
+                    }
+                });
+    }
+
+    private void probeLater() {
+        if (!probing) {
+            probing = true;
+            ports.scheduler().after(PROBE_MILLIS, this::probe);
+        }
+    }
+
+    private void probe() {
+        if (!stopped) {
+            boolean wasFull = spaceShort;
+            ports.logWorker()
+                    .submit(() -> restore(wasFull), this::probed, failure -> probed(false));
+        }
+    }
+
+    private void probed(boolean roomy) {
+        probing = false;
+        spaceShort = !roomy;
+        released &= !roomy;
+        if (!roomy) {
+            probeLater();
+        }
+    }
+
+    // ---- on a worker
+
+    /**
+     * Creates the reserve if it is missing.
+     *
+     * @param wasFull whether the disk has refused a write. If so, a test file is written too,
+     *     because a quota may refuse writes although the disk has room.
+     * @return whether there is room for some records besides the reserve
+     */
+    private boolean restore(boolean wasFull) throws IOException {
+        long room = options.segmentBytes() / 16;
+        long missing = isWhole() ? 0 : options.reserveBytes();
+        if (disk.usableBytes() < missing + room || (missing > 0 && !isFilled(path, missing))) {
+            return false;
+        }
+        boolean roomy = !wasFull || isFilled(path + ".tmp", room);
+        disk.delete(path + ".tmp");
+        disk.syncDirectory(options.directory());
+        return roomy;
+    }
+
+    /**
+     * Creates a file of {@code bytes} random bytes. If the disk is full, deletes the file and
+     * returns false.
+     */
+    private boolean isFilled(String file, long bytes) throws IOException {
+        try (DiskFile filled = disk.open(file)) {
+            byte[] random = new byte[(int) Math.min(STEP_BYTES, bytes)];
+            ports.random().nextBytes(random);
+            for (long at = 0; at < bytes; at += random.length) {
+                int length = (int) Math.min(random.length, bytes - at);
+                filled.write(at, ByteBuffer.wrap(random, 0, length));
+            }
+            filled.sync();
+            return true;
+        } catch (DiskFullException full) {
+            disk.delete(file);
+            return false;
+        }
+    }
+
+    /**
+     * Whether the reserve exists in its full size. A reserve of zeros, which older versions
+     * created, does not count.
+     */
+    private boolean isWhole() throws IOException {
+        if (!disk.exists(path)) {
+            return false;
+        }
+        try (DiskFile file = disk.open(path)) {
+            long lastPage = Math.max(0, options.reserveBytes() - FileChunk.PAGE);
+            return file.size() >= options.reserveBytes()
+                    && FileChunk.usedEnd(file, lastPage) > lastPage;
+        }
+    }
+
+    /** Deletes the reserve; returns false if there was none. */
+    boolean release() throws IOException {
+        boolean there = disk.exists(path);
+        disk.delete(path);
+        disk.syncDirectory(options.directory());
+        return there;
+    }
+}

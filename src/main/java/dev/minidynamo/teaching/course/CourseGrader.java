@@ -1,0 +1,202 @@
+package dev.minidynamo.teaching.course;
+
+import static dev.minidynamo.teaching.course.CoursePromise.REPEATABILITY;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Grades a student's class step by step, and explains the first step that fails. */
+final class CourseGrader {
+
+    static final int PASSED = 0;
+    static final int FAILED = 1;
+    static final int WRONG_USAGE = 2;
+
+    /** The number of random runs in each step. */
+    static final int SEEDS = 300;
+
+    /** So many failed checks of a step are shortened, and the shortest result is shown. */
+    private static final int MAX_CANDIDATES = 5;
+
+    /** The player opens no larger file. */
+    private static final int MAX_REPLAY_CHARACTERS = 4_000_000;
+
+    private static final String USAGE =
+            """
+            Usage: java course/Grade.java [FILE] [--step=N] [--port=N]
+              FILE      the class to grade; course/MyNode.java if you name none
+              --step=N  grades only the step N, from 1 to 6, and step 1, which all others need
+              --port=N  the port of your dashboard, for the link to a failure; 8080 if you name none
+            """;
+
+    private final StudentCodeInvoker code;
+    private final int seeds;
+    private final PrintStream out;
+    private final Path replayFile;
+    private List<CourseStep> steps = List.of(CourseStep.values());
+    private int port = 8080;
+
+    /** What the student prints is shown for one run, and not for hundreds. */
+    private volatile boolean showsStudentOutput;
+
+    CourseGrader(Supplier<CourseNode> factory, int seeds, PrintStream out, Path replayFile) {
+        this.code = new StudentCodeInvoker(factory);
+        this.seeds = seeds;
+        this.out = out;
+        this.replayFile = replayFile;
+    }
+
+    static void runAndExit(Supplier<CourseNode> factory, String[] args) {
+        CourseGrader command =
+                new CourseGrader(factory, SEEDS, System.out, Path.of("target", "course.json"));
+        PrintStream studentOutput = command.studentOutput();
+        System.setOut(studentOutput);
+        System.setErr(studentOutput);
+        try {
+            System.exit(command.run(args));
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            e.printStackTrace(command.out);
+            System.exit(FAILED);
+        }
+    }
+
+    private PrintStream studentOutput() {
+        OutputStream filter =
+                new OutputStream() {
+                    @Override
+                    public void write(int b) {
+                        write(new byte[] {(byte) b}, 0, 1);
+                    }
+
+                    @Override
+                    public void write(byte[] bytes, int offset, int length) {
+                        if (showsStudentOutput) {
+                            out.write(bytes, offset, length);
+                        }
+                    }
+                };
+        return new PrintStream(filter, true, out.charset());
+    }
+
+    /** Returns the exit status. */
+    int run(String... args) throws IOException, InterruptedException {
+        for (String arg : args) {
+            if (!accept(arg)) {
+                out.print(arg.equals("--help") ? USAGE : "Cannot use \"" + arg + "\".\n" + USAGE);
+                return arg.equals("--help") ? PASSED : WRONG_USAGE;
+            }
+        }
+        Files.deleteIfExists(replayFile); // or the link would show a failure that is gone
+        for (CourseStep step : steps) {
+            if (!grade(step)) {
+                return FAILED;
+            }
+        }
+        if (steps.size() == CourseStep.values().length) {
+            out.println();
+            out.println("All six steps pass. The end of docs/course.md says what to read next.");
+        }
+        return PASSED;
+    }
+
+    private boolean accept(String arg) {
+        if (arg.matches("--step=[1-6]")) {
+            CourseStep chosen = CourseStep.values()[numberIn(arg) - 1];
+            steps = Stream.of(CourseStep.RING, chosen).distinct().toList();
+            return true;
+        }
+        if (arg.matches("--port=[1-9]\\d{0,4}") && numberIn(arg) <= 65_535) {
+            port = numberIn(arg);
+            return true;
+        }
+        return false;
+    }
+
+    private static int numberIn(String arg) {
+        return Integer.parseInt(arg.substring(arg.indexOf('=') + 1));
+    }
+
+    private boolean grade(CourseStep step) throws InterruptedException {
+        Optional<CourseCheck> failed;
+        try {
+            failed = code.supervise(() -> shortestFailure(step));
+        } catch (BrokenPromiseError stuck) { // it cannot be repeated, because it does not end
+            out.println("FAIL  " + step.title);
+            new FailedRunPrinter(out).finish(stuck);
+            return false;
+        }
+        out.println((failed.isEmpty() ? "ok    " : "FAIL  ") + step.title);
+        if (failed.isPresent()) {
+            explain(failed.get());
+        }
+        return failed.isEmpty();
+    }
+
+    /** Prefers the scripted checks, because their stories are the plainest. */
+    private Optional<CourseCheck> shortestFailure(CourseStep step) {
+        return shortestFailure(step.scriptedChecks().stream())
+                .or(() -> shortestFailure(step.randomChecks(seeds)));
+    }
+
+    private Optional<CourseCheck> shortestFailure(Stream<CourseCheck> checks) {
+        return checks.filter(check -> check.fails(code))
+                .limit(MAX_CANDIDATES)
+                .map(check -> check.shortened(code))
+                .min(Comparator.comparingInt(CourseCheck::length));
+    }
+
+    private void explain(CourseCheck check) throws InterruptedException {
+        FailedRunPrinter printer = new FailedRunPrinter(out);
+        try {
+            Optional<BrokenPromiseError> broken = code.supervise(() -> showRun(check, printer));
+            printer.finish(broken.orElseGet(CourseGrader::notRepeatable));
+            if (broken.isPresent() && check instanceof CourseClusterCheck run) {
+                code.supervise(() -> FailedRunRecorder.replayOf(run, code))
+                        .map(JavaRecordFieldReader::json)
+                        .filter(json -> json.length() <= MAX_REPLAY_CHARACTERS)
+                        .ifPresent(this::save);
+            }
+        } catch (BrokenPromiseError stuck) {
+            printer.finish(stuck);
+        }
+    }
+
+    /** Repeats the run that is shown. docs/course.md names this method for a breakpoint. */
+    private Optional<BrokenPromiseError> showRun(CourseCheck check, FailedRunPrinter printer) {
+        showsStudentOutput = true;
+        try {
+            return check.failure(code, printer);
+        } finally {
+            showsStudentOutput = false;
+        }
+    }
+
+    private static BrokenPromiseError notRepeatable() {
+        return REPEATABILITY.broken(
+                "This run has failed once, but passes when it is repeated. Use no static fields"
+                        + " that change, no random numbers and no real clocks.");
+    }
+
+    private void save(String replay) {
+        out.println();
+        try {
+            Files.createDirectories(replayFile.toAbsolutePath().getParent());
+            Files.writeString(replayFile, replay);
+        } catch (IOException e) {
+            out.println("The run could not be saved for the player: " + e);
+            return;
+        }
+        out.println("Watch it: http://localhost:" + port + "/simulate?replay=course");
+        out.println(
+                "The link needs \"./mvnw spring-boot:run\" in a second terminal, in this folder."
+                        + " For another port, add --port=N.");
+    }
+}

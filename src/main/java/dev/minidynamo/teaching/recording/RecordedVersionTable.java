@@ -1,0 +1,218 @@
+package dev.minidynamo.teaching.recording;
+
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.teaching.simulator.PlanStep;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Numbers all versions that appear in a recording, and stores their values if they are known. */
+public final class RecordedVersionTable {
+
+    /** The maximum length of a value in the picture, in characters. */
+    private static final int MAX_LENGTH_IN_PICTURE = 12;
+
+    /** The maximum length of a value in a sentence, in characters. */
+    public static final int MAX_LENGTH_IN_TEXT = 60;
+
+    /** The words that the player shows in the place of a value, with another meaning. */
+    private static final List<String> RESERVED =
+            List.of(
+                    "deleted", "delete", "nothing", "no", "done", "perhaps", "silence", "same", "?",
+                    "–", "✓", "✕");
+
+    private final List<Copy> copies = new ArrayList<>();
+    private final Map<Copy, Integer> numbers = new HashMap<>();
+    private final Map<Version, Cell> cells = new HashMap<>();
+    private final Map<Version, Key> keys = new HashMap<>();
+
+    /**
+     * The identity of a copy. It includes the siblings, because two nodes can hold different
+     * siblings with the same version.
+     */
+    private record Copy(Version version, @Nullable Siblings siblings) {
+
+        boolean hasSeen(Version write) {
+            return siblings == null ? !write.isNewerThan(version) : siblings.hasSeen(write);
+        }
+
+        /** Returns the writes that the copy names. */
+        Stream<Version> writes() {
+            return siblings == null || siblings.seen().isEmpty()
+                    ? Stream.of(version)
+                    : siblings.seen().stream();
+        }
+    }
+
+    public int numberOf(Version version) {
+        return numberOf(new Copy(version, null));
+    }
+
+    public int numberOf(Siblings siblings) {
+        return numberOf(new Copy(siblings.version(), siblings));
+    }
+
+    private int numberOf(Copy copy) {
+        Integer known = numbers.putIfAbsent(copy, copies.size());
+        if (known == null) {
+            copies.add(copy);
+            return copies.size() - 1;
+        }
+        return known;
+    }
+
+    public boolean knows(Version version) {
+        return cells.containsKey(version);
+    }
+
+    public void learn(Cell cell) {
+        cells.put(cell.version(), cell);
+    }
+
+    /** Learns a cell and its key, so that vector clocks count only the writes of this key. */
+    public void learn(Key key, Cell cell) {
+        learn(cell);
+        keys.put(cell.version(), key);
+    }
+
+    public String labelOf(int number) {
+        return labelOf(copies.get(number));
+    }
+
+    /** Returns a short text for the value of a copy, or "?" if the value is unknown. */
+    private String labelOf(Copy copy) {
+        Cell cell = copy.siblings == null ? cells.get(copy.version) : copy.siblings;
+        return cell == null ? "?" : label(cell);
+    }
+
+    /**
+     * Returns a short text for the value of a cell, for the picture. A printable value is
+     * shortened. Any other value comes from a random scenario and begins with the id of the request
+     * that wrote it, which is returned instead.
+     */
+    public static String label(Cell cell) {
+        return label(cell, MAX_LENGTH_IN_PICTURE);
+    }
+
+    /** Returns a text like {@link #label(Cell)} for a sentence, which has more room. */
+    public static String text(Cell cell) {
+        return label(cell, MAX_LENGTH_IN_TEXT);
+    }
+
+    /** Returns a value as the picture shows it. */
+    public static String label(String value) {
+        return shown(value, MAX_LENGTH_IN_PICTURE);
+    }
+
+    /** Returns a value as a sentence shows it. */
+    public static String text(String value) {
+        return shown(value, MAX_LENGTH_IN_TEXT);
+    }
+
+    /**
+     * Shortens a value, and quotes it if it looks like something else, such as a tombstone or two
+     * siblings. Only a plus sign between siblings has ordinary spaces on both sides.
+     */
+    private static String shown(String value, int longest) {
+        String text = shortened(value, longest);
+        boolean mistakable = RESERVED.contains(text) || (" " + text + " ").contains(" + ");
+        return mistakable ? "“" + text.replace(" +", "\u00a0+") + "”" : text;
+    }
+
+    public static String shortened(String text, int longest) {
+        if (text.length() <= longest) {
+            return text;
+        }
+        int end = longest - 1;
+        return text.substring(0, Character.isHighSurrogate(text.charAt(end - 1)) ? end - 1 : end)
+                + "…";
+    }
+
+    private static String label(Cell cell, int longest) {
+        return switch (cell) {
+            case Cell.Live live -> label(live.value(), longest);
+            case Cell.Tombstone _ -> "deleted";
+            case Siblings siblings ->
+                    siblings.values().isEmpty()
+                            ? "deleted"
+                            : siblings.values().stream()
+                                    .map(live -> label(live.value(), longest))
+                                    .collect(Collectors.joining(" + "));
+        };
+    }
+
+    private static String label(byte[] value, int longest) {
+        String text = new String(value, StandardCharsets.UTF_8);
+        boolean valid = Arrays.equals(text.getBytes(StandardCharsets.UTF_8), value);
+        if (valid && text.chars().noneMatch(Character::isISOControl)) {
+            return shown(text, longest);
+        }
+        return value.length < Integer.BYTES ? "…" : numbered(ByteBuffer.wrap(value).getInt());
+    }
+
+    /** Returns the text for the value that a request of a scenario writes, such as "#12". */
+    public static String numbered(int id) {
+        return id < PlanStep.Request.SERVED ? "#" + id : "s" + id % PlanStep.Request.SERVED;
+    }
+
+    public List<Recording.Version> list() {
+        List<Version> writes = copies.stream().flatMap(Copy::writes).sorted().toList();
+        List<Version> all = List.copyOf(new LinkedHashSet<>(writes));
+        return copies.stream().map(copy -> describe(copy, ofSameKey(copy.version, all))).toList();
+    }
+
+    private List<Version> ofSameKey(Version version, List<Version> writes) {
+        Key key = keys.get(version);
+        return writes.stream()
+                .filter(write -> key == null || key.equals(keys.getOrDefault(write, key)))
+                .toList();
+    }
+
+    private Recording.Version describe(Copy copy, List<Version> writes) {
+        String label = labelOf(copy);
+        return new Recording.Version(
+                label,
+                label.equals("deleted"),
+                copy.version.writer().value(),
+                (int) writes.stream().filter(copy::hasSeen).count(),
+                copy.siblings == null ? "" : clock(copy.siblings, writes));
+    }
+
+    /** Returns the vector clock of a copy as in the paper, such as "n1 2, n3 1". */
+    private static String clock(Siblings copy, List<Version> writes) {
+        return copy.seen().stream()
+                .map(latest -> counter(latest, writes))
+                .collect(Collectors.joining(", "));
+    }
+
+    /**
+     * Returns the name of a chain, and the number of its writes up to {@code latest}. The first
+     * chain of n1 is called n1, the second n1′, the third n1′′, and later ones n1′4, n1′5 and so
+     * on.
+     */
+    private static String counter(Version latest, List<Version> writes) {
+        List<Integer> chains = new ArrayList<>();
+        int count = 0;
+        for (Version write : writes) {
+            if (write.writer().equals(latest.writer()) && !chains.contains(write.incarnation())) {
+                chains.add(write.incarnation());
+            }
+            count += write.isOfSameWriter(latest) && !write.isNewerThan(latest) ? 1 : 0;
+        }
+        int chain = chains.indexOf(latest.incarnation());
+        return latest.writer() + (chain < 3 ? "′".repeat(chain) : "′" + (chain + 1)) + " " + count;
+    }
+}

@@ -1,0 +1,188 @@
+package dev.minidynamo.teaching.replay;
+
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.version.CellMerge;
+import dev.minidynamo.teaching.replay.capture.Note;
+import dev.minidynamo.teaching.replay.merge.MergedHistory;
+import dev.minidynamo.teaching.replay.merge.MessageExchange;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Knows which copy each node had at each time, and the value of each version. Both the pictures and
+ * the sentences of a replay come from here, so that they agree.
+ */
+final class NodeCopyHistory {
+
+    /** The time after which a message counts as late. */
+    static final long LATE_MICROS = 500_000;
+
+    /** The time of what was there before the history. */
+    static final long ALWAYS = Long.MIN_VALUE;
+
+    /** From this time on, a node has this copy of a key; null means nothing. */
+    record Change(long micros, NodeId node, Key key, @Nullable Cell copy) {}
+
+    private final Map<Key, Map<NodeId, TreeMap<Long, Change>>> held = new LinkedHashMap<>();
+    private final Map<Version, Reply.KeyCell> cells = new LinkedHashMap<>();
+
+    /** The versions that clients wrote within the history, and when they were first sent. */
+    private final Map<Version, Long> written = new HashMap<>();
+
+    NodeCopyHistory(MergedHistory history) {
+        history.exchanges().forEach(this::learn);
+        Map<Integer, Long> starts = new HashMap<>();
+        history.runs().forEach(run -> starts.put(run.process(), run.firstMicros()));
+        Set<List<Object>> looked = new HashSet<>();
+        for (MergedHistory.TimedNote dated : history.notes()) {
+            if (dated.note() instanceof Note.Holds(var key, var copy, _)) {
+                Change noted = new Change(dated.micros(), dated.node(), key, copy);
+                if (looked.add(List.of(dated.process(), key))) {
+                    backdate(noted, starts.getOrDefault(dated.process(), noted.micros));
+                }
+                add(noted);
+            } else if (dated.note() instanceof Note.Copied(var key, _, var cell)) {
+                learn(key, cell);
+            }
+        }
+        history.exchanges().stream()
+                .sorted(Comparator.comparingLong(MessageExchange::replied))
+                .forEach(this::addUnlessNoted);
+    }
+
+    private void learn(MessageExchange one) {
+        if (one.request() instanceof Request.Write write) {
+            learn(one.key(), write.cell());
+            if (write.cause() == Request.Cause.CLIENT) {
+                written.putIfAbsent(write.cell().version(), one.sent());
+            }
+        }
+        if (one.reply() instanceof Reply.Found(Cell cell)) {
+            learn(one.key(), cell);
+        }
+    }
+
+    /**
+     * Remembers the first cell with a version, which is the write itself. Later ones can also
+     * include other siblings.
+     */
+    private void learn(Key key, Cell cell) {
+        cells.putIfAbsent(cell.version(), new Reply.KeyCell(key, cell));
+    }
+
+    /**
+     * Adds what follows from the first look of a process at a key. It has had this copy since its
+     * start; and if nothing else is known, the node has always had it.
+     */
+    private void backdate(Change first, long startMicros) {
+        boolean unknown = timeline(first.node, first.key).isEmpty();
+        for (long from : unknown ? List.of(ALWAYS, startMicros) : List.of(startMicros)) {
+            if (first.copy == null || written.getOrDefault(first.copy.version(), ALWAYS) <= from) {
+                add(new Change(from, first.node, first.key, first.copy));
+            }
+        }
+    }
+
+    /** Adds a write that a node has acknowledged, for the case that its own notes are lost. */
+    private void addUnlessNoted(MessageExchange one) {
+        if (one.request() instanceof Request.Write(var key, var cell, _, var hintFor)
+                && hintFor == null
+                && one.reply() instanceof Reply.Written) {
+            Cell before = at(one.to(), key, one.replied());
+            if (!includes(before, cell)) {
+                Cell now = before == null ? cell : CellMerge.join(before, cell);
+                add(new Change(one.replied(), one.to(), key, now));
+            }
+        }
+    }
+
+    private void add(Change change) {
+        held.computeIfAbsent(change.key, _ -> new TreeMap<>())
+                .computeIfAbsent(change.node, _ -> new TreeMap<>())
+                .put(change.micros, change);
+        if (change.copy != null) {
+            learn(change.key, change.copy);
+        }
+    }
+
+    private NavigableMap<Long, Change> timeline(NodeId node, Key key) {
+        return held.getOrDefault(key, Map.of()).getOrDefault(node, new TreeMap<>());
+    }
+
+    /** Returns all changes of all copies. */
+    List<Change> changes() {
+        return held.values().stream()
+                .flatMap(ofKey -> ofKey.values().stream())
+                .flatMap(timeline -> timeline.values().stream())
+                .toList();
+    }
+
+    /** Returns the nodes whose copies of a key are known. */
+    Set<NodeId> nodes(Key key) {
+        return held.getOrDefault(key, Map.of()).keySet();
+    }
+
+    /** Returns the copy that a node had at a time, or null if it had none or this is unknown. */
+    @Nullable Cell at(NodeId node, Key key, long micros) {
+        Map.Entry<Long, Change> last = timeline(node, key).floorEntry(micros);
+        return last == null ? null : last.getValue().copy;
+    }
+
+    /**
+     * Returns the first time from {@code micros} on at which a node gets a copy that passes a test,
+     * or {@link MessageExchange#NEVER}.
+     */
+    long gets(NodeId node, Key key, long micros, Predicate<Cell> isWanted) {
+        return timeline(node, key).tailMap(micros).values().stream()
+                .filter(change -> change.copy != null && isWanted.test(change.copy))
+                .mapToLong(Change::micros)
+                .findFirst()
+                .orElse(MessageExchange.NEVER);
+    }
+
+    /** Returns all known cells. */
+    Iterable<Reply.KeyCell> cells() {
+        return cells.values();
+    }
+
+    /** Returns the content of a hint, or null if it is unknown. */
+    @Nullable Cell cellOf(Note.Hint hint) {
+        Reply.KeyCell known = cells.get(hint.version());
+        return hint.siblings() != null ? hint.siblings() : known == null ? null : known.cell();
+    }
+
+    /**
+     * Returns the hints in a node's first note about a key that were there before the history. A
+     * client's write within the history cannot have been there.
+     */
+    List<Note.Hint> earlierHints(Note.Holds first) {
+        return first.hints().stream().filter(hint -> !written.containsKey(hint.version())).toList();
+    }
+
+    /** Whether a copy has seen all writes of a cell. */
+    static boolean includes(@Nullable Cell copy, Cell cell) {
+        if (copy == null) {
+            return false;
+        }
+        Siblings all = Siblings.of(copy);
+        Siblings part = Siblings.of(cell);
+        return all.hasSeen(part.floor()) && part.seen().stream().allMatch(all::hasSeen);
+    }
+}

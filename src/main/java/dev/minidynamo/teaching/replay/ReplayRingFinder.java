@@ -1,0 +1,29 @@
+package dev.minidynamo.teaching.replay;
+
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.teaching.replay.capture.Note;
+import dev.minidynamo.teaching.replay.merge.MergedHistory;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds the rings of a cluster, each at the time at which the first node adopted it. */
+final class ReplayRingFinder {
+
+    private ReplayRingFinder() {}
+
+    record TimedRing(long micros, Membership members) {}
+
+    /** Returns the rings in their order. A node that has yet to join has a ring of its own. */
+    static List<TimedRing> of(MergedHistory history) {
+        List<TimedRing> rings = new ArrayList<>();
+        for (MergedHistory.TimedNote dated : history.notes()) {
+            if (dated.note() instanceof Note.Uses(Membership members)
+                    && (rings.isEmpty()
+                            || members.changes() > rings.getLast().members().changes())) {
+                rings.add(new TimedRing(dated.micros(), members));
+            }
+        }
+        return rings;
+    }
+}

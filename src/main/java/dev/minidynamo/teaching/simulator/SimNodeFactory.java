@@ -1,0 +1,58 @@
+package dev.minidynamo.teaching.simulator;
+
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.NodeAssembly;
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.protocol.BatchAdmissionCheck;
+import dev.minidynamo.store.protocol.BatchAnswer;
+import dev.minidynamo.store.protocol.RequestBatch;
+import dev.minidynamo.store.protocol.Transport;
+import dev.minidynamo.store.ring.Ring;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds simulated nodes. {@link #PRODUCTION} builds them as in production. Other blueprints
+ * disable some parts or contain planted bugs.
+ */
+public interface SimNodeFactory {
+
+    SimNodeFactory PRODUCTION = Production::new;
+
+    NodeAssembly assembly(NodeOptions options, NodePorts ports);
+
+    /** Returns the check that decides which batches of requests a node accepts. */
+    default Admission admission(Node node, ClusterConfig config) {
+        return new BatchAdmissionCheck(
+                        node,
+                        sender -> node.ring().members().contains(sender),
+                        SimOptions.MESSAGE_AGE_MILLIS)
+                ::refusal;
+    }
+
+    /** Returns a copy of the ports with another transport to the peers. */
+    static NodePorts withRemote(NodePorts p, Transport remote) {
+        return p.withRemote(remote);
+    }
+
+    /** Returns the reason to refuse a batch of requests, or null to accept it. */
+    interface Admission {
+        BatchAnswer.@Nullable Refusal refusal(RequestBatch batch);
+    }
+
+    /** Assembles nodes as in production, except that all simulations share the computed rings. */
+    class Production extends NodeAssembly {
+
+        public Production(NodeOptions options, NodePorts ports) {
+            super(options, ports);
+        }
+
+        @Override
+        protected Ring ring(Membership members) {
+            return SimCluster.ring(members);
+        }
+    }
+}

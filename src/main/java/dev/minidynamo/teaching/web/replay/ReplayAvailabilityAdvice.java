@@ -1,0 +1,15 @@
+package dev.minidynamo.teaching.web.replay;
+
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.ControllerAdvice;
+import org.springframework.web.bind.annotation.ModelAttribute;
+
+/** Tells all pages whether there is anything to replay. Only then do they offer it. */
+@ControllerAdvice
+record ReplayAvailabilityAdvice(NotesReader notes) {
+
+    @ModelAttribute
+    void replays(Model model) {
+        model.addAttribute("replays", notes.mayHaveNotes());
+    }
+}

@@ -1,0 +1,123 @@
+package dev.minidynamo.cli.launch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.server.runtime.FileDisk;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.storage.RingFile;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What the folders of a stopped cluster tell of it. */
+class NodeDataFoldersTest {
+
+    private static final NodeId N3 = new NodeId("n3");
+    private static final Membership TWO = Membership.of(cluster("n1", "n2"));
+    private static final Membership THREE =
+            TWO.with(new ClusterConfig.Member(N3, "n3:1", "", null));
+
+    @TempDir private Path root;
+    private NodeDataFolders folders;
+
+    @BeforeEach
+    void find() {
+        folders = new NodeDataFolders(root);
+    }
+
+    private static ClusterConfig cluster(String... ids) {
+        List<ClusterConfig.Member> members =
+                Stream.of(ids)
+                        .map(id -> new ClusterConfig.Member(new NodeId(id), id + ":1", "", null))
+                        .toList();
+        return new ClusterConfig("demo", members, 1, 1, 1, 1);
+    }
+
+    private void write(String node, Membership ring) throws IOException {
+        try (FileDisk disk = FileDisk.open(root.resolve(node))) {
+            new RingFile(disk).write(ring);
+        }
+    }
+
+    @Test
+    void theNewestRingOfTheClusterCounts() throws IOException {
+        assertThat(folders.newestRing("demo")).isNull();
+        write("n1", TWO);
+        assertThat(folders.newestRing("demo")).isEqualTo(TWO);
+        write("n1", THREE);
+        write("n2", THREE.without(new NodeId("n2")));
+        Files.writeString(Files.createDirectory(root.resolve("other")).resolve("ring"), "a band");
+        assertThat(folders.newestRing("demo")).isEqualTo(THREE.without(new NodeId("n2")));
+        assertThat(folders.newestRing("test")).isNull();
+    }
+
+    private static ClusterConfig at(int firstPort, int r, int w) {
+        List<ClusterConfig.Member> members = new ArrayList<>();
+        for (int i = 1; i <= 3; i++) {
+            String address = "127.0.0.1:" + (firstPort + i);
+            members.add(new ClusterConfig.Member(new NodeId("n" + i), address, "", null));
+        }
+        return new ClusterConfig("demo", members, 1, 3, r, w);
+    }
+
+    private static List<String> addresses(ClusterConfig cluster) {
+        return cluster.nodes().stream().map(ClusterConfig.Member::address).toList();
+    }
+
+    @Test
+    void aNodeThatJoinedMovesAlongWithThoseOfNodesJson() throws IOException {
+        ClusterConfig.Member fourth =
+                new ClusterConfig.Member(new NodeId("n4"), "127.0.0.1:21104", "", null);
+        Membership last = Membership.of(at(21_100, 2, 2)).with(fourth);
+        for (String node : List.of("n1", "n2", "n3", "n4")) {
+            write(node, last);
+        }
+        assertThat(folders.members(last, at(21_100, 2, 2))).isEqualTo(last.config());
+
+        ClusterConfig now = folders.members(last, at(21_200, 1, 3));
+        assertThat(addresses(now))
+                .startsWith("127.0.0.1:21201", "127.0.0.1:21202", "127.0.0.1:21203")
+                .last()
+                .isNotEqualTo(fourth.address())
+                .asString()
+                .startsWith("127.0.0.1:212");
+        folders.update(now);
+        for (String node : List.of("n1", "n4")) {
+            Membership known = NodeDataFolders.ring(root.resolve(node));
+            assertThat(known.config().nodes()).isEqualTo(now.nodes());
+            assertThat(known.config().w()).as("until all members agree to the new w").isEqualTo(2);
+            assertThat(known.epoch()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void aNodeThatWasStartedElsewhereStaysWhereItIs() {
+        ClusterConfig.Member far = new ClusterConfig.Member(new NodeId("n4"), "far:1", "", null);
+        Membership last = Membership.of(at(21_100, 2, 2)).with(far);
+        assertThat(addresses(folders.members(last, at(21_200, 2, 2)))).last().isEqualTo("far:1");
+    }
+
+    @Test
+    void onlyTheFolderOfANodeThatHasLeftIsCleared() throws IOException {
+        assertThat(folders.isFree(N3)).isTrue();
+        write("n3", THREE);
+        assertThat(folders.isFree(N3)).isFalse();
+        folders.clear(N3);
+        assertThat(root.resolve("n3")).exists();
+
+        write("n3", THREE.leaving(N3).without(N3));
+        assertThat(folders.isFree(N3)).isTrue();
+        folders.clear(N3);
+        assertThat(root.resolve("n3")).doesNotExist();
+    }
+}

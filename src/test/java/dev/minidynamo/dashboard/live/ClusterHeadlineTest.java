@@ -1,0 +1,57 @@
+package dev.minidynamo.dashboard.live;
+
+import static dev.minidynamo.dashboard.cluster.NodeCondition.CUT_OFF;
+import static dev.minidynamo.dashboard.cluster.NodeCondition.DOWN;
+import static dev.minidynamo.dashboard.cluster.NodeCondition.PAUSED;
+import static dev.minidynamo.dashboard.cluster.NodeCondition.UP;
+import static dev.minidynamo.dashboard.cluster.SampleSnapshots.cut;
+import static dev.minidynamo.dashboard.cluster.SampleSnapshots.healthy;
+import static dev.minidynamo.dashboard.cluster.SampleSnapshots.hinted;
+import static dev.minidynamo.dashboard.cluster.SampleSnapshots.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+
+import org.junit.jupiter.api.Test;
+
+class ClusterHeadlineTest {
+
+    private static String headline(ClusterSnapshot snapshot) {
+        return new ClusterHeadline(snapshot).text();
+    }
+
+    @Test
+    void itSaysWhatIsWrongAndWhoKeepsTheHints() {
+        assertThat(headline(healthy(3)))
+                .isEqualTo("All 3 nodes are up, and reads and writes succeed.");
+        assertThat(headline(hinted(4, UP, DOWN, UP)))
+                .isEqualTo("n2 is down, but writes go on; n1 keeps 4 hints for n2.");
+        assertThat(headline(hinted(1, UP, UP, UP)))
+                .isEqualTo("All 3 nodes are up; n1 keeps 1 hint for n2.");
+        assertThat(headline(snapshot(UP, DOWN, PAUSED)))
+                .isEqualTo("n2 is down and n3 is paused, so reads and writes are refused.");
+        assertThat(headline(snapshot(UP, UP, DOWN, DOWN, DOWN)))
+                .isEqualTo("n3, n4 and n5 are down, so some keys cannot be read.");
+    }
+
+    @Test
+    void itSaysSplitOnlyIfTheCutsDivideTheNodes() {
+        assertThat(headline(cut(healthy(3), "n1-n2")))
+                .isEqualTo("The link between n1 and n2 is cut, but writes go on.");
+        assertThat(headline(cut(snapshot(CUT_OFF, UP, UP), "n1-n2", "n1-n3")))
+                .isEqualTo(
+                        "The network is split (n1 | n2, n3), so writes succeed only through n2 and"
+                                + " n3.");
+        assertThat(headline(cut(snapshot(UP, UP, DOWN), "n1-n2")))
+                .startsWith("The network is split (n1 | n2) and n3 is down, so ");
+    }
+
+    @Test
+    void aMinorityOfWNodesTakesWritesToo() {
+        ClusterSnapshot five = snapshot(CUT_OFF, CUT_OFF, UP, UP, UP);
+        assertThat(headline(cut(five, "n1-n3", "n1-n4", "n1-n5", "n2-n3", "n2-n4", "n2-n5")))
+                .isEqualTo(
+                        "The network is split (n1, n2 | n3, n4, n5), but each side takes writes.");
+    }
+}

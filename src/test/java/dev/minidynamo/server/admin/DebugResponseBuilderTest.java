@@ -1,0 +1,31 @@
+package dev.minidynamo.server.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.storage.StoreOptions;
+import dev.minidynamo.store.storage.wal.LogStatus;
+
+import org.junit.jupiter.api.Test;
+
+/** The figures of {@code /debug}. */
+class DebugResponseBuilderTest {
+
+    @Test
+    void theTickOfSnapshotsTellsTheIntervalThatWasGiven() {
+        StoreOptions options = StoreOptions.defaults("test", new NodeId("n1"));
+        assertThat(DebugResponseBuilder.snapshotTick(options))
+                .isEqualTo("every 67108864 bytes of log");
+        assertThat(DebugResponseBuilder.snapshotTick(options.withSnapshotEvery(90_000)))
+                .isEqualTo("every 67108864 bytes of log and every 90000 ms");
+    }
+
+    @Test
+    void theLogsFiguresKeepTheNamesByWhichTheyWereFirstSent() {
+        LogStatus log = new LogStatus(1, 2, 3, 4, 5, 6, 7, 0, 0, false, false);
+        assertThat(JsonMapping.MAPPER.writeValueAsString(log))
+                .contains("\"forces\":5", "\"forceP50Nanos\":6", "\"forceP99Nanos\":7")
+                .doesNotContain("sync");
+    }
+}

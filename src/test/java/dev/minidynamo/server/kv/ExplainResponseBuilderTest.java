@@ -1,0 +1,71 @@
+package dev.minidynamo.server.kv;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.client.ExplainResponse;
+import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.store.coordinator.OperationOptions;
+import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.RoundsReport;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.ring.Ring;
+
+import org.eclipse.jetty.http.HttpFields;
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+
+class ExplainResponseBuilderTest {
+
+    private static final ClusterConfig CLUSTER =
+            new ClusterConfig(
+                    "test",
+                    List.of(new ClusterConfig.Member(new NodeId("n1"), "n1:1", "", null)),
+                    16,
+                    1,
+                    1,
+                    1);
+
+    private static final ExplainResponseBuilder VIEW =
+            new ExplainResponseBuilder(new Ring(CLUSTER));
+
+    /** A read that found two values of this length. */
+    private static ExplainResponse two(int bytes) {
+        Version version = new Version(1, new NodeId("n1"), 1);
+        Cell.Live value = new Cell.Live(version, new byte[bytes], "text/plain", Cell.NEVER);
+        Siblings held = new Siblings(Siblings.NOTHING, List.of(), List.of(value, value));
+        RoundsReport rounds =
+                new RoundsReport(false, RoundsReport.Round.NONE, RoundsReport.Round.NONE);
+        KeyRequest request =
+                new KeyRequest(
+                        KeyRequest.Kind.GET,
+                        Key.utf8("cart/a"),
+                        new OperationOptions(1, QuorumMode.SLOPPY, 1_000),
+                        true,
+                        "",
+                        0,
+                        HttpFields.EMPTY,
+                        new byte[0]);
+        ReadOutcome outcome = new ReadOutcome.Several(held, held.values(), rounds);
+        return VIEW.explain(request, outcome, 0);
+    }
+
+    @Test
+    void shortValuesAreToldWithWhatReplacesThem() {
+        assertThat(two(1_000).siblings()).hasSize(2);
+        assertThat(two(1_000).context()).isNotNull();
+    }
+
+    @Test
+    void ofLongValuesOnlyTheLengthIsTold() {
+        assertThat(two(40_000).valueBytes()).isEqualTo(80_000);
+        assertThat(JsonMapping.MAPPER.writeValueAsString(two(40_000)))
+                .doesNotContain("siblings", "context", "valueBase64");
+    }
+}
