@@ -11,7 +11,7 @@ import dev.minidynamo.dashboard.console.ConsoleService;
 import dev.minidynamo.dashboard.console.EncodedKey;
 import dev.minidynamo.dashboard.control.ControlService;
 import dev.minidynamo.dashboard.live.EventStreamHub;
-import dev.minidynamo.dashboard.live.LiveTable;
+import dev.minidynamo.dashboard.live.KeyCopiesTable;
 import dev.minidynamo.dashboard.live.RingGeometry;
 import dev.minidynamo.dashboard.live.ValueLabel;
 import dev.minidynamo.dashboard.process.ControlException;
@@ -89,7 +89,7 @@ record PageController(
     String table(@RequestParam Map<String, String> request, Model model) {
         Key chosen = choose(request);
         ClusterSnapshot snapshot = watch.snapshot();
-        model.addAttribute("table", LiveTable.of(snapshot, chosen))
+        model.addAttribute("table", KeyCopiesTable.of(snapshot, chosen))
                 .addAttribute("chosen", chosen == null ? null : EncodedKey.of(chosen))
                 .addAttribute("ring", RingGeometry.of(snapshot.shown(), snapshot.ring()));
         return "parts/live";

@@ -142,7 +142,7 @@ public class NodeConfiguration {
             WorkerThread readWorker,
             HttpTransport transport,
             SpringTaskTimers timers,
-            ObjectProvider<NodeAssemblyFactory> assemblies) {
+            ObjectProvider<NodeAssemblyCustomizer> assemblies) {
         NodePorts ports =
                 new NodePorts(
                         clock,

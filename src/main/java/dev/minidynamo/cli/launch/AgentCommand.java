@@ -48,7 +48,7 @@ final class AgentCommand extends AbstractServerCommand {
 
     @Override
     void start(CommandLineFlags flags) {
-        ServerSetup.run(
+        SpringApplicationSetup.run(
                         Application.class,
                         flags,
                         (settings, beans) -> prepare(flags, settings, beans))

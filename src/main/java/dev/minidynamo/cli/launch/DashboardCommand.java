@@ -36,7 +36,7 @@ final class DashboardCommand extends AbstractServerCommand {
     @Override
     void start(CommandLineFlags flags) {
         ApplicationContext context =
-                ServerSetup.run(
+                SpringApplicationSetup.run(
                         Objects.requireNonNull(main).dashboard, flags, DashboardCommand::prepare);
         System.out.println("Dashboard: " + url(context));
     }

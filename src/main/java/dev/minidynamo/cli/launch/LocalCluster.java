@@ -44,7 +44,7 @@ final class LocalCluster implements NewNodePlanner {
 
     static void run(Class<?> dashboard, CommandLineFlags flags) {
         ApplicationContext context =
-                ServerSetup.run(
+                SpringApplicationSetup.run(
                         dashboard, flags, (settings, beans) -> prepare(flags, settings, beans));
         NodeProcessLauncher nodes = context.getBean(NodeProcessLauncher.class);
         nodes.awaitUp();
@@ -95,7 +95,7 @@ final class LocalCluster implements NewNodePlanner {
         if (NodesFile.isDefault(settings.config())) {
             nodes.tell(
                     "Data folder: " + folders(settings).root().toAbsolutePath(),
-                    FailureReporter.withMaven(
+                    CommandErrorPrinter.withMaven(
                             "For another number of nodes, use --nodes=5. To configure more, run the"
                                     + " command init and edit nodes.json."),
                     "");

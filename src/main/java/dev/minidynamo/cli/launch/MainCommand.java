@@ -112,7 +112,7 @@ public final class MainCommand extends AbstractServerCommand {
             return commandLine(dashboard)
                     .execute(CommandLineFlags.normalise(ArgumentCharsetDecoder.typed(args)));
         } catch (CommandException e) {
-            return FailureReporter.tell(e, ArgumentCharsetDecoder.writer(System.err));
+            return CommandErrorPrinter.tell(e, ArgumentCharsetDecoder.writer(System.err));
         }
     }
 
@@ -148,7 +148,7 @@ public final class MainCommand extends AbstractServerCommand {
             boolean server = command.getCommand() instanceof AbstractServerCommand;
             command.setUnmatchedArgumentsAllowed(server);
         }
-        FailureReporter failures = new FailureReporter();
+        CommandErrorPrinter failures = new CommandErrorPrinter();
         line.setParameterExceptionHandler(failures);
         line.setExecutionExceptionHandler(failures);
         line.setExecutionStrategy(parsed -> {

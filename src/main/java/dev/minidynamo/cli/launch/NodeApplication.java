@@ -1,7 +1,7 @@
 package dev.minidynamo.cli.launch;
 
 import dev.minidynamo.server.JoinTask;
-import dev.minidynamo.server.NodeAssemblyFactory;
+import dev.minidynamo.server.NodeAssemblyCustomizer;
 import dev.minidynamo.server.NodeConfiguration;
 import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.CommandLineFlags;
@@ -15,7 +15,7 @@ import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.teaching.node.NodeNotes;
-import dev.minidynamo.teaching.node.NotesController;
+import dev.minidynamo.teaching.node.ReplayNotesController;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,7 +52,7 @@ import java.util.List;
         basePackageClasses = NodeConfiguration.class,
         excludeFilters = @Filter(type = FilterType.CUSTOM, classes = TypeExcludeFilter.class))
 @EnableScheduling
-@Import({NodeNotes.class, NotesController.class})
+@Import({NodeNotes.class, ReplayNotesController.class})
 public final class NodeApplication {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeApplication.class);
@@ -62,14 +62,14 @@ public final class NodeApplication {
     private NodeApplication() {}
 
     @Bean
-    static NodeAssemblyFactory nodeWithNotes(NodeNotes notes) {
+    static NodeAssemblyCustomizer nodeWithNotes(NodeNotes notes) {
         return notes::assembly;
     }
 
     /** Prepares an application that {@link #run} has not started, as in a Spring Boot test. */
     @Bean
     static BeanFactoryPostProcessor setupWithoutCommand(ConfigurableApplicationContext context) {
-        ServerSetup setup = NodeApplication::prepare;
+        SpringApplicationSetup setup = NodeApplication::prepare;
         return beans -> {
             if (!beans.containsSingleton("settings")) {
                 setup.initialize(context);
@@ -79,7 +79,7 @@ public final class NodeApplication {
 
     static void run(CommandLineFlags flags) {
         ApplicationContext context =
-                ServerSetup.run(NodeApplication.class, flags, NodeApplication::prepare);
+                SpringApplicationSetup.run(NodeApplication.class, flags, NodeApplication::prepare);
         Settings settings = context.getBean(Settings.class);
         StartupMembership place = context.getBean(StartupMembership.class);
         if (!settings.supervised()) { // otherwise the parent process reports that the node is up

@@ -1,9 +1,9 @@
 package dev.minidynamo.cli.launch;
 
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.dashboard.process.AgentEvent;
 import dev.minidynamo.dashboard.process.NewNodePlanner;
 import dev.minidynamo.dashboard.process.NodeLaunchSpec;
+import dev.minidynamo.dashboard.process.NodeProcessEvent;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
@@ -49,7 +49,7 @@ final class NodeProcessLauncher {
      * The reports of nodes that were up before the dashboard or agent accepted connections. They
      * are printed afterwards, because scripts wait for these reports and then use the dashboard.
      */
-    private final List<AgentEvent> early = new ArrayList<>();
+    private final List<NodeProcessEvent> early = new ArrayList<>();
 
     private boolean listens;
 
@@ -115,7 +115,7 @@ final class NodeProcessLauncher {
         return started;
     }
 
-    private synchronized void tell(AgentEvent event) {
+    private synchronized void tell(NodeProcessEvent event) {
         if (event.state() == ProcessState.UP && !listens) {
             early.add(event);
         } else {
@@ -166,7 +166,7 @@ final class NodeProcessLauncher {
                 .collect(Collectors.joining(", "));
     }
 
-    private void tellNow(AgentEvent event) {
+    private void tellNow(NodeProcessEvent event) {
         tellOf(AGENT, event.node() + " " + event.text());
     }
 

@@ -40,7 +40,7 @@ final class SimulateCommand extends AbstractServerCommand {
     @Override
     void start(CommandLineFlags flags) {
         ApplicationContext context =
-                ServerSetup.run(
+                SpringApplicationSetup.run(
                         Application.class,
                         flags,
                         (settings, beans) ->

@@ -1,6 +1,6 @@
 package dev.minidynamo.dashboard.cluster;
 
-import dev.minidynamo.dashboard.process.AgentEvent;
+import dev.minidynamo.dashboard.process.NodeProcessEvent;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.store.NodeEvent;
 
@@ -82,7 +82,7 @@ public final class EventTimeline {
         return new ArrayList<>(events.reversed());
     }
 
-    public void add(AgentEvent event) {
+    public void add(NodeProcessEvent event) {
         String kind = event.state().word();
         add(event.atMillis(), event.node().value(), "process", kind, event.text());
     }

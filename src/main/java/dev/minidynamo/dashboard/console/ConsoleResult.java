@@ -36,7 +36,7 @@ public record ConsoleResult(
         @Nullable String value,
         Map<String, List<Row>> rounds,
         String curl,
-        List<RequestTrace.Step> trace) {
+        List<ConsoleRequestTrace.Step> trace) {
 
     /** The answer of one replica, as a word and as a phrase. */
     public record Row(Replica replica, String answer, String meaning) {}
@@ -117,7 +117,7 @@ public record ConsoleResult(
                 value == null ? null : form.format().show(value, response.contentType()),
                 rounds,
                 curl,
-                RequestTrace.of(form, response.place(), rounds, headline));
+                ConsoleRequestTrace.of(form, response.place(), rounds, headline));
     }
 
     private static boolean isStrict(ExplainResponse response) {

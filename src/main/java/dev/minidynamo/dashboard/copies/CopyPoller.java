@@ -5,7 +5,7 @@ import dev.minidynamo.client.JsonMapping;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.NodeClient.Body;
 import dev.minidynamo.client.NodeClient.Response;
-import dev.minidynamo.dashboard.copies.NodeCopies.Status;
+import dev.minidynamo.dashboard.copies.LastCopiesReport.Status;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.Ring;
@@ -36,7 +36,7 @@ public final class CopyPoller {
 
     private final NodeClient http;
     private final TableRowSelector rows = new TableRowSelector();
-    private final Map<NodeId, NodeCopies> nodes = new HashMap<>();
+    private final Map<NodeId, LastCopiesReport> nodes = new HashMap<>();
     private final Map<Key, Long> chosenUntil = new HashMap<>();
 
     public CopyPoller(NodeClient http) {
@@ -80,7 +80,7 @@ public final class CopyPoller {
 
     private synchronized void take(
             NodeId node, long requestedMillis, @Nullable CopiesReport report, Status failure) {
-        NodeCopies before = nodes.getOrDefault(node, NodeCopies.NONE);
+        LastCopiesReport before = nodes.getOrDefault(node, LastCopiesReport.NONE);
         if (report == null) {
             nodes.put(node, before.after(failure));
         } else if (!before.isCurrent() || requestedMillis >= before.atMillis()) {
@@ -92,8 +92,8 @@ public final class CopyPoller {
     public synchronized ClusterCopies assemble(List<NodeId> shown, Ring ring, long nowMillis) {
         nodes.keySet().retainAll(shown);
         chosenUntil.values().removeIf(until -> until < nowMillis);
-        Map<NodeId, NodeCopies> reports = new LinkedHashMap<>();
-        shown.forEach(node -> reports.put(node, nodes.getOrDefault(node, NodeCopies.NONE)));
+        Map<NodeId, LastCopiesReport> reports = new LinkedHashMap<>();
+        shown.forEach(node -> reports.put(node, nodes.getOrDefault(node, LastCopiesReport.NONE)));
         ClusterCopies all = new ClusterCopies(reports, List.of());
         rows.update(observe(all, ring, nowMillis));
         return new ClusterCopies(
@@ -102,7 +102,7 @@ public final class CopyPoller {
 
     private TableRowSelector.Observation observe(ClusterCopies all, Ring ring, long nowMillis) {
         Map<Key, Long> changed = new LinkedHashMap<>();
-        for (NodeCopies node : all.nodes().values()) {
+        for (LastCopiesReport node : all.nodes().values()) {
             node.keys()
                     .forEach(
                             (key, held) -> changed.merge(key, node.changedMillis(held), Math::max));

@@ -50,7 +50,7 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
     }
 
     public static KeyCopyComparison of(
-            Key key, List<NodeId> owners, Map<NodeId, NodeCopies> nodes) {
+            Key key, List<NodeId> owners, Map<NodeId, LastCopiesReport> nodes) {
         List<CellPreview> cells = readableCells(key, nodes);
         List<Holding> holdings = new ArrayList<>();
         nodes.forEach((node, copies) -> {
@@ -66,9 +66,9 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
         return new KeyCopyComparison(key, owners, holdings);
     }
 
-    private static List<CellPreview> readableCells(Key key, Map<NodeId, NodeCopies> nodes) {
+    private static List<CellPreview> readableCells(Key key, Map<NodeId, LastCopiesReport> nodes) {
         List<CellPreview> cells = new ArrayList<>();
-        for (NodeCopies node : nodes.values()) {
+        for (LastCopiesReport node : nodes.values()) {
             KeyState held = node.keys().get(key);
             if (held != null) {
                 if (held.copy() != null) {

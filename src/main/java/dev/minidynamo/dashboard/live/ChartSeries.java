@@ -3,7 +3,7 @@ package dev.minidynamo.dashboard.live;
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.process.AgentEvent;
+import dev.minidynamo.dashboard.process.NodeProcessEvent;
 import dev.minidynamo.store.coordinator.CoordinatorStatus;
 import dev.minidynamo.store.coordinator.CoordinatorStatus.Latency;
 
@@ -115,7 +115,7 @@ public final class ChartSeries {
      * Records when a process comes up, pauses or ends. The points of the charts are a second apart
      * and could miss it.
      */
-    public synchronized void take(AgentEvent event) {
+    public synchronized void take(NodeProcessEvent event) {
         String node = event.node().value();
         String last = lastMarks.getOrDefault(node, "up");
         String what =

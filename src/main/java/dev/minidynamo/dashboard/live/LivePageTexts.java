@@ -7,7 +7,7 @@ import dev.minidynamo.dashboard.cluster.ClusterSnapshot.Link;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.copies.NodeCopies;
+import dev.minidynamo.dashboard.copies.LastCopiesReport;
 import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.store.antientropy.AntiEntropyStatus;
 import dev.minidynamo.store.hints.HintStatus;
@@ -150,7 +150,7 @@ final class LivePageTexts {
 
     /** Returns how many hints a node has received since it started, if any. */
     private String received(NodeSnapshot node) {
-        NodeCopies copies = snapshot.copies().of(node.view().id());
+        LastCopiesReport copies = snapshot.copies().of(node.view().id());
         CopiesReport report = copies.report();
         return report == null || !copies.isCurrent() || report.hintsReceived() == 0
                 ? ""

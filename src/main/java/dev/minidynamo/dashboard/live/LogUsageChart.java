@@ -5,7 +5,7 @@ import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.copies.ClusterCopies;
-import dev.minidynamo.dashboard.copies.NodeCopies;
+import dev.minidynamo.dashboard.copies.LastCopiesReport;
 import dev.minidynamo.store.storage.StoreStatus;
 import dev.minidynamo.store.storage.wal.LogSpaceMap;
 import dev.minidynamo.store.storage.wal.RecoveryResult;
@@ -46,7 +46,7 @@ public record LogUsageChart(
     /** Returns the size of a slice with which the longest log fits. */
     static long sliceBytes(ClusterCopies copies) {
         return copies.nodes().values().stream()
-                .map(NodeCopies::report)
+                .map(LastCopiesReport::report)
                 .filter(Objects::nonNull)
                 .mapToLong(report -> report.log().sliceBytes())
                 .max()

@@ -49,7 +49,7 @@ public final class NodeProcess implements NodeProcessControl {
             Predicate<String> answers,
             Duration longestPause,
             BiConsumer<NodeId, String> log,
-            Consumer<AgentEvent> events) {}
+            Consumer<NodeProcessEvent> events) {}
 
     private final NodeLaunchSpec plan;
     private final Dependencies around;
@@ -102,7 +102,7 @@ public final class NodeProcess implements NodeProcessControl {
     private void enter(ProcessState next, String note, String text) {
         view = viewOf(next, note);
         resumeAtMillis = Long.MAX_VALUE;
-        around.events().accept(new AgentEvent(view.sinceMillis(), id(), next, text));
+        around.events().accept(new NodeProcessEvent(view.sinceMillis(), id(), next, text));
     }
 
     @Override

@@ -33,8 +33,8 @@ public final class ProcessSupervisor implements AutoCloseable {
 
     private final List<NodeProcessControl> nodes = new CopyOnWriteArrayList<>();
     private final List<NodeProcessControl> dismissed = new CopyOnWriteArrayList<>();
-    private final Deque<AgentEvent> events = new ArrayDeque<>();
-    private final List<Consumer<AgentEvent>> listeners = new ArrayList<>();
+    private final Deque<NodeProcessEvent> events = new ArrayDeque<>();
+    private final List<Consumer<NodeProcessEvent>> listeners = new ArrayList<>();
     private final NodeClient http;
     private final NodeProcess.@Nullable Dependencies processes;
     private final @Nullable NewNodePlanner planner;
@@ -130,12 +130,12 @@ public final class ProcessSupervisor implements AutoCloseable {
         } catch (RuntimeException | Error e) {
             long now = System.currentTimeMillis();
             ProcessState state = node.view().state();
-            publish(new AgentEvent(now, node.id(), state, "cannot be observed: " + e));
+            publish(new NodeProcessEvent(now, node.id(), state, "cannot be observed: " + e));
         }
     }
 
-    private void publish(AgentEvent event) {
-        List<Consumer<AgentEvent>> toNotify;
+    private void publish(NodeProcessEvent event) {
+        List<Consumer<NodeProcessEvent>> toNotify;
         synchronized (events) {
             events.addLast(event);
             if (events.size() > EVENTS_KEPT) {
@@ -150,7 +150,7 @@ public final class ProcessSupervisor implements AutoCloseable {
      * Calls {@code listener} with the latest past events and with every new event. The listener
      * must not block.
      */
-    public void onEvent(Consumer<AgentEvent> listener) {
+    public void onEvent(Consumer<NodeProcessEvent> listener) {
         synchronized (events) {
             events.forEach(listener);
             listeners.add(listener);

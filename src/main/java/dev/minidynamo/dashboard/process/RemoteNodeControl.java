@@ -22,10 +22,11 @@ final class RemoteNodeControl implements NodeProcessControl {
 
     private final ClusterConfig.Member member;
     private final NodeClient http;
-    private final Consumer<AgentEvent> events;
+    private final Consumer<NodeProcessEvent> events;
     private volatile NodeProcessView last;
 
-    RemoteNodeControl(ClusterConfig.Member member, NodeClient http, Consumer<AgentEvent> events) {
+    RemoteNodeControl(
+            ClusterConfig.Member member, NodeClient http, Consumer<NodeProcessEvent> events) {
         this.member = member;
         this.http = http;
         this.events = events;
@@ -119,7 +120,7 @@ final class RemoteNodeControl implements NodeProcessControl {
         last = next;
         if (changed) {
             long now = System.currentTimeMillis();
-            events.accept(new AgentEvent(now, id(), state, "is " + state.word()));
+            events.accept(new NodeProcessEvent(now, id(), state, "is " + state.word()));
         }
     }
 }

@@ -35,12 +35,12 @@ public final class CopiesController {
     private static final int MAX_CURSOR = 0xffff;
 
     private final EventLoopCaller loop;
-    private final CopiesReader reader;
+    private final LocalCopiesReader reader;
     private final Semaphore reads = new Semaphore(MAX_READS);
 
     CopiesController(EventLoopCaller loop, Node node) {
         this.loop = loop;
-        this.reader = loop.call(() -> new CopiesReader(node));
+        this.reader = loop.call(() -> new LocalCopiesReader(node));
     }
 
     /** Changes nothing. The method is POST because several long keys do not fit into a URL. */

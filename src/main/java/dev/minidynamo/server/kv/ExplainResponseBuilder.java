@@ -5,7 +5,7 @@ import dev.minidynamo.client.KeyPlacement;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.ReplicaAnswer;
-import dev.minidynamo.store.coordinator.RoundsReport;
+import dev.minidynamo.store.coordinator.ReplicaAnswersReport;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
@@ -89,7 +89,7 @@ public record ExplainResponseBuilder(Ring ring) {
             KeyRequest request,
             long micros,
             Result result,
-            RoundsReport rounds,
+            ReplicaAnswersReport rounds,
             List<ReplicaAnswer> replicas) {
         boolean reads = request.what() == KeyRequest.Kind.GET;
         List<Cell.Live> values = result.values();
@@ -136,13 +136,13 @@ public record ExplainResponseBuilder(Ring ring) {
     }
 
     /** Returns the rounds of the request in their order, without those that were not necessary. */
-    private static List<ExplainResponse.Round> rounds(RoundsReport rounds) {
+    private static List<ExplainResponse.Round> rounds(ReplicaAnswersReport rounds) {
         return Stream.of(round("ask", rounds.asked()), round("store", rounds.stored()))
                 .filter(round -> round.required() > 0)
                 .toList();
     }
 
-    private static ExplainResponse.Round round(String name, RoundsReport.Round round) {
+    private static ExplainResponse.Round round(String name, ReplicaAnswersReport.Round round) {
         return new ExplainResponse.Round(
                 name, round.required(), KeyResponses.replicas(round.replicas()));
     }

@@ -124,12 +124,12 @@ class ActuatorConfiguration {
     }
 
     @Bean
-    StatusSampler samples(
+    NodeStatusSampler samples(
             Scheduler loop, Node node, HttpTransport transport, ServedNodeProvider context) {
-        return new StatusSampler(
+        return new NodeStatusSampler(
                 loop,
                 () ->
-                        new StatusSample(
+                        new NodeStatusSample(
                                 node.status(),
                                 transport.traffic(),
                                 transport.otherRings(),
@@ -138,12 +138,12 @@ class ActuatorConfiguration {
     }
 
     @Bean
-    MeterBinder nodeMetrics(StatusSampler samples) {
+    MeterBinder nodeMetrics(NodeStatusSampler samples) {
         return registry -> NodeMetrics.register(registry, samples);
     }
 
     @Bean
-    MeterBinder peerMetrics(Scheduler loop, StatusSampler samples, Node node) {
+    MeterBinder peerMetrics(Scheduler loop, NodeStatusSampler samples, Node node) {
         return registry -> {
             PeerMetrics metrics = new PeerMetrics(registry, samples);
             metrics.follow(peers(node, node.ring().members()));
@@ -158,7 +158,7 @@ class ActuatorConfiguration {
     }
 
     @Bean
-    MeterBinder latencyHistograms(StatusSampler samples, PrometheusRegistry prometheus) {
+    MeterBinder latencyHistograms(NodeStatusSampler samples, PrometheusRegistry prometheus) {
         return _ -> prometheus.register(new LatencyHistograms(samples));
     }
 

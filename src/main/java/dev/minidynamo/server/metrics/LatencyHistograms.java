@@ -16,7 +16,7 @@ import java.util.Locale;
  * Prometheus histogram. Micrometer's histograms cannot take existing counts; they would have to
  * record every single operation.
  */
-record LatencyHistograms(StatusSampler samples) implements Collector {
+record LatencyHistograms(NodeStatusSampler samples) implements Collector {
 
     private static final String NAME = "dynamo_operation_latency_seconds";
     private static final double MICROS = 1e6;
@@ -28,7 +28,7 @@ record LatencyHistograms(StatusSampler samples) implements Collector {
                         .name(NAME)
                         .unit(Unit.SECONDS)
                         .help("Latency of the operations coordinated by this node");
-        StatusSample sample = samples.latest();
+        NodeStatusSample sample = samples.latest();
         if (sample != null) {
             for (ModeStatus mode : sample.status().coordinator().modes()) {
                 String word = mode.mode().name().toLowerCase(Locale.ROOT);

@@ -28,14 +28,14 @@ import java.util.function.Function;
  */
 @Configuration(proxyBeanMethods = false)
 @Lazy
-record NodeHealthIndicators(StatusSampler samples) {
+record NodeHealthIndicators(NodeStatusSampler samples) {
 
     static final String HUNG = "The event loop does not answer.";
 
     /** Returns an indicator that evaluates the latest sample. */
-    private HealthIndicator by(Function<StatusSample, Health> judge) {
+    private HealthIndicator by(Function<NodeStatusSample, Health> judge) {
         return () -> {
-            StatusSample sample = samples.latestUnlessHung();
+            NodeStatusSample sample = samples.latestUnlessHung();
             return sample == null
                     ? Health.down().withDetail("why", HUNG).build()
                     : judge.apply(sample);

@@ -42,9 +42,10 @@ final class NodeMetrics {
 
     private NodeMetrics() {}
 
-    static void register(MeterRegistry registry, StatusSampler samples) {
+    static void register(MeterRegistry registry, NodeStatusSampler samples) {
         StatusMeterRegistrar<NodeStatus> node =
-                new StatusMeterRegistrar<>(registry, samples, Tags.empty(), StatusSample::status);
+                new StatusMeterRegistrar<>(
+                        registry, samples, Tags.empty(), NodeStatusSample::status);
         for (QuorumMode mode : QuorumMode.values()) {
             Tags tags = Tags.of("mode", mode.name().toLowerCase(Locale.ROOT));
             operations(

@@ -38,10 +38,10 @@ final class PeerMetrics {
                     "Bytes of the batches sent to a peer and of its answers");
 
     private final MeterRegistry registry;
-    private final StatusSampler samples;
+    private final NodeStatusSampler samples;
     private final Set<NodeId> known = new TreeSet<>();
 
-    PeerMetrics(MeterRegistry registry, StatusSampler samples) {
+    PeerMetrics(MeterRegistry registry, NodeStatusSampler samples) {
         this.registry = registry;
         this.samples = samples;
     }

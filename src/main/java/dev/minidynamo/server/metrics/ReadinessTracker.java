@@ -24,13 +24,15 @@ import java.util.List;
  */
 final class ReadinessTracker implements HealthIndicator {
 
-    private final StatusSampler samples;
+    private final NodeStatusSampler samples;
     private final ApplicationAvailability application;
     private final ServedNodeProvider node;
     private volatile boolean caughtUp;
 
     ReadinessTracker(
-            StatusSampler samples, ApplicationAvailability application, ServedNodeProvider node) {
+            NodeStatusSampler samples,
+            ApplicationAvailability application,
+            ServedNodeProvider node) {
         this.samples = samples;
         this.application = application;
         this.node = node;
@@ -38,7 +40,7 @@ final class ReadinessTracker implements HealthIndicator {
 
     @Override
     public Health health() {
-        StatusSample sample = samples.latestUnlessHung();
+        NodeStatusSample sample = samples.latestUnlessHung();
         if (sample == null) {
             return Health.down().withDetail("why", NodeHealthIndicators.HUNG).build();
         }
@@ -59,7 +61,7 @@ final class ReadinessTracker implements HealthIndicator {
         return Health.outOfService().withDetail("why", why).build();
     }
 
-    static boolean hasCaughtUp(StatusSample sample, int r) {
+    static boolean hasCaughtUp(NodeStatusSample sample, int r) {
         List<Peer> peers = sample.status().failureDetector().peers();
         if (peers.stream().anyMatch(peer -> peer.liveness() == Liveness.DOWN)) {
             return true;

@@ -11,19 +11,19 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Registers meters that read one part of the node's latest {@link StatusSample}.
+ * Registers meters that read one part of the node's latest {@link NodeStatusSample}.
  *
  * @param part returns the part of a sample, or null if the sample does not have it; all values are
  *     then 0
  */
 record StatusMeterRegistrar<T>(
         MeterRegistry registry,
-        StatusSampler samples,
+        NodeStatusSampler samples,
         Tags tags,
-        Function<StatusSample, @Nullable T> part) {
+        Function<NodeStatusSample, @Nullable T> part) {
 
     /** Returns an instance with the same tags that reads another part. */
-    <P> StatusMeterRegistrar<P> of(Function<StatusSample, @Nullable P> other) {
+    <P> StatusMeterRegistrar<P> of(Function<NodeStatusSample, @Nullable P> other) {
         return new StatusMeterRegistrar<>(registry, samples, tags, other);
     }
 
@@ -45,9 +45,9 @@ record StatusMeterRegistrar<T>(
                 .register(registry);
     }
 
-    private ToDoubleFunction<StatusSampler> reading(ToDoubleFunction<T> value) {
+    private ToDoubleFunction<NodeStatusSampler> reading(ToDoubleFunction<T> value) {
         return samples -> {
-            StatusSample sample = samples.latest();
+            NodeStatusSample sample = samples.latest();
             T read = sample == null ? null : part.apply(sample);
             return read != null ? value.applyAsDouble(read) : sample == null ? Double.NaN : 0;
         };

@@ -42,7 +42,7 @@ public final class HttpTransport implements Transport, AutoCloseable {
     private final NodeId self;
     private final EventLoop loop;
     private final Map<NodeId, Queues> peers = new TreeMap<>();
-    private final List<PendingRequest> outstanding = new ArrayList<>();
+    private final List<PendingPeerRequest> outstanding = new ArrayList<>();
     private final @Nullable String secret;
     private final @Nullable SSLContext tls;
     private final RingMismatchTracker otherRings = new RingMismatchTracker(System::nanoTime);
@@ -115,7 +115,8 @@ public final class HttpTransport implements Transport, AutoCloseable {
             long timeoutMillis,
             Consumer<Reply> onReply) {
         long deadline = System.nanoTime() + Math.max(0, timeoutMillis) * 1_000_000L;
-        PendingRequest pending = new PendingRequest(to, request, priority, deadline, onReply);
+        PendingPeerRequest pending =
+                new PendingPeerRequest(to, request, priority, deadline, onReply);
         Queues queues = peers.get(to);
         if (closed || queues == null) {
             String why = closed ? "this node is stopping" : to + " is not a member of the ring";
@@ -137,7 +138,7 @@ public final class HttpTransport implements Transport, AutoCloseable {
         Request ping = new Request.Ping(System.currentTimeMillis());
         Consumer<Reply> answered = _ -> one.run();
         for (PeerQueue queue : queues) {
-            enqueue(queue, new PendingRequest(self, ping, Priority.CLIENT, deadline, answered));
+            enqueue(queue, new PendingPeerRequest(self, ping, Priority.CLIENT, deadline, answered));
         }
     }
 
@@ -172,7 +173,7 @@ public final class HttpTransport implements Transport, AutoCloseable {
         queues().forEach(PeerQueue::close);
     }
 
-    private void enqueue(PeerQueue queue, PendingRequest pending) {
+    private void enqueue(PeerQueue queue, PendingPeerRequest pending) {
         if (queue.offer(pending)) {
             outstanding.add(pending);
             arrangeSweep();
@@ -191,8 +192,8 @@ public final class HttpTransport implements Transport, AutoCloseable {
 
     private void sweep() {
         long now = System.nanoTime();
-        outstanding.removeIf(PendingRequest::answered);
-        List<PendingRequest> late =
+        outstanding.removeIf(PendingPeerRequest::answered);
+        List<PendingPeerRequest> late =
                 outstanding.stream().filter(one -> now - one.deadlineNanos >= 0).toList();
         late.forEach(one -> one.answer(one.timedOut()));
         if (!late.isEmpty()) {

@@ -77,7 +77,7 @@ final class PeerConnection {
         }
     }
 
-    Result post(BatchHeader header, List<PendingRequest> requests) {
+    Result post(BatchHeader header, List<PendingPeerRequest> requests) {
         try {
             HttpConnection open = connection();
             if (open == null) {

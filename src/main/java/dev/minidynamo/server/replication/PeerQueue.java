@@ -53,8 +53,8 @@ final class PeerQueue {
     private final Context context;
     private final PeerConnection connection;
     private final ExecutorService thread;
-    private final List<ArrayDeque<PendingRequest>> queues = new ArrayList<>();
-    private List<PendingRequest> underWay = List.of();
+    private final List<ArrayDeque<PendingPeerRequest>> queues = new ArrayList<>();
+    private List<PendingPeerRequest> underWay = List.of();
     private Scheduler.@Nullable Timer heldUp;
     private long queuedBytes;
     private long batches;
@@ -84,7 +84,7 @@ final class PeerQueue {
     }
 
     /** Adds a request; returns false if the queue is full. */
-    boolean offer(PendingRequest pending) {
+    boolean offer(PendingPeerRequest pending) {
         int bytes = pending.bytes();
         if (queuedBytes + bytes > MAX_QUEUE_BYTES) {
             return false;
@@ -101,7 +101,7 @@ final class PeerQueue {
 
     /** Aborts the current POST if all its requests have been answered or have timed out. */
     void abortIfPointless() {
-        if (underWay.isEmpty() || !underWay.stream().allMatch(PendingRequest::answered)) {
+        if (underWay.isEmpty() || !underWay.stream().allMatch(PendingPeerRequest::answered)) {
             return;
         }
         if (heldUp == null) {
@@ -127,11 +127,11 @@ final class PeerQueue {
     private void flush() {
         flushArranged = false;
         while (underWay.isEmpty()) {
-            List<PendingRequest> requests = takeBatch();
+            List<PendingPeerRequest> requests = takeBatch();
             if (requests.isEmpty()) {
                 return;
             }
-            requests.forEach(PendingRequest::markSent);
+            requests.forEach(PendingPeerRequest::markSent);
             LinkFaults.Rule rule = context.faults.rule(peer);
             if (rule != null && rule.loses(ThreadLocalRandom.current().nextInt(100))) {
                 continue; // an injected fault loses the batch, so its requests time out
@@ -146,14 +146,14 @@ final class PeerQueue {
         }
     }
 
-    private List<PendingRequest> takeBatch() {
+    private List<PendingPeerRequest> takeBatch() {
         int most =
                 (int) Math.clamp(EXPECTED_ANSWER_BYTES / answerBytesPerRequest, 1, MAX_BATCH_ITEMS);
-        List<PendingRequest> taken = new ArrayList<>();
+        List<PendingPeerRequest> taken = new ArrayList<>();
         long bytes = 0;
-        for (ArrayDeque<PendingRequest> queue : queues) {
+        for (ArrayDeque<PendingPeerRequest> queue : queues) {
             while (taken.size() < most && !queue.isEmpty()) {
-                PendingRequest next = queue.element();
+                PendingPeerRequest next = queue.element();
                 int size = next.bytes();
                 if (!next.answered()) {
                     bytes += size;
@@ -173,13 +173,13 @@ final class PeerQueue {
      * Whether a request can be added to the batch. Requests about the ring are sent in batches of
      * their own, because a peer whose ring differs from this node's accepts no other requests.
      */
-    private static boolean fits(PendingRequest next, List<PendingRequest> taken) {
+    private static boolean fits(PendingPeerRequest next, List<PendingPeerRequest> taken) {
         return next.request.isAboutTheRing() == taken.getLast().request.isAboutTheRing();
     }
 
     private void post(BatchHeader header) {
         heldUp = null;
-        List<PendingRequest> batch = underWay;
+        List<PendingPeerRequest> batch = underWay;
         thread.execute(() -> {
             PeerConnection.Result result = connection.post(header, batch);
             context.loop.execute(() -> {
@@ -200,7 +200,7 @@ final class PeerQueue {
         }
     }
 
-    private void answered(List<PendingRequest> batch, Answered answered) {
+    private void answered(List<PendingPeerRequest> batch, Answered answered) {
         batches++;
         carried += batch.size();
         sentBytes += answered.sentBytes();

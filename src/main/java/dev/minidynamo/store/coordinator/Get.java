@@ -68,7 +68,7 @@ final class Get extends KeyOperation<ReadOutcome> {
         answer(new ReadOutcome.Unavailable(why, read.answered(), quorums.r(), rounds()));
     }
 
-    private RoundsReport rounds() {
+    private ReplicaAnswersReport rounds() {
         return report(read, store);
     }
 

@@ -150,12 +150,13 @@ abstract class KeyOperation<O> {
     }
 
     /** Returns what the nodes have answered; a round that did not take place is null. */
-    final RoundsReport report(@Nullable RequestRound read, @Nullable RequestRound store) {
-        RoundsReport.Round none = store == null ? replicas.unasked() : RoundsReport.Round.NONE;
-        return new RoundsReport(
+    final ReplicaAnswersReport report(@Nullable RequestRound read, @Nullable RequestRound store) {
+        ReplicaAnswersReport.Round none =
+                store == null ? replicas.unasked() : ReplicaAnswersReport.Round.NONE;
+        return new ReplicaAnswersReport(
                 quorums.strict(),
                 read == null ? none : read.report(),
-                store == null ? RoundsReport.Round.NONE : store.report());
+                store == null ? ReplicaAnswersReport.Round.NONE : store.report());
     }
 
     private void releaseMemory() {

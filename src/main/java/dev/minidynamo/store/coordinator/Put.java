@@ -133,7 +133,7 @@ sealed class Put extends KeyOperation<WriteOutcome> permits SiblingPut {
         return null;
     }
 
-    final RoundsReport rounds() {
+    final ReplicaAnswersReport rounds() {
         return report(read, store);
     }
 }

@@ -10,14 +10,17 @@ import java.util.List;
 /** How a get ended. */
 public sealed interface ReadOutcome {
 
-    RoundsReport rounds();
+    ReplicaAnswersReport rounds();
 
     /**
      * Returns the outcome for the client if {@code newest} is the newest cell that the replicas
      * returned. Values that have expired at {@code nowMillis} are left out.
      */
     static ReadOutcome of(
-            @Nullable Cell newest, boolean keepsSiblings, long nowMillis, RoundsReport rounds) {
+            @Nullable Cell newest,
+            boolean keepsSiblings,
+            long nowMillis,
+            ReplicaAnswersReport rounds) {
         if (newest instanceof Siblings || (newest != null && keepsSiblings)) {
             Siblings held = Siblings.of(newest);
             List<Cell.Live> alive = held.shownAt(nowMillis);
@@ -34,19 +37,19 @@ public sealed interface ReadOutcome {
     }
 
     /** The newest value among the answers of R replicas. */
-    record Value(Cell.Live cell, RoundsReport rounds) implements ReadOutcome {}
+    record Value(Cell.Live cell, ReplicaAnswersReport rounds) implements ReadOutcome {}
 
     /**
      * The values of a key that keeps siblings. {@code held} is the whole cell, and {@code alive}
      * contains at least one value, without expired ones.
      */
-    record Several(Siblings held, List<Cell.Live> alive, RoundsReport rounds)
+    record Several(Siblings held, List<Cell.Live> alive, ReplicaAnswersReport rounds)
             implements ReadOutcome {}
 
     /** No value: the newest cell is a tombstone or has expired, or no replica has the key. */
-    record NotFound(@Nullable Cell winner, RoundsReport rounds) implements ReadOutcome {}
+    record NotFound(@Nullable Cell winner, ReplicaAnswersReport rounds) implements ReadOutcome {}
 
     /** Fewer than R replicas answered, or fewer than W stored the answer of a strict read. */
-    record Unavailable(String why, int answered, int needed, RoundsReport rounds)
+    record Unavailable(String why, int answered, int needed, ReplicaAnswersReport rounds)
             implements ReadOutcome {}
 }

@@ -43,8 +43,8 @@ record ReplicaSelector(
     }
 
     /** Returns the report of a request for which no replica was asked. */
-    RoundsReport.Round unasked() {
-        return new RoundsReport.Round(
+    ReplicaAnswersReport.Round unasked() {
+        return new ReplicaAnswersReport.Round(
                 0, participants().stream().map(one -> one.report(one.answer)).toList());
     }
 

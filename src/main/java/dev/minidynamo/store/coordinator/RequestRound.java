@@ -66,8 +66,8 @@ abstract class RequestRound {
     /** Returns the answer of a node as it is reported to the client. */
     abstract Kind answerOf(RoundParticipant one);
 
-    final RoundsReport.Round report() {
-        return new RoundsReport.Round(
+    final ReplicaAnswersReport.Round report() {
+        return new ReplicaAnswersReport.Round(
                 needed, participants.stream().map(one -> one.report(answerOf(one))).toList());
     }
 }

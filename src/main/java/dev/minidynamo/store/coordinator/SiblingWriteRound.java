@@ -97,7 +97,7 @@ final class SiblingWriteRound extends WriteRound {
     }
 
     @Override
-    WriteOutcome refusedByAll(RoundsReport rounds) {
+    WriteOutcome refusedByAll(ReplicaAnswersReport rounds) {
         chains.update(operation.key, known -> known.withdraw(cell().version()));
         if (hints == Hints.OVER_LIMIT) {
             String why =

@@ -10,7 +10,7 @@ import java.util.List;
 /** How a put or delete ended (promise P2). */
 public sealed interface WriteOutcome {
 
-    RoundsReport rounds();
+    ReplicaAnswersReport rounds();
 
     /**
      * Returns each node's answer to the write. If the write ended before it was sent to all
@@ -22,23 +22,25 @@ public sealed interface WriteOutcome {
     }
 
     /** At least W nodes durably hold this version, or one that supersedes it. */
-    record Written(Version version, RoundsReport rounds) implements WriteOutcome {}
+    record Written(Version version, ReplicaAnswersReport rounds) implements WriteOutcome {}
 
     /** No replica has stored the write, and it will never appear. */
-    record Rejected(String why, int live, int needed, RoundsReport rounds)
+    record Rejected(String why, int live, int needed, ReplicaAnswersReport rounds)
             implements WriteOutcome {}
 
     /** The write was not stored; {@code why} says what the client must do first. */
-    record Conflict(String why, RoundsReport rounds) implements WriteOutcome {}
+    record Conflict(String why, ReplicaAnswersReport rounds) implements WriteOutcome {}
 
     /**
      * Fewer than W replicas acknowledged the write, and it may appear later. {@code repeatWith} is
      * the context for repeating the write, or null if none is needed.
      */
-    record Indeterminate(int acks, int needed, @Nullable Siblings repeatWith, RoundsReport rounds)
+    record Indeterminate(
+            int acks, int needed, @Nullable Siblings repeatWith, ReplicaAnswersReport rounds)
             implements WriteOutcome {}
 
     /** Fewer than W replicas acknowledged, because disks are full. The write may appear later. */
-    record DiskFull(int acks, int needed, @Nullable Siblings repeatWith, RoundsReport rounds)
+    record DiskFull(
+            int acks, int needed, @Nullable Siblings repeatWith, ReplicaAnswersReport rounds)
             implements WriteOutcome {}
 }

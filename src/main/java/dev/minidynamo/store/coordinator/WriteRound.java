@@ -224,7 +224,7 @@ sealed class WriteRound extends RequestRound permits SiblingWriteRound {
     }
 
     /** Ends a write that all replicas have declined, and returns the outcome for its client. */
-    WriteOutcome refusedByAll(RoundsReport rounds) {
+    WriteOutcome refusedByAll(ReplicaAnswersReport rounds) {
         String why = "every replica refused the write's timestamp as too far ahead";
         return new WriteOutcome.Rejected(why, replicas.live(), needed, rounds);
     }

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Delivers the hints for one target, one {@link HintRateLimiter} at a time.
+ * Delivers the hints for one target, as fast as its {@link HintRateLimiter} allows.
  *
  * <p>While the target is up, each hint is sent to it. Some hints cannot be delivered, because the
  * target has left the ring or the write is too old. This node moves such hints to its own store,

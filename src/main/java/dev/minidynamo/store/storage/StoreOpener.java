@@ -158,9 +158,12 @@ final class StoreOpener {
     // ---- snapshot and small files
 
     private void readSnapshot() throws IOException {
-        String path = Snapshotter.path(options);
+        String path = IndexSnapshotWriter.path(options);
         try {
-            from = disk.exists(path) ? SnapshotFormat.load(disk, path, index) : LogPosition.START;
+            from =
+                    disk.exists(path)
+                            ? IndexSnapshotFormat.load(disk, path, index)
+                            : LogPosition.START;
         } catch (IOException damaged) {
             index = new KeyIndex();
             notes.add(

@@ -49,7 +49,7 @@ public final class WalStore {
     private ClockFileContent clock;
     private LongSupplier expiryMillis;
     final SlowDiskGuard patientReads;
-    private final Snapshotter snapshotter;
+    private final IndexSnapshotWriter snapshotter;
     private long reads;
     private long damagedReads;
 
@@ -98,7 +98,7 @@ public final class WalStore {
                         record -> ClockFileContent.write(ports.disk(), record),
                         () -> clock.withDurable(log.durable()).encode());
         this.patientReads = new SlowDiskGuard(cells, clockFile);
-        this.snapshotter = new Snapshotter(cells, options, found.snapshotMark());
+        this.snapshotter = new IndexSnapshotWriter(cells, options, found.snapshotMark());
         ports.scheduler().after(options.upkeep().everyMillis(), this::maintain);
     }
 
@@ -328,7 +328,7 @@ public final class WalStore {
 
     /** Finds one page of the keys with a prefix, in key order, without deleted and expired keys. */
     public void scan(Request.Scan request, Consumer<Reply.Page> done) {
-        new PrefixScan(ports.scheduler(), index, request, expiryMillis.getAsLong()).run(0, done);
+        new KeyPrefixScan(ports.scheduler(), index, request, expiryMillis.getAsLong()).run(0, done);
     }
 
     public long liveKeys() {

@@ -13,7 +13,7 @@ final class CourseActionRunner {
 
     private final CourseCluster cluster;
     private final boolean randomDelays;
-    private final Map<SimulatedMachine, Long> lastRequestMillis = new HashMap<>();
+    private final Map<CourseMachine, Long> lastRequestMillis = new HashMap<>();
     private int puts;
 
     CourseActionRunner(CourseCluster cluster, boolean randomDelays) {
@@ -26,8 +26,8 @@ final class CourseActionRunner {
         if (randomDelays) {
             cluster.network.useRandomDelays(action.seed());
         }
-        List<SimulatedMachine> order = cluster.preferenceList(CourseCluster.KEYS.getFirst());
-        SimulatedMachine machine = order.get(action.node());
+        List<CourseMachine> order = cluster.preferenceList(CourseCluster.KEYS.getFirst());
+        CourseMachine machine = order.get(action.node());
         if (action.kind().isRequest()) {
             request(action, machine);
         } else {
@@ -35,7 +35,7 @@ final class CourseActionRunner {
         }
     }
 
-    private void request(CourseAction action, SimulatedMachine machine) {
+    private void request(CourseAction action, CourseMachine machine) {
         if (!machine.isUp()) {
             return;
         }
@@ -56,7 +56,7 @@ final class CourseActionRunner {
         return puts <= VALUES.size() ? VALUES.get(puts - 1) : "dish" + puts;
     }
 
-    private void applyFault(CourseAction.Kind kind, SimulatedMachine one, SimulatedMachine other) {
+    private void applyFault(CourseAction.Kind kind, CourseMachine one, CourseMachine other) {
         CourseNetwork network = cluster.network;
         String link = "The link between " + one + " and " + other;
         String sentence =
@@ -77,7 +77,7 @@ final class CourseActionRunner {
         }
     }
 
-    private static @Nullable String crash(SimulatedMachine machine) {
+    private static @Nullable String crash(CourseMachine machine) {
         if (!machine.isUp()) {
             return null;
         }
@@ -85,7 +85,7 @@ final class CourseActionRunner {
         return machine + " crashes.";
     }
 
-    private static @Nullable String start(SimulatedMachine machine) {
+    private static @Nullable String start(CourseMachine machine) {
         if (machine.isUp()) {
             return null;
         }
@@ -93,16 +93,16 @@ final class CourseActionRunner {
         return machine + " starts again.";
     }
 
-    private String loseDisk(SimulatedMachine machine) {
+    private String loseDisk(CourseMachine machine) {
         cluster.disks.erase(machine);
         cluster.history.requests.forEach(CourseClientRequest::allowLostDisk);
         machine.start();
         return machine + " restarts with an empty disk.";
     }
 
-    private @Nullable String isolate(SimulatedMachine machine) {
+    private @Nullable String isolate(CourseMachine machine) {
         boolean changed = false;
-        for (SimulatedMachine other : cluster.machines) {
+        for (CourseMachine other : cluster.machines) {
             changed |= cluster.network.cut(machine, other);
         }
         return changed ? "All links of " + machine + " are cut." : null;

@@ -21,7 +21,7 @@ final class CourseClientRequest implements CourseNode.WriteClient, CourseNode.Re
 
     private static final long NEVER = Long.MAX_VALUE;
 
-    final SimulatedMachine coordinator;
+    final CourseMachine coordinator;
     final String key;
     final boolean isWrite;
 
@@ -36,10 +36,10 @@ final class CourseClientRequest implements CourseNode.WriteClient, CourseNode.Re
     private int requiredDisks = W;
 
     /** The nodes that have been able to serve this request all the time. */
-    private List<SimulatedMachine> reachable;
+    private List<CourseMachine> reachable;
 
     CourseClientRequest(
-            SimulatedMachine coordinator, String key, boolean isWrite, @Nullable String value) {
+            CourseMachine coordinator, String key, boolean isWrite, @Nullable String value) {
         this.coordinator = coordinator;
         this.key = key;
         this.isWrite = isWrite;
@@ -112,7 +112,7 @@ final class CourseClientRequest implements CourseNode.WriteClient, CourseNode.Re
     @Override
     public void done() {
         if (accept(true, "done")) {
-            List<SimulatedMachine> keepers = cluster.disks.keepersOf(this);
+            List<CourseMachine> keepers = cluster.disks.keepersOf(this);
             if (keepers.size() < requiredDisks) {
                 throw DURABILITY.broken(
                         "%s says that %s is done, but %s, and W is %s.",

@@ -22,8 +22,8 @@ final class CourseCluster {
     final CourseStep step;
     final StudentCodeInvoker code;
     final List<String> names;
-    final List<SimulatedMachine> machines;
-    private final Map<String, List<SimulatedMachine>> preferenceLists = new HashMap<>();
+    final List<CourseMachine> machines;
+    private final Map<String, List<CourseMachine>> preferenceLists = new HashMap<>();
     CourseRunObserver observer = CourseRunObserver.NONE;
     private boolean ended;
 
@@ -32,11 +32,11 @@ final class CourseCluster {
         this.step = step;
         this.code = code;
         names = IntStream.rangeClosed(1, size).mapToObj(i -> "n" + i).toList();
-        machines = IntStream.range(0, size).mapToObj(i -> new SimulatedMachine(this, i)).toList();
-        machines.forEach(SimulatedMachine::start);
+        machines = IntStream.range(0, size).mapToObj(i -> new CourseMachine(this, i)).toList();
+        machines.forEach(CourseMachine::start);
     }
 
-    SimulatedMachine machine(String name) {
+    CourseMachine machine(String name) {
         int number = names.indexOf(name);
         if (number < 0) {
             throw PLAIN_MESSAGES.broken("\"%s\" is none of the nodes %s.", "" + name, names);
@@ -45,7 +45,7 @@ final class CourseCluster {
     }
 
     /** Returns all machines, in the order of the student's preference list for a key. */
-    List<SimulatedMachine> preferenceList(String key) {
+    List<CourseMachine> preferenceList(String key) {
         return preferenceLists.computeIfAbsent(
                 key,
                 _ ->
@@ -54,7 +54,7 @@ final class CourseCluster {
                                 .toList());
     }
 
-    List<SimulatedMachine> owners(String key) {
+    List<CourseMachine> owners(String key) {
         return preferenceList(key).subList(0, CourseNode.N);
     }
 

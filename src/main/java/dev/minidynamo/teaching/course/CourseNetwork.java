@@ -35,13 +35,13 @@ final class CourseNetwork {
      * @param answerTo the request that this message answers, or null if it is a request
      */
     record Transfer(
-            SimulatedMachine from,
-            SimulatedMachine to,
+            CourseMachine from,
+            CourseMachine to,
             StudentMessage content,
             @Nullable StudentMessage answerTo) {}
 
     private record Link(int lower, int higher) {
-        Link(SimulatedMachine one, SimulatedMachine other) {
+        Link(CourseMachine one, CourseMachine other) {
             this(Math.min(one.number, other.number), Math.max(one.number, other.number));
         }
     }
@@ -57,12 +57,12 @@ final class CourseNetwork {
     }
 
     /** Cuts a link in both directions, and returns whether it has worked until now. */
-    boolean cut(SimulatedMachine one, SimulatedMachine other) {
+    boolean cut(CourseMachine one, CourseMachine other) {
         return one != other && cut.add(new Link(one, other));
     }
 
     /** Gives a link the longest delay, and returns whether that is a change. */
-    boolean slowDown(SimulatedMachine one, SimulatedMachine other) {
+    boolean slowDown(CourseMachine one, CourseMachine other) {
         return slow.add(new Link(one, other));
     }
 
@@ -73,7 +73,7 @@ final class CourseNetwork {
         return any;
     }
 
-    boolean isCut(SimulatedMachine one, SimulatedMachine other) {
+    boolean isCut(CourseMachine one, CourseMachine other) {
         return cut.contains(new Link(one, other));
     }
 
@@ -85,8 +85,8 @@ final class CourseNetwork {
     /** Carries out {@link CourseNode#ask}. */
     @SuppressWarnings("unchecked") // a wrong type fails in the callback, and is reported there
     <A extends @Nullable Object> void ask(
-            SimulatedMachine from, String to, Record body, Consumer<A> answered, Runnable silent) {
-        SimulatedMachine peer = cluster.machine(to);
+            CourseMachine from, String to, Record body, Consumer<A> answered, Runnable silent) {
+        CourseMachine peer = cluster.machine(to);
         StudentMessage request = new StudentMessage(body);
         Scheduler asker = from.scheduler();
         Runnable timeOut =

@@ -58,7 +58,7 @@ public abstract class CourseNode {
         void fail();
     }
 
-    private final SimulatedMachine machine = SimulatedMachine.starting();
+    private final CourseMachine machine = CourseMachine.starting();
 
     /** The name of this node, such as "n1". */
     protected final String me = machine.name;

@@ -24,27 +24,27 @@ final class DiskPromiseChecker {
 
     private final CourseCluster cluster;
     private final Map<Slot, Copy> lastCopies = new HashMap<>();
-    private final Map<SimulatedMachine, Map<Hint, Copy>> lastHints = new HashMap<>();
+    private final Map<CourseMachine, Map<Hint, Copy>> lastHints = new HashMap<>();
 
-    private record Slot(SimulatedMachine machine, String key) {}
+    private record Slot(CourseMachine machine, String key) {}
 
     DiskPromiseChecker(CourseCluster cluster) {
         this.cluster = cluster;
     }
 
     /** Empties a disk, which breaks no promise. */
-    void erase(SimulatedMachine machine) {
+    void erase(CourseMachine machine) {
         machine.copies.clear();
         machine.hints.clear();
         lastCopies.keySet().removeIf(slot -> slot.machine == machine);
     }
 
     /** Returns the machines that have a write or a newer one, as a copy or in a hint. */
-    List<SimulatedMachine> keepersOf(CourseClientRequest write) {
+    List<CourseMachine> keepersOf(CourseClientRequest write) {
         return cluster.machines.stream().filter(machine -> keeps(machine, write)).toList();
     }
 
-    private boolean keeps(SimulatedMachine machine, CourseClientRequest write) {
+    private boolean keeps(CourseMachine machine, CourseClientRequest write) {
         checkChanges(machine); // a misplaced copy has a better sentence than a missing one
         Stream<Copy> hinted =
                 machine.hints.entrySet().stream()
@@ -54,7 +54,7 @@ final class DiskPromiseChecker {
                 || hinted.anyMatch(copy -> !cluster.history.isOlder(copy.value(), write));
     }
 
-    void checkChanges(SimulatedMachine machine) {
+    void checkChanges(CourseMachine machine) {
         for (String key : KEYS) {
             Copy copy = machine.copies.get(key);
             if (copy != null) {
@@ -74,8 +74,7 @@ final class DiskPromiseChecker {
         }
     }
 
-    private void checkNewCopy(
-            SimulatedMachine machine, String key, Copy copy, @Nullable Copy before) {
+    private void checkNewCopy(CourseMachine machine, String key, Copy copy, @Nullable Copy before) {
         checkReal(machine, key, copy);
         if (!cluster.owners(key).contains(machine)) {
             throw RIGHT_PLACES.broken(
@@ -92,7 +91,7 @@ final class DiskPromiseChecker {
         }
     }
 
-    private void checkHint(SimulatedMachine machine, @Nullable Hint hint, @Nullable Copy copy) {
+    private void checkHint(CourseMachine machine, @Nullable Hint hint, @Nullable Copy copy) {
         if (hint == null
                 || !KEYS.contains("" + hint.key())
                 || cluster.owners(hint.key()).stream()
@@ -104,7 +103,7 @@ final class DiskPromiseChecker {
         checkReal(machine, hint.key(), copy);
     }
 
-    private void checkReal(SimulatedMachine machine, String key, @Nullable Copy copy) {
+    private void checkReal(CourseMachine machine, String key, @Nullable Copy copy) {
         if (copy == null || !cluster.history.isReal(key, copy.value())) {
             throw REAL_VALUES.broken(
                     "%s stores %s for %s, but no client has written this value.",
@@ -113,7 +112,7 @@ final class DiskPromiseChecker {
     }
 
     /** A hint may go only if its owner, or another hint for it, has this value or a newer one. */
-    private void checkNotDropped(SimulatedMachine keeper, Hint hint, Copy copy) {
+    private void checkNotDropped(CourseMachine keeper, Hint hint, Copy copy) {
         Stream<@Nullable String> values =
                 Stream.concat(
                         Stream.of(cluster.machine(hint.owner()).valueOf(hint.key())),
@@ -134,7 +133,7 @@ final class DiskPromiseChecker {
                 cluster.owners(key).forEach(owner -> checkConverged(owner, key));
             }
         }
-        for (SimulatedMachine machine : cluster.machines) {
+        for (CourseMachine machine : cluster.machines) {
             if (cluster.step.includes(CourseStep.HINTS) && !machine.hints.isEmpty()) {
                 throw HANDOFF.broken(
                         "%s still keeps a hint, although all nodes and links have worked for"
@@ -144,7 +143,7 @@ final class DiskPromiseChecker {
         }
     }
 
-    private void checkConverged(SimulatedMachine owner, String key) {
+    private void checkConverged(CourseMachine owner, String key) {
         // Hints alone cannot complete a write whose coordinator crashed before it had left them.
         boolean onlyHints = cluster.step == CourseStep.HINTS;
         String start =
@@ -158,7 +157,7 @@ final class DiskPromiseChecker {
                 .ifPresent(write -> {
                     throw CONVERGENCE.broken("%s, although %s has succeeded.", start, write);
                 });
-        SimulatedMachine first = cluster.owners(key).getFirst();
+        CourseMachine first = cluster.owners(key).getFirst();
         if (!onlyHints && !Objects.equals(owner.valueOf(key), first.valueOf(key))) {
             throw CONVERGENCE.broken(
                     "%s, but %s has %s.", start, first, describe(first.copies.get(key)));

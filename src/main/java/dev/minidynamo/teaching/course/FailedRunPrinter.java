@@ -63,7 +63,7 @@ final class FailedRunPrinter implements CourseRunObserver {
             for (String key : cluster.history.writtenKeys()) {
                 out.println();
                 out.println("What the disks have for " + key + " at that moment:");
-                for (SimulatedMachine machine : cluster.preferenceList(key)) {
+                for (CourseMachine machine : cluster.preferenceList(key)) {
                     String role = cluster.owners(key).contains(machine) ? "owner" : "fallback";
                     out.println("  " + machine + " (" + role + "): " + diskOf(machine, key));
                 }
@@ -78,7 +78,7 @@ final class FailedRunPrinter implements CourseRunObserver {
         }
     }
 
-    private static String diskOf(SimulatedMachine machine, String key) {
+    private static String diskOf(CourseMachine machine, String key) {
         StringBuilder text = new StringBuilder(describe(machine.copies.get(key)));
         for (String owner : machine.cluster.names) {
             Copy hinted = machine.hints.get(new CourseNode.Hint(owner, key));

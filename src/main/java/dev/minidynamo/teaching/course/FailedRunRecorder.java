@@ -11,14 +11,14 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.teaching.course.CourseNode.Copy;
 import dev.minidynamo.teaching.recording.ClientObservations;
+import dev.minidynamo.teaching.recording.ExerciseVerdict;
 import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.recording.RecordedNodeState;
 import dev.minidynamo.teaching.recording.RecordedVersionTable;
 import dev.minidynamo.teaching.recording.Recording;
-import dev.minidynamo.teaching.recording.RunVerdict;
 import dev.minidynamo.teaching.recording.StateChangeText;
-import dev.minidynamo.teaching.replay.RecordingBuilder;
 import dev.minidynamo.teaching.replay.Replay;
+import dev.minidynamo.teaching.replay.ReplayRecordingBuilder;
 
 import org.jspecify.annotations.Nullable;
 
@@ -39,14 +39,14 @@ final class FailedRunRecorder implements CourseRunObserver {
     private final Map<CourseClientRequest, ClientObservations.Request> requests =
             new LinkedHashMap<>();
     private final List<String> story = new ArrayList<>();
-    private final RecordingBuilder builder;
+    private final ReplayRecordingBuilder builder;
     private String shownKey = KEYS.getFirst();
 
     private FailedRunRecorder(CourseCluster cluster) {
         this.cluster = cluster;
         List<Key> keys = KEYS.stream().map(Key::utf8).toList();
         builder =
-                new RecordingBuilder(
+                new ReplayRecordingBuilder(
                         cluster.names, keys, new StateChangeText(cluster.names, KEYS, versions));
         builder.showMessages();
     }
@@ -130,10 +130,10 @@ final class FailedRunRecorder implements CourseRunObserver {
         builder.next(cluster.loop.nowNanos() / 1_000, states);
     }
 
-    private RecordedNodeState stateOf(SimulatedMachine machine) {
+    private RecordedNodeState stateOf(CourseMachine machine) {
         List<RecordedNodeState.Hint> hints = new ArrayList<>();
         for (String key : KEYS) {
-            for (SimulatedMachine owner : cluster.machines) {
+            for (CourseMachine owner : cluster.machines) {
                 Copy copy = machine.hints.get(new CourseNode.Hint(owner.name, key));
                 if (copy != null) {
                     hints.add(
@@ -193,7 +193,7 @@ final class FailedRunRecorder implements CourseRunObserver {
     /** Adds a last step, which has the whole story and begins with the broken promise. */
     private Replay finish(Recording.Ring ring, BrokenPromiseError broken) {
         beginStep(story.isEmpty() ? broken.situation : String.join(" ", story), "the run ends");
-        RunVerdict finding = new RunVerdict(builder.events.size() - 1, broken.sentence());
+        ExerciseVerdict finding = new ExerciseVerdict(builder.events.size() - 1, broken.sentence());
         cluster.end(); // or the messages that are on their way would look lost
         builder.end(builder.events.size() - 1, "");
         Recording recording =

@@ -16,17 +16,17 @@ record RepairCostCheck() implements CourseCheck {
     @Override
     public void run(StudentCodeInvoker code, CourseRunObserver observer) {
         CourseCluster cluster = new CourseCluster(CourseStep.ANTI_ENTROPY, CourseNode.N, code);
-        for (SimulatedMachine machine : cluster.machines) {
+        for (CourseMachine machine : cluster.machines) {
             for (int key = 0; key < KEYS; key++) {
                 machine.copies.put("key" + key, new Copy("value" + key, 1, "n1"));
             }
         }
-        SimulatedMachine damaged = cluster.machines.getLast();
+        CourseMachine damaged = cluster.machines.getLast();
         damaged.copies.remove(MISSING);
         observer.acted(
                 "Three nodes have the same %s keys, except that %s lacks %s."
                         .formatted(KEYS, damaged, MISSING));
-        cluster.machines.forEach(SimulatedMachine::start); // a constructor may read the disk
+        cluster.machines.forEach(CourseMachine::start); // a constructor may read the disk
         cluster.advance(SECONDS * 1_000);
         if (!damaged.copies.containsKey(MISSING)) {
             throw CONVERGENCE.broken("After %s seconds, %s still lacks it.", SECONDS, damaged);

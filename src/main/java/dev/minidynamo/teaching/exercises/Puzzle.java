@@ -5,8 +5,8 @@ import dev.minidynamo.teaching.lessons.LessonScript;
 import dev.minidynamo.teaching.lessons.LessonSetup;
 import dev.minidynamo.teaching.lessons.VisitorAction;
 import dev.minidynamo.teaching.lessons.VisitorChanges;
+import dev.minidynamo.teaching.recording.ExerciseVerdict;
 import dev.minidynamo.teaching.recording.Recording;
-import dev.minidynamo.teaching.recording.RunVerdict;
 import dev.minidynamo.teaching.simulator.OptionalStoreFeature;
 
 import java.util.List;
@@ -30,7 +30,7 @@ public record Puzzle(
         String moral,
         String lesson,
         Setup scene,
-        Function<RecordedRunQueries, RunVerdict> judge) {
+        Function<RecordedRunQueries, ExerciseVerdict> judge) {
 
     /**
      * The state of the cluster when the visitor takes over.

@@ -1,8 +1,8 @@
 package dev.minidynamo.teaching.exercises;
 
 import dev.minidynamo.teaching.exercises.RecordedRunQueries.Write;
+import dev.minidynamo.teaching.recording.ExerciseVerdict;
 import dev.minidynamo.teaching.recording.Recording;
-import dev.minidynamo.teaching.recording.RunVerdict;
 
 /** Checks whether a recorded run reaches the goal of a puzzle, and at which event. */
 final class PuzzleGoals {
@@ -16,30 +16,30 @@ final class PuzzleGoals {
     private PuzzleGoals() {}
 
     /** Finds a write that fails on a running node while exactly two nodes are up. */
-    static RunVerdict refused(RecordedRunQueries run) {
+    static ExerciseVerdict refused(RecordedRunQueries run) {
         for (Write write : run.writes()) {
             long up = run.nodes().stream().filter(n -> run.isUp(write.event(), n)).count();
             if (!write.done() && run.isUp(write.event(), write.node()) && up == 2) {
                 String node = run.name(write.node());
-                return new RunVerdict(
+                return new ExerciseVerdict(
                         write.event(), node + " refuses the write: " + write.answer() + ".");
             }
         }
-        return RunVerdict.NONE;
+        return ExerciseVerdict.NONE;
     }
 
-    static RunVerdict both(RecordedRunQueries run) {
+    static ExerciseVerdict both(RecordedRunQueries run) {
         for (int node : run.nodes()) {
             int event = run.first(0, at -> run.valueOf(at, node).contains(" + "));
             if (event != Recording.NEVER) {
                 String both = run.valueOf(event, node);
-                return new RunVerdict(event, run.name(node) + " holds " + both + ".");
+                return new ExerciseVerdict(event, run.name(node) + " holds " + both + ".");
             }
         }
-        return RunVerdict.NONE;
+        return ExerciseVerdict.NONE;
     }
 
-    static RunVerdict caughtUp(RecordedRunQueries run) {
+    static ExerciseVerdict caughtUp(RecordedRunQueries run) {
         for (Write write : run.writes()) {
             for (int node : run.nodes()) {
                 int event = run.first(write.event(), at -> run.holds(at, node, write.value()));
@@ -47,15 +47,15 @@ final class PuzzleGoals {
                         && event != Recording.NEVER
                         && run.millisBetween(write.event(), event) > MISSED_MILLIS) {
                     String who = run.name(node);
-                    return new RunVerdict(
+                    return new ExerciseVerdict(
                             event, who + " missed " + write.value() + ", and has it now.");
                 }
             }
         }
-        return RunVerdict.NONE;
+        return ExerciseVerdict.NONE;
     }
 
-    static RunVerdict back(RecordedRunQueries run) {
+    static ExerciseVerdict back(RecordedRunQueries run) {
         for (Write write : run.writes()) {
             if (!write.done() || !write.value().equals("delete") || run.isReplaced(write)) {
                 continue;
@@ -64,14 +64,14 @@ final class PuzzleGoals {
                 int event = run.first(write.event(), at -> run.gets(at, node, "soup"));
                 if (event != Recording.NEVER) {
                     String who = run.name(node);
-                    return new RunVerdict(event, who + " had deleted soup, and has it again.");
+                    return new ExerciseVerdict(event, who + " had deleted soup, and has it again.");
                 }
             }
         }
-        return RunVerdict.NONE;
+        return ExerciseVerdict.NONE;
     }
 
-    static RunVerdict lost(RecordedRunQueries run) {
+    static ExerciseVerdict lost(RecordedRunQueries run) {
         for (Write write : run.writes()) {
             int event = run.first(write.event(), at -> !run.isAnywhere(at, write.value()));
             if (write.done()
@@ -79,17 +79,17 @@ final class PuzzleGoals {
                     && !run.isReplaced(write)
                     && event != Recording.NEVER) {
                 String what = "The client was told that " + write.value() + " is written.";
-                return new RunVerdict(event, what + " No node has it any more.");
+                return new ExerciseVerdict(event, what + " No node has it any more.");
             }
         }
-        return RunVerdict.NONE;
+        return ExerciseVerdict.NONE;
     }
 
     /**
      * Finds two successful writes of which the nodes hold only one value in the end. Neither
      * coordinator had the other value when its client sent the write.
      */
-    static RunVerdict oneLeft(RecordedRunQueries run) {
+    static ExerciseVerdict oneLeft(RecordedRunQueries run) {
         int end = run.lastEvent();
         for (Write kept : run.writes()) {
             for (Write gone : run.writes()) {
@@ -113,7 +113,7 @@ final class PuzzleGoals {
                             run.isAnywhere(end, gone.value())
                                     ? " The hint with " + gone.value() + " is older and loses."
                                     : "";
-                    return new RunVerdict(
+                    return new ExerciseVerdict(
                             event,
                             both
                                     + "The copies of "
@@ -125,6 +125,6 @@ final class PuzzleGoals {
                 }
             }
         }
-        return RunVerdict.NONE;
+        return ExerciseVerdict.NONE;
     }
 }

@@ -2,10 +2,10 @@ package dev.minidynamo.teaching.exercises;
 
 import dev.minidynamo.teaching.lessons.VisitorAction;
 import dev.minidynamo.teaching.recording.ClientObservations;
+import dev.minidynamo.teaching.recording.ExerciseVerdict;
 import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.recording.RecordedNodeState;
 import dev.minidynamo.teaching.recording.Recording;
-import dev.minidynamo.teaching.recording.RunVerdict;
 
 import java.util.Comparator;
 import java.util.List;
@@ -147,11 +147,11 @@ record RecordedRunQueries(Recording life) {
     }
 
     /** Finds the first answer to a client that contradicts an earlier answer. */
-    RunVerdict oldRead() {
+    ExerciseVerdict oldRead() {
         return life.told().contradictions().stream()
                 .findFirst()
-                .map(found -> new RunVerdict(heard(found.answered()), found.text()))
-                .orElse(RunVerdict.NONE);
+                .map(found -> new ExerciseVerdict(heard(found.answered()), found.text()))
+                .orElse(ExerciseVerdict.NONE);
     }
 
     private int heard(int request) {

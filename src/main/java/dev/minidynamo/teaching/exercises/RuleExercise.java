@@ -4,8 +4,8 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.lessons.LessonScript;
 import dev.minidynamo.teaching.lessons.PlanRecorder;
 import dev.minidynamo.teaching.lessons.VisitorChanges;
+import dev.minidynamo.teaching.recording.ExerciseVerdict;
 import dev.minidynamo.teaching.recording.Recording;
-import dev.minidynamo.teaching.recording.RunVerdict;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 
@@ -57,7 +57,7 @@ public enum RuleExercise {
     private final List<Long> telling;
 
     private final LongFunction<SimulationPlan> scenario;
-    private final Function<RecordedRunQueries, RunVerdict> judge;
+    private final Function<RecordedRunQueries, ExerciseVerdict> judge;
 
     RuleExercise(
             String address,
@@ -65,7 +65,7 @@ public enum RuleExercise {
             String about,
             List<Long> telling,
             LongFunction<SimulationPlan> scenario,
-            Function<RecordedRunQueries, RunVerdict> judge) {
+            Function<RecordedRunQueries, ExerciseVerdict> judge) {
         this.address = address;
         this.title = title;
         this.about = about;

@@ -9,10 +9,10 @@ import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
-import dev.minidynamo.teaching.recording.ClientHistory;
-import dev.minidynamo.teaching.recording.ClientResult;
 import dev.minidynamo.teaching.recording.ClusterRecorder;
 import dev.minidynamo.teaching.recording.MessageLabel;
+import dev.minidynamo.teaching.recording.RecordedClientHistory;
+import dev.minidynamo.teaching.recording.RecordedClientResult;
 import dev.minidynamo.teaching.recording.RecordedVersionTable;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
@@ -66,7 +66,7 @@ final class LessonClient {
                                 key,
                                 what,
                                 options,
-                                outcome -> onResult.accept(ClientResult.of(outcome))));
+                                outcome -> onResult.accept(RecordedClientResult.of(outcome))));
     }
 
     void delete(SimNode at, QuorumMode mode, Consumer<MessageLabel> answered) {
@@ -80,7 +80,7 @@ final class LessonClient {
                         node.delete(
                                 key,
                                 options,
-                                outcome -> onResult.accept(ClientResult.of(outcome))));
+                                outcome -> onResult.accept(RecordedClientResult.of(outcome))));
     }
 
     void get(SimNode at, QuorumMode mode, Consumer<MessageLabel> answered) {
@@ -97,7 +97,7 @@ final class LessonClient {
                                     if (outcome instanceof ReadOutcome.Several found) {
                                         seen = found.held().context();
                                     }
-                                    onResult.accept(ClientResult.of(key, outcome));
+                                    onResult.accept(RecordedClientResult.of(key, outcome));
                                 }));
     }
 
@@ -114,10 +114,10 @@ final class LessonClient {
             SimNode at,
             MessageLabel question,
             Consumer<MessageLabel> answered,
-            BiConsumer<QuorumCoordinator, Consumer<ClientResult>> call) {
+            BiConsumer<QuorumCoordinator, Consumer<RecordedClientResult>> call) {
         boolean[] ended = {false};
-        ClientHistory.Request request = recorder.clientAsks(at.index, key, question);
-        Consumer<ClientResult> hear =
+        RecordedClientHistory.Request request = recorder.clientAsks(at.index, key, question);
+        Consumer<RecordedClientResult> hear =
                 answer -> {
                     if (!ended[0]) {
                         ended[0] = true;
@@ -130,6 +130,8 @@ final class LessonClient {
             Runnable task = () -> call.accept(node.coordinator(), hear);
             cluster.loop.at(cluster.loop.nowNanos(), at.process(), task);
         }
-        cluster.after(node == null ? 0 : MAX_WAIT_MILLIS, () -> hear.accept(ClientResult.SILENCE));
+        cluster.after(
+                node == null ? 0 : MAX_WAIT_MILLIS,
+                () -> hear.accept(RecordedClientResult.SILENCE));
     }
 }

@@ -70,7 +70,7 @@ public class LessonCluster {
         cluster =
                 new SimCluster(
                         new SimulationPlan(SEED, spec, List.of()),
-                        new LongGraceNodeFactory(overrides.nodeFactory()));
+                        new LongRetentionNodeFactory(overrides.nodeFactory()));
         order = new ArrayList<>(SimClusterSpec.order(SimCluster.ring(spec.config()), key));
         // The nodes that have not joined the ring yet come last.
         IntStream.range(order.size(), spec.nodes()).forEach(order::add);

@@ -10,11 +10,11 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
-import dev.minidynamo.teaching.recording.ClientHistory;
-import dev.minidynamo.teaching.recording.ClientResult;
 import dev.minidynamo.teaching.recording.ClusterRecorder;
 import dev.minidynamo.teaching.recording.MessageCategory;
 import dev.minidynamo.teaching.recording.MessageLabel;
+import dev.minidynamo.teaching.recording.RecordedClientHistory;
+import dev.minidynamo.teaching.recording.RecordedClientResult;
 import dev.minidynamo.teaching.recording.RecordedVersionTable;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.simulator.FaultInjector;
@@ -237,7 +237,7 @@ public final class PlanRecorder implements SimClients.Invoker {
         if (request.verb() == PlanStep.Verb.DELETE || request.ttlMillis() > 0) {
             recorder.clientHistory.mayForget(key);
         }
-        ClientHistory.Request recorded =
+        RecordedClientHistory.Request recorded =
                 recorder.clientAsks(request.node(), key, labelOf(request, key));
         switch (request.verb()) {
             case PUT -> {
@@ -245,11 +245,16 @@ public final class PlanRecorder implements SimClients.Invoker {
                         new ValueToWrite(
                                 request.value(), Cell.DEFAULT_CONTENT_TYPE, request.ttlMillis());
                 coordinator.put(
-                        key, value, options, o -> ended(request, recorded, ClientResult.of(o)));
+                        key,
+                        value,
+                        options,
+                        o -> ended(request, recorded, RecordedClientResult.of(o)));
             }
             case DELETE ->
                     coordinator.delete(
-                            key, options, o -> ended(request, recorded, ClientResult.of(o)));
+                            key,
+                            options,
+                            o -> ended(request, recorded, RecordedClientResult.of(o)));
             case GET ->
                     coordinator.get(
                             key,
@@ -258,7 +263,7 @@ public final class PlanRecorder implements SimClients.Invoker {
                                 if (found instanceof ReadOutcome.Several several) {
                                     read.put(request.node(), several.held().context());
                                 }
-                                ended(request, recorded, ClientResult.of(key, found));
+                                ended(request, recorded, RecordedClientResult.of(key, found));
                             });
         }
     }
@@ -273,7 +278,9 @@ public final class PlanRecorder implements SimClients.Invoker {
     }
 
     private void ended(
-            PlanStep.Request request, ClientHistory.Request recorded, ClientResult answer) {
+            PlanStep.Request request,
+            RecordedClientHistory.Request recorded,
+            RecordedClientResult answer) {
         unanswered.remove(request.id());
         recorder.clientHears(recorded, answer);
         cluster.loop.at(cluster.loop.nowNanos(), () -> clients.ended(request.id()));

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Carries out the {@link VisitorAction}s of a visitor on a cluster, each at its time. */
+/** Carries out {@link VisitorAction}s on a cluster, each at its time. */
 final class VisitorActionRunner {
 
     private static final long FOR_EVER = 100_000_000;

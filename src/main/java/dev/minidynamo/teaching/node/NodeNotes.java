@@ -6,8 +6,8 @@ import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.teaching.replay.capture.Note;
-import dev.minidynamo.teaching.replay.capture.NoteBuffer;
 import dev.minidynamo.teaching.replay.capture.NoteTakingAssembly;
+import dev.minidynamo.teaching.replay.capture.ReplayNoteBuffer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,16 +18,16 @@ import java.util.concurrent.ThreadLocalRandom;
 public final class NodeNotes {
 
     private final LinkFaults faults;
-    private final @Nullable NoteBuffer buffer;
+    private final @Nullable ReplayNoteBuffer buffer;
 
     NodeNotes(LinkFaults faults, Clock clock) {
         long process = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
         this.faults = faults;
-        this.buffer = faults.enabled() ? new NoteBuffer(clock, process) : null;
+        this.buffer = faults.enabled() ? new ReplayNoteBuffer(clock, process) : null;
     }
 
     /** Returns the notebook, or null if the node takes no notes. */
-    @Nullable NoteBuffer buffer() {
+    @Nullable ReplayNoteBuffer buffer() {
         return buffer;
     }
 

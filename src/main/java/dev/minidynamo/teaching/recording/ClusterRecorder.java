@@ -40,9 +40,9 @@ public class ClusterRecorder implements SimClusterListener {
     private final Set<MessageCategory> topics;
     private final long beganNanos;
     private final RecordedVersionTable versions = new RecordedVersionTable();
-    private final List<NodeStateReader> stateReaders = new ArrayList<>();
+    private final List<SimNodeStateReader> stateReaders = new ArrayList<>();
     private final StateChangeText changes;
-    public final ClientHistory clientHistory;
+    public final RecordedClientHistory clientHistory;
     private final Map<RecordedNodeState, Integer> states = new LinkedHashMap<>();
     private final Map<Integer, Integer> rings = new LinkedHashMap<>();
     private final List<Recording.Event> events = new ArrayList<>();
@@ -66,13 +66,13 @@ public class ClusterRecorder implements SimClusterListener {
         this.keys = keys;
         this.topics = topics;
         this.beganNanos = cluster.loop.nowNanos();
-        this.clientHistory = new ClientHistory(cluster.spec);
+        this.clientHistory = new RecordedClientHistory(cluster.spec);
         this.trees = new MerkleWalkRecorder(keys, versions);
         this.changes =
                 new StateChangeText(names, keys.stream().map(Key::toString).toList(), versions);
         for (SimNode node : cluster.nodes) {
             boolean beliefs = topics.contains(MessageCategory.HEARTBEATS);
-            stateReaders.add(new NodeStateReader(cluster, node, keys, versions, beliefs));
+            stateReaders.add(new SimNodeStateReader(cluster, node, keys, versions, beliefs));
         }
     }
 
@@ -119,7 +119,7 @@ public class ClusterRecorder implements SimClusterListener {
      * Records a client's request that has just reached a node. The page shows it as sent one event
      * earlier.
      */
-    public ClientHistory.Request clientAsks(int node, Key key, MessageLabel label) {
+    public RecordedClientHistory.Request clientAsks(int node, Key key, MessageLabel label) {
         clientsWaiting++;
         int event = current();
         messages.add(label.message(Recording.CLIENT, node, Math.max(0, event - 1), event));
@@ -127,7 +127,7 @@ public class ClusterRecorder implements SimClusterListener {
         return clientHistory.asked(node, key, label, messages.size() - 1);
     }
 
-    public void clientHears(ClientHistory.Request request, ClientResult answer) {
+    public void clientHears(RecordedClientHistory.Request request, RecordedClientResult answer) {
         clientsWaiting--;
         MessageLabel label = answer.words();
         boolean silence = label.equals(MessageLabel.SILENCE);
@@ -241,7 +241,7 @@ public class ClusterRecorder implements SimClusterListener {
             sentences.add(objection.isEmpty() ? "the ring can change now" : objection);
         }
         List<RecordedNodeState> seen = new ArrayList<>();
-        for (NodeStateReader reader : stateReaders) {
+        for (SimNodeStateReader reader : stateReaders) {
             seen.add(reader.look(clientsWaiting > 0));
         }
         int ring = rings.computeIfAbsent(cluster.newestRing(), _ -> rings.size());
@@ -303,7 +303,7 @@ public class ClusterRecorder implements SimClusterListener {
                 trees.list(),
                 List.copyOf(steps),
                 clientHistory.clientView(),
-                RunVerdict.NONE);
+                ExerciseVerdict.NONE);
     }
 
     private static Recording.Place place(Key key) {

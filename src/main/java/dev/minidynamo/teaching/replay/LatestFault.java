@@ -1,7 +1,7 @@
 package dev.minidynamo.teaching.replay;
 
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.teaching.replay.merge.CollectedNotes;
+import dev.minidynamo.teaching.replay.merge.CollectedReplayNotes;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  */
 record LatestFault(long micros, ReplayEvent what) {
 
-    static boolean isFault(CollectedNotes.State state) {
-        return state.isDown() || state == CollectedNotes.State.PAUSED;
+    static boolean isFault(CollectedReplayNotes.State state) {
+        return state.isDown() || state == CollectedReplayNotes.State.PAUSED;
     }
 
     /** Returns the latest fault up to a time, or null if there is none. */

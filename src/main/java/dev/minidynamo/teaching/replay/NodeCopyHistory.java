@@ -9,7 +9,7 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.version.CellMerge;
 import dev.minidynamo.teaching.replay.capture.Note;
-import dev.minidynamo.teaching.replay.merge.MergedHistory;
+import dev.minidynamo.teaching.replay.merge.MergedReplayNotes;
 import dev.minidynamo.teaching.replay.merge.MessageExchange;
 
 import org.jspecify.annotations.Nullable;
@@ -46,12 +46,12 @@ final class NodeCopyHistory {
     /** The versions that clients wrote within the history, and when they were first sent. */
     private final Map<Version, Long> written = new HashMap<>();
 
-    NodeCopyHistory(MergedHistory history) {
+    NodeCopyHistory(MergedReplayNotes history) {
         history.exchanges().forEach(this::learn);
         Map<Integer, Long> starts = new HashMap<>();
         history.runs().forEach(run -> starts.put(run.process(), run.firstMicros()));
         Set<List<Object>> looked = new HashSet<>();
-        for (MergedHistory.TimedNote dated : history.notes()) {
+        for (MergedReplayNotes.TimedNote dated : history.notes()) {
             if (dated.note() instanceof Note.Holds(var key, var copy, _)) {
                 Change noted = new Change(dated.micros(), dated.node(), key, copy);
                 if (looked.add(List.of(dated.process(), key))) {

@@ -4,9 +4,9 @@ import static dev.minidynamo.teaching.replay.merge.MessageExchange.NEVER;
 
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.teaching.replay.capture.Note;
-import dev.minidynamo.teaching.replay.merge.CollectedNotes;
-import dev.minidynamo.teaching.replay.merge.CollectedNotes.Event;
-import dev.minidynamo.teaching.replay.merge.MergedHistory;
+import dev.minidynamo.teaching.replay.merge.CollectedReplayNotes;
+import dev.minidynamo.teaching.replay.merge.CollectedReplayNotes.Event;
+import dev.minidynamo.teaching.replay.merge.MergedReplayNotes;
 import dev.minidynamo.teaching.replay.merge.MessageExchange;
 
 import org.jspecify.annotations.Nullable;
@@ -32,7 +32,7 @@ final class ProcessEventTimeAligner {
 
     private static final String UP = "up";
 
-    private final MergedHistory history;
+    private final MergedReplayNotes history;
 
     /** The times at which a node has certainly done something. */
     private final Map<NodeId, TreeSet<Long>> signs = new HashMap<>();
@@ -40,7 +40,7 @@ final class ProcessEventTimeAligner {
     /** The times at which another node has found out that a node does not answer. */
     private final Map<NodeId, TreeSet<Long>> doubts = new HashMap<>();
 
-    private ProcessEventTimeAligner(MergedHistory history) {
+    private ProcessEventTimeAligner(MergedReplayNotes history) {
         this.history = history;
         for (MessageExchange one : history.exchanges()) {
             sign(one.from(), one.sent());
@@ -50,7 +50,7 @@ final class ProcessEventTimeAligner {
                 doubts.computeIfAbsent(one.to(), _ -> new TreeSet<>()).add(one.heard() - 1);
             }
         }
-        for (MergedHistory.TimedNote dated : history.notes()) {
+        for (MergedReplayNotes.TimedNote dated : history.notes()) {
             if (dated.note() instanceof Note.Asked || dated.note() instanceof Note.Told) {
                 sign(dated.node(), dated.micros());
             } else if (dated.note() instanceof Note.Copied copied) {
@@ -71,7 +71,7 @@ final class ProcessEventTimeAligner {
     }
 
     /** Returns the events of all processes with their corrected times, in the order of these. */
-    static List<Event> corrected(MergedHistory history) {
+    static List<Event> corrected(MergedReplayNotes history) {
         ProcessEventTimeAligner aligner = new ProcessEventTimeAligner(history);
         List<Event> corrected = new ArrayList<>();
         Map<NodeId, Event> last = new HashMap<>();
@@ -98,8 +98,8 @@ final class ProcessEventTimeAligner {
      */
     private boolean isOlder(Event first) {
         boolean runs =
-                first.state() == CollectedNotes.State.STARTING
-                        || first.state() == CollectedNotes.State.UP;
+                first.state() == CollectedReplayNotes.State.STARTING
+                        || first.state() == CollectedReplayNotes.State.UP;
         return !runs
                 && signs.getOrDefault(first.node(), new TreeSet<>()).floor(first.micros()) == null
                 && history.runs().stream()
@@ -111,7 +111,7 @@ final class ProcessEventTimeAligner {
     private long time(Event event, @Nullable Event before) {
         long since = before == null ? Long.MIN_VALUE : before.micros();
         // The others get no answer from a paused node either, so this does not show its end.
-        boolean paused = before != null && before.state() == CollectedNotes.State.PAUSED;
+        boolean paused = before != null && before.state() == CollectedReplayNotes.State.PAUSED;
         long time =
                 switch (event.state()) {
                     case KILLED, CRASHED, STOPPED ->
@@ -139,7 +139,7 @@ final class ProcessEventTimeAligner {
     private long lastNote(Event end) {
         return history.runs().stream()
                 .filter(run -> run.node().equals(end.node()) && run.firstMicros() < end.micros())
-                .mapToLong(MergedHistory.Run::lastMicros)
+                .mapToLong(MergedReplayNotes.Run::lastMicros)
                 .max()
                 .orElse(Long.MIN_VALUE);
     }

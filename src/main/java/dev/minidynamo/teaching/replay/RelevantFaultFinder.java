@@ -1,6 +1,6 @@
 package dev.minidynamo.teaching.replay;
 
-import dev.minidynamo.teaching.replay.merge.CollectedNotes;
+import dev.minidynamo.teaching.replay.merge.CollectedReplayNotes;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,7 +33,7 @@ final class RelevantFaultFinder {
             }
             switch (one.what()) {
                 case ReplayEvent.ProcessChange(var node, var state, _) ->
-                        add(inForce, node, one, state == CollectedNotes.State.UP);
+                        add(inForce, node, one, state == CollectedReplayNotes.State.UP);
                 case ReplayEvent.Network network ->
                         add(inForce, LINKS, one, network.links().isEmpty());
                 case ReplayEvent.Ring(var node, var change) -> {
@@ -71,7 +71,8 @@ final class RelevantFaultFinder {
         return switch (chapter.what()) {
             case ReplayEvent.Suspicion _ -> true;
             case ReplayEvent.ProcessChange(_, var state, _) ->
-                    state == CollectedNotes.State.STARTING || state == CollectedNotes.State.UP;
+                    state == CollectedReplayNotes.State.STARTING
+                            || state == CollectedReplayNotes.State.UP;
             default -> false;
         };
     }

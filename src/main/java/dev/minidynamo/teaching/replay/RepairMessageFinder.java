@@ -8,7 +8,7 @@ import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.replay.ReplayEvent.DeliveryPath;
 import dev.minidynamo.teaching.replay.capture.Note;
-import dev.minidynamo.teaching.replay.merge.MergedHistory;
+import dev.minidynamo.teaching.replay.merge.MergedReplayNotes;
 import dev.minidynamo.teaching.replay.merge.MessageExchange;
 
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ final class RepairMessageFinder {
      * Returns a chapter for each delivery. Of several that bring a node the same value, the first
      * to arrive counts, and the chapters of the others begin after it is stored.
      */
-    static List<ReplayChapter> chapters(MergedHistory history, NodeCopyHistory copies) {
+    static List<ReplayChapter> chapters(MergedReplayNotes history, NodeCopyHistory copies) {
         List<ReplayChapter> chapters = new ArrayList<>();
         Map<List<Object>, Transfer> lastNeeded = new HashMap<>();
         for (Transfer one : transfers(history, copies)) {
@@ -88,7 +88,7 @@ final class RepairMessageFinder {
     }
 
     /** Returns the transfers that a node has stored, in the order of their arrival. */
-    private static List<Transfer> transfers(MergedHistory history, NodeCopyHistory copies) {
+    private static List<Transfer> transfers(MergedReplayNotes history, NodeCopyHistory copies) {
         List<Transfer> all = new ArrayList<>();
         for (MessageExchange one : history.exchanges()) {
             if (one.request() instanceof Request.Write(var key, var cell, var cause, var hintFor)
@@ -107,7 +107,7 @@ final class RepairMessageFinder {
                                 one.replied()));
             }
         }
-        for (MergedHistory.TimedNote dated : history.notes().reversed()) {
+        for (MergedReplayNotes.TimedNote dated : history.notes().reversed()) {
             if (dated.note() instanceof Note.Copied(var key, var to, var cell)) {
                 long sent = dated.micros();
                 long stored =

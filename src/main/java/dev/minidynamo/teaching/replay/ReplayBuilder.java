@@ -10,14 +10,14 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.ring.PreferenceList;
 import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.teaching.recording.ExerciseVerdict;
 import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.recording.RecordedVersionTable;
 import dev.minidynamo.teaching.recording.Recording;
-import dev.minidynamo.teaching.recording.RunVerdict;
 import dev.minidynamo.teaching.recording.StateChangeText;
 import dev.minidynamo.teaching.replay.capture.Note;
-import dev.minidynamo.teaching.replay.merge.CollectedNotes;
-import dev.minidynamo.teaching.replay.merge.MergedHistory;
+import dev.minidynamo.teaching.replay.merge.CollectedReplayNotes;
+import dev.minidynamo.teaching.replay.merge.MergedReplayNotes;
 import dev.minidynamo.teaching.replay.merge.MessageExchange;
 
 import org.jspecify.annotations.Nullable;
@@ -39,16 +39,16 @@ public final class ReplayBuilder {
     /** The key of a replay in which no client has used a key. */
     private static final Key NO_KEY = Key.utf8("-");
 
-    private final MergedHistory history;
-    private final List<CollectedNotes.Event> processEvents;
+    private final MergedReplayNotes history;
+    private final List<CollectedReplayNotes.Event> processEvents;
     private final List<ReplayRingFinder.TimedRing> rings;
     private final List<NodeId> nodes;
     private final List<String> names;
     private final List<Key> keys;
     private final RecordedVersionTable versions = new RecordedVersionTable();
     private final ReplayState state;
-    private final RecordingBuilder builder;
-    private final ClientRequestTracker clients;
+    private final ReplayRecordingBuilder builder;
+    private final ReplayRequestTracker clients;
     private final NodeCopyHistory copies;
     private final List<TimedChange> cues = new ArrayList<>();
 
@@ -63,7 +63,7 @@ public final class ReplayBuilder {
      */
     public record Choice(@Nullable Key key, long fromMicros, long toMicros, long requestMicros) {}
 
-    private ReplayBuilder(MergedHistory history, List<Key> keys, Membership usual) {
+    private ReplayBuilder(MergedReplayNotes history, List<Key> keys, Membership usual) {
         this.history = history;
         this.keys = keys;
         this.processEvents = ProcessEventTimeAligner.corrected(history);
@@ -76,12 +76,13 @@ public final class ReplayBuilder {
         this.names = nodes.stream().map(NodeId::value).toList();
         List<String> keyNames = keys.stream().map(Key::toString).toList();
         this.builder =
-                new RecordingBuilder(names, keys, new StateChangeText(names, keyNames, versions));
-        this.clients = new ClientRequestTracker(names, rings.getLast().members(), builder);
+                new ReplayRecordingBuilder(
+                        names, keys, new StateChangeText(names, keyNames, versions));
+        this.clients = new ReplayRequestTracker(names, rings.getLast().members(), builder);
     }
 
     private static List<NodeId> nodes(
-            List<ReplayRingFinder.TimedRing> rings, MergedHistory history) {
+            List<ReplayRingFinder.TimedRing> rings, MergedReplayNotes history) {
         Set<NodeId> nodes = new LinkedHashSet<>();
         rings.forEach(ring -> nodes.addAll(ring.members().config().ids()));
         history.runs().forEach(run -> nodes.add(run.node()));
@@ -95,12 +96,13 @@ public final class ReplayBuilder {
      *
      * @param usual the ring, in case that no node has noted one
      */
-    public static Replay of(CollectedNotes collected, Choice choice, Membership usual) {
-        MergedHistory all = MergedHistory.of(collected, _ -> true);
+    public static Replay of(CollectedReplayNotes collected, Choice choice, Membership usual) {
+        MergedReplayNotes all = MergedReplayNotes.of(collected, _ -> true);
         ReplayKeySelector shown = ReplayKeySelector.of(all, choice);
         Set<Key> keys = new HashSet<>(shown.keys());
         ReplayBuilder replay =
-                new ReplayBuilder(MergedHistory.of(collected, keys::contains), shown.keys(), usual);
+                new ReplayBuilder(
+                        MergedReplayNotes.of(collected, keys::contains), shown.keys(), usual);
         return replay.make(shown.fromMicros(), choice);
     }
 
@@ -124,7 +126,7 @@ public final class ReplayBuilder {
         }
         processEvents.forEach(event -> at(event.micros(), () -> state.changes(event)));
         history.runs().forEach(run -> at(run.firstMicros(), () -> state.beginsProcess(run.node())));
-        NetworkChangeFinder.of(history.notes(), processEvents)
+        ReplayLinkChangeFinder.of(history.notes(), processEvents)
                 .forEach(one -> at(one.micros(), () -> state.cuts(one)));
         keys.forEach(this::planUnknownCopies);
         copies.changes().forEach(change -> at(change.micros(), () -> state.holds(change)));
@@ -145,7 +147,7 @@ public final class ReplayBuilder {
 
     private void planNotes() {
         Set<List<Object>> seen = new HashSet<>();
-        for (MergedHistory.TimedNote dated : history.notes()) {
+        for (MergedReplayNotes.TimedNote dated : history.notes()) {
             switch (dated.note()) {
                 case Note.Holds holds -> {
                     if (seen.add(List.of(dated.node(), holds.key()))) {
@@ -168,10 +170,10 @@ public final class ReplayBuilder {
                                 dated.micros(),
                                 () -> clients.asks(dated, nodes.indexOf(dated.node()), request));
                 case Note.Told response -> {
-                    int[] flight = {RecordingBuilder.UNSEEN};
+                    int[] flight = {ReplayRecordingBuilder.UNSEEN};
                     at(dated.micros(), () -> flight[0] = clients.hears(dated, response));
                     at(
-                            dated.micros() + ClientRequestTracker.FLIGHT_MICROS,
+                            dated.micros() + ReplayRequestTracker.FLIGHT_MICROS,
                             () -> builder.land(flight[0]));
                 }
                 case Note.Believes belief ->
@@ -200,7 +202,7 @@ public final class ReplayBuilder {
     }
 
     private void fly(int from, int to, MessageLabel label, long sent, long arrived) {
-        int[] flight = {RecordingBuilder.UNSEEN};
+        int[] flight = {ReplayRecordingBuilder.UNSEEN};
         at(sent, () -> flight[0] = builder.fly(from, to, label));
         at(arrived, () -> builder.land(flight[0]));
     }
@@ -259,7 +261,7 @@ public final class ReplayBuilder {
     }
 
     private Recording recording() {
-        Recording.Quorums quorums = ClientRequestTracker.quorums(rings.getLast().members());
+        Recording.Quorums quorums = ReplayRequestTracker.quorums(rings.getLast().members());
         List<Key> places = keys.isEmpty() ? List.of(NO_KEY) : keys;
         return new Recording(
                 names,
@@ -276,7 +278,7 @@ public final class ReplayBuilder {
                 List.of(),
                 List.copyOf(builder.steps),
                 clients.clientView(),
-                RunVerdict.NONE);
+                ExerciseVerdict.NONE);
     }
 
     private Recording.Ring picture(Ring ring, List<Key> places) {

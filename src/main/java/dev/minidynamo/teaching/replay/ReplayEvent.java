@@ -2,7 +2,7 @@ package dev.minidynamo.teaching.replay;
 
 import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.replay.capture.Note.Wish;
-import dev.minidynamo.teaching.replay.merge.CollectedNotes;
+import dev.minidynamo.teaching.replay.merge.CollectedReplayNotes;
 
 import org.jspecify.annotations.Nullable;
 
@@ -82,7 +82,9 @@ sealed interface ReplayEvent {
      * @param before the earlier state of the node, other than starting; null if this is the first
      */
     record ProcessChange(
-            String node, CollectedNotes.State state, CollectedNotes.@Nullable State before)
+            String node,
+            CollectedReplayNotes.State state,
+            CollectedReplayNotes.@Nullable State before)
             implements ReplayEvent {}
 
     /** A node considers others down, and is the first one to do so. */

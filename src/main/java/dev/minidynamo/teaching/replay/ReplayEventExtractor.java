@@ -4,14 +4,14 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.teaching.recording.ClientResult;
 import dev.minidynamo.teaching.recording.MessageLabel;
+import dev.minidynamo.teaching.recording.RecordedClientResult;
 import dev.minidynamo.teaching.recording.RecordedVersionTable;
 import dev.minidynamo.teaching.replay.ReplayEvent.Change;
 import dev.minidynamo.teaching.replay.capture.Note;
-import dev.minidynamo.teaching.replay.merge.CollectedNotes;
-import dev.minidynamo.teaching.replay.merge.MergedHistory;
-import dev.minidynamo.teaching.replay.merge.MergedHistory.TimedNote;
+import dev.minidynamo.teaching.replay.merge.CollectedReplayNotes;
+import dev.minidynamo.teaching.replay.merge.MergedReplayNotes;
+import dev.minidynamo.teaching.replay.merge.MergedReplayNotes.TimedNote;
 
 import org.jspecify.annotations.Nullable;
 
@@ -29,11 +29,11 @@ final class ReplayEventExtractor {
 
     private static final long TOGETHER_MICROS = 500_000;
 
-    private final MergedHistory history;
+    private final MergedReplayNotes history;
     private final NodeCopyHistory copies;
     private final List<ReplayChapter> chapters = new ArrayList<>();
 
-    private ReplayEventExtractor(MergedHistory history, NodeCopyHistory copies) {
+    private ReplayEventExtractor(MergedReplayNotes history, NodeCopyHistory copies) {
         this.history = history;
         this.copies = copies;
     }
@@ -44,8 +44,8 @@ final class ReplayEventExtractor {
      * @param processEvents the events of processes, with their corrected times
      */
     static List<ReplayChapter> of(
-            MergedHistory history,
-            List<CollectedNotes.Event> processEvents,
+            MergedReplayNotes history,
+            List<CollectedReplayNotes.Event> processEvents,
             NodeCopyHistory copies) {
         ReplayEventExtractor extractor = new ReplayEventExtractor(history, copies);
         extractor.addProcesses(processEvents);
@@ -55,8 +55,8 @@ final class ReplayEventExtractor {
         extractor.addRings();
         extractor.chapters.addAll(RepairMessageFinder.chapters(history, extractor.copies));
         extractor.chapters.addAll(
-                NetworkChangeFinder.chapters(
-                        NetworkChangeFinder.of(history.notes(), processEvents)));
+                ReplayLinkChangeFinder.chapters(
+                        ReplayLinkChangeFinder.of(history.notes(), processEvents)));
         extractor.chapters.sort(Comparator.comparingLong(ReplayChapter::micros));
         return extractor.chapters;
     }
@@ -65,11 +65,11 @@ final class ReplayEventExtractor {
         chapters.add(new ReplayChapter(micros, key, what));
     }
 
-    private void addProcesses(List<CollectedNotes.Event> processEvents) {
-        Map<NodeId, CollectedNotes.State> states = new HashMap<>();
-        for (CollectedNotes.Event event : processEvents) {
-            CollectedNotes.State before = states.get(event.node());
-            if (event.state() != CollectedNotes.State.STARTING) {
+    private void addProcesses(List<CollectedReplayNotes.Event> processEvents) {
+        Map<NodeId, CollectedReplayNotes.State> states = new HashMap<>();
+        for (CollectedReplayNotes.Event event : processEvents) {
+            CollectedReplayNotes.State before = states.get(event.node());
+            if (event.state() != CollectedReplayNotes.State.STARTING) {
                 states.put(event.node(), event.state());
             }
             if (event.micros() != ProcessEventTimeAligner.UNKNOWN) {
@@ -98,7 +98,8 @@ final class ReplayEventExtractor {
                 TimedNote end = answers.get(List.of((long) dated.process(), call));
                 MessageLabel label = null;
                 ReplayEvent.Storage storage = ReplayEvent.Storage.NOWHERE;
-                if (end != null && end.note() instanceof Note.Told(_, _, ClientResult answer)) {
+                if (end != null
+                        && end.note() instanceof Note.Told(_, _, RecordedClientResult answer)) {
                     label = answer.words();
                     if (wish != Note.Wish.READ && answer.version() != null) {
                         storage =

@@ -29,7 +29,7 @@ record ReplayExcerpt(
             List<ReplayChapter> chapters, long fromMicros, long toMicros, long requestMicros) {
         boolean calm = RelevantFaultFinder.of(chapters, fromMicros).isEmpty();
         List<ReplayChapter> within =
-                RepetitionCollapser.fold(
+                RepeatedStepCollapser.fold(
                         chapters.stream()
                                 .filter(one ->
                                         one.micros() >= fromMicros && one.micros() <= toMicros)

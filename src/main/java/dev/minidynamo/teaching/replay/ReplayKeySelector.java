@@ -2,7 +2,7 @@ package dev.minidynamo.teaching.replay;
 
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.replay.capture.Note;
-import dev.minidynamo.teaching.replay.merge.MergedHistory;
+import dev.minidynamo.teaching.replay.merge.MergedReplayNotes;
 
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -30,7 +30,7 @@ record ReplayKeySelector(List<Key> keys, long fromMicros) {
      *
      * @param all the history of all keys
      */
-    static ReplayKeySelector of(MergedHistory all, ReplayBuilder.Choice choice) {
+    static ReplayKeySelector of(MergedReplayNotes all, ReplayBuilder.Choice choice) {
         if (choice.key() != null) {
             return new ReplayKeySelector(
                     List.of(choice.key()),
@@ -62,7 +62,7 @@ record ReplayKeySelector(List<Key> keys, long fromMicros) {
 
     private record UsedKey(Key key, long completeFrom) {}
 
-    private static List<Key> affected(MergedHistory all, ReplayBuilder.Choice choice) {
+    private static List<Key> affected(MergedReplayNotes all, ReplayBuilder.Choice choice) {
         List<ReplayChapter> chapters =
                 ReplayEventExtractor.of(
                         all, ProcessEventTimeAligner.corrected(all), new NodeCopyHistory(all));
@@ -73,7 +73,7 @@ record ReplayKeySelector(List<Key> keys, long fromMicros) {
     }
 
     /** Returns the keys that clients used within a time, the last one first. */
-    private static List<Key> lastUsed(MergedHistory all, ReplayBuilder.Choice choice) {
+    private static List<Key> lastUsed(MergedReplayNotes all, ReplayBuilder.Choice choice) {
         return all.notes().reversed().stream()
                 .filter(one ->
                         one.micros() >= choice.fromMicros() && one.micros() <= choice.toMicros())
@@ -85,7 +85,7 @@ record ReplayKeySelector(List<Key> keys, long fromMicros) {
 
     /** Returns those of the first keys about which the nodes have noted everything for a while. */
     private static List<UsedKey> complete(
-            MergedHistory all, List<Key> keys, ReplayBuilder.Choice choice) {
+            MergedReplayNotes all, List<Key> keys, ReplayBuilder.Choice choice) {
         return keys.stream()
                 .limit(MAX_EXAMINED)
                 .map(key -> new UsedKey(key, Math.max(choice.fromMicros(), completeFrom(all, key))))
@@ -105,17 +105,17 @@ record ReplayKeySelector(List<Key> keys, long fromMicros) {
      * Returns the time from which on all nodes have noted everything about a key, because they were
      * not too busy for it; {@link Long#MAX_VALUE} if one still is.
      */
-    private static long completeFrom(MergedHistory all, Key key) {
+    private static long completeFrom(MergedReplayNotes all, Key key) {
         int bits = Long.numberOfTrailingZeros(key.token());
         Map<Integer, Long> from = new LinkedHashMap<>();
-        for (MergedHistory.TimedNote dated : all.notes()) {
+        for (MergedReplayNotes.TimedNote dated : all.notes()) {
             if (dated.note() instanceof Note.Thinned(int zeroBits)) {
                 long last = from.getOrDefault(dated.process(), Long.MIN_VALUE);
                 long now = last == Long.MAX_VALUE ? dated.micros() : last;
                 from.put(dated.process(), zeroBits > bits ? Long.MAX_VALUE : now);
             }
         }
-        for (MergedHistory.Run run : all.runs()) {
+        for (MergedReplayNotes.Run run : all.runs()) {
             boolean ended =
                     all.runs().stream()
                             .anyMatch(later ->

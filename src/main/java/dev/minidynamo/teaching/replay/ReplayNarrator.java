@@ -3,7 +3,7 @@ package dev.minidynamo.teaching.replay;
 import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.replay.ReplayEvent.Link;
 import dev.minidynamo.teaching.replay.capture.Note.Wish;
-import dev.minidynamo.teaching.replay.merge.CollectedNotes;
+import dev.minidynamo.teaching.replay.merge.CollectedReplayNotes;
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,7 @@ final class ReplayNarrator {
                                     : "%s has not stored %s, so %s keeps it as a hint for %s.")
                             .formatted(target, what, keeper, target);
             case ReplayEvent.Delivery delivery -> delivery(delivery);
-            case ReplayEvent.Repeated repeated -> RepetitionSummary.of(repeated);
+            case ReplayEvent.Repeated repeated -> RepeatedStepSummary.of(repeated);
             case ReplayEvent.Continued(var first, var rest) -> of(first) + " " + of(rest);
             case ReplayEvent.ProcessChange(var node, var state, var before) ->
                     node + " " + process(state, before) + ".";
@@ -116,7 +116,7 @@ final class ReplayNarrator {
     }
 
     private static String process(
-            CollectedNotes.State state, CollectedNotes.@Nullable State before) {
+            CollectedReplayNotes.State state, CollectedReplayNotes.@Nullable State before) {
         return switch (state) {
             case STARTING -> before == null ? "starts" : "starts again";
             case UP ->

@@ -2,7 +2,7 @@ package dev.minidynamo.teaching.replay;
 
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.teaching.replay.capture.Note;
-import dev.minidynamo.teaching.replay.merge.MergedHistory;
+import dev.minidynamo.teaching.replay.merge.MergedReplayNotes;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -15,9 +15,9 @@ final class ReplayRingFinder {
     record TimedRing(long micros, Membership members) {}
 
     /** Returns the rings in their order. A node that has yet to join has a ring of its own. */
-    static List<TimedRing> of(MergedHistory history) {
+    static List<TimedRing> of(MergedReplayNotes history) {
         List<TimedRing> rings = new ArrayList<>();
-        for (MergedHistory.TimedNote dated : history.notes()) {
+        for (MergedReplayNotes.TimedNote dated : history.notes()) {
             if (dated.note() instanceof Note.Uses(Membership members)
                     && (rings.isEmpty()
                             || members.changes() > rings.getLast().members().changes())) {

@@ -10,7 +10,7 @@ import dev.minidynamo.teaching.recording.RecordedNodeState.Hint;
 import dev.minidynamo.teaching.recording.RecordedNodeState.PeerView;
 import dev.minidynamo.teaching.recording.RecordedVersionTable;
 import dev.minidynamo.teaching.replay.capture.Note;
-import dev.minidynamo.teaching.replay.merge.CollectedNotes;
+import dev.minidynamo.teaching.replay.merge.CollectedReplayNotes;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +34,7 @@ final class ReplayState {
     private final class ReplayedNode {
 
         private boolean member;
-        private CollectedNotes.@Nullable State process;
+        private CollectedReplayNotes.@Nullable State process;
         private final Integer[] copies = new Integer[keys.size()];
         private final Map<Integer, List<Note.Hint>> hints = new TreeMap<>();
         private List<Integer> cutOff = List.of();
@@ -89,7 +89,7 @@ final class ReplayState {
         return actors.get(nodes.indexOf(node));
     }
 
-    void changes(CollectedNotes.Event event) {
+    void changes(CollectedReplayNotes.Event event) {
         actor(event.node()).process = event.state();
     }
 
@@ -112,7 +112,7 @@ final class ReplayState {
         }
     }
 
-    void cuts(NetworkChangeFinder.Report report) {
+    void cuts(ReplayLinkChangeFinder.Report report) {
         actor(report.node()).cutOff =
                 report.faults().stream()
                         .filter(fault -> fault.cut() && nodes.contains(fault.peer()))

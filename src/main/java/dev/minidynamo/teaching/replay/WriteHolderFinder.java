@@ -8,7 +8,7 @@ import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.teaching.replay.capture.Note;
-import dev.minidynamo.teaching.replay.merge.MergedHistory;
+import dev.minidynamo.teaching.replay.merge.MergedReplayNotes;
 import dev.minidynamo.teaching.replay.merge.MessageExchange;
 
 import org.jspecify.annotations.Nullable;
@@ -50,9 +50,9 @@ final class WriteHolderFinder {
     /** The hints that were noted, by keeper, key and target, and then by time. */
     private final Map<List<Object>, TreeMap<Long, Note.Hint>> hints = new HashMap<>();
 
-    WriteHolderFinder(MergedHistory history, NodeCopyHistory copies) {
+    WriteHolderFinder(MergedReplayNotes history, NodeCopyHistory copies) {
         this.copies = copies;
-        for (MergedHistory.TimedNote dated : history.notes()) {
+        for (MergedReplayNotes.TimedNote dated : history.notes()) {
             if (dated.note() instanceof Note.Holds holds) {
                 holds.hints().forEach(hint -> add(dated, holds.key(), hint));
             }
@@ -66,7 +66,7 @@ final class WriteHolderFinder {
         }
     }
 
-    private void add(MergedHistory.TimedNote dated, Key key, Note.Hint hint) {
+    private void add(MergedReplayNotes.TimedNote dated, Key key, Note.Hint hint) {
         hints.computeIfAbsent(List.of(dated.node(), key, hint.target()), _ -> new TreeMap<>())
                 .put(dated.micros(), hint);
         keptAsHint.add(hint.version(), dated.node(), dated.micros());

@@ -105,7 +105,7 @@ public final class SimDisk implements Disk {
         directory.clear();
     }
 
-    /** Makes the process die with a {@link SimCrash} at the operation with this number. */
+    /** Makes the process die with a {@link SimCrashError} at the operation with this number. */
     public void crashAtOperation(long ordinal) {
         crashAt = ordinal;
     }
@@ -181,7 +181,7 @@ public final class SimDisk implements Disk {
         costNanos += syncs ? syncNanos : OTHER_NANOS;
         long ordinal = operations++;
         if (ordinal >= crashAt) {
-            throw new SimCrash(operation + " of " + path + " was operation " + ordinal);
+            throw new SimCrashError(operation + " of " + path + " was operation " + ordinal);
         }
         IOException fault = faults.before(operation, path, ordinal);
         if (fault != null) {
@@ -349,7 +349,7 @@ public final class SimDisk implements Disk {
             from.get(bytes);
             try {
                 enterOpen(Operation.WRITE);
-            } catch (SimCrash crash) {
+            } catch (SimCrashError crash) {
                 file.write((int) position, bytes);
                 throw crash;
             }

@@ -237,7 +237,7 @@ public final class SimNode {
         cluster.trace.add(13, index, () -> id + " stops for good: " + why);
         cluster.observer().givesUp(this, why);
         crashEnd = End.EXIT;
-        throw new SimCrash(why);
+        throw new SimCrashError(why);
     }
 
     /** Ends the process after {@code away} further disk operations. */

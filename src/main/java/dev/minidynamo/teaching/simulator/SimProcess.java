@@ -17,7 +17,7 @@ public final class SimProcess {
     private boolean paused;
 
     /**
-     * @param crashed runs if a {@link SimCrash} ends this life, but not after {@link #end}
+     * @param crashed runs if a {@link SimCrashError} ends this life, but not after {@link #end}
      */
     SimProcess(Runnable crashed) {
         this.crashed = crashed;
@@ -60,7 +60,7 @@ public final class SimProcess {
         } else if (!ended) {
             try {
                 task.run();
-            } catch (SimCrash crash) {
+            } catch (SimCrashError crash) {
                 if (!ended) {
                     end();
                     crashed.run();

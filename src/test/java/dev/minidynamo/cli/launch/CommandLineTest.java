@@ -267,11 +267,11 @@ class CommandLineTest extends CommandLineFixture {
 
     @Test
     void adviceShowsHowToPassAFlagThroughMaven() {
-        System.setProperty(FailureReporter.RUN_BY_MAVEN, "true");
+        System.setProperty(CommandErrorPrinter.RUN_BY_MAVEN, "true");
         try {
             assertThat(run("--nods=5")).isEqualTo(2);
         } finally {
-            System.clearProperty(FailureReporter.RUN_BY_MAVEN);
+            System.clearProperty(CommandErrorPrinter.RUN_BY_MAVEN);
         }
         assertOneSentence(
                 "unknown flag --nods; did you mean --nodes? With Maven: ./mvnw spring-boot:run"

@@ -3,7 +3,7 @@ package dev.minidynamo.dashboard.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.dashboard.process.AgentEvent;
+import dev.minidynamo.dashboard.process.NodeProcessEvent;
 import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.store.model.NodeId;
@@ -22,7 +22,7 @@ class EventTimelineTest {
                             SampleSnapshots.cluster(3), new NodeClient(null, null, null)));
 
     private void add(long atMillis, String node, ProcessState state, String text) {
-        timeline.add(new AgentEvent(atMillis, new NodeId(node), state, text));
+        timeline.add(new NodeProcessEvent(atMillis, new NodeId(node), state, text));
     }
 
     private List<String> texts() {

@@ -235,7 +235,7 @@ class ConsoleResultTest {
                         "unreachable from n1, so it was not asked",
                         "down is down, so it was not asked");
         assertThat(result.trace())
-                .extracting(RequestTrace.Step::text)
+                .extracting(ConsoleRequestTrace.Step::text)
                 .contains("n2 is unreachable from n1, so it was not asked.");
     }
 

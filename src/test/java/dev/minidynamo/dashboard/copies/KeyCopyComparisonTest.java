@@ -52,7 +52,7 @@ class KeyCopyComparisonTest {
     }
 
     /** "-" is no copy, "?" a node that has not reported the key, and "+fish" a hint. */
-    private static NodeCopies node(String has) {
+    private static LastCopiesReport node(String has) {
         Cell cell = CELLS.get(has.replace("+", ""));
         CellPreview preview = cell == null ? null : CellPreview.of(cell, 1_000);
         KeyState state =
@@ -64,7 +64,7 @@ class KeyCopyComparisonTest {
                                 List.of(new Hint(OWNERS.get(1), preview, null)))
                         : new KeyState(KEY.bytes(), preview, null, List.of());
         List<KeyState> keys = has.equals("?") ? List.of() : List.of(state);
-        return NodeCopies.NONE.after(new CopiesReport(1, keys, false, 0, null, null), 0);
+        return LastCopiesReport.NONE.after(new CopiesReport(1, keys, false, 0, null, null), 0);
     }
 
     @ParameterizedTest
@@ -82,7 +82,7 @@ class KeyCopyComparisonTest {
         "emptied both - -, CURRENT OLD ABSENT ABSENT, true"
     })
     void eachCopyIsComparedWithAllCopiesAndHints(String held, String states, boolean differs) {
-        Map<NodeId, NodeCopies> nodes = new LinkedHashMap<>();
+        Map<NodeId, LastCopiesReport> nodes = new LinkedHashMap<>();
         Stream.of(held.split(" "))
                 .forEach(has -> nodes.put(new NodeId("n" + (nodes.size() + 1)), node(has)));
 

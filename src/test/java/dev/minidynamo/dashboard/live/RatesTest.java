@@ -8,7 +8,7 @@ import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.cluster.SampleReports;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;
-import dev.minidynamo.dashboard.process.AgentEvent;
+import dev.minidynamo.dashboard.process.NodeProcessEvent;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.store.model.ClusterConfig;
@@ -77,7 +77,7 @@ class RatesTest {
                         ProcessState.PAUSED,
                         ProcessState.KILLED,
                         ProcessState.UP)) {
-            samples.take(new AgentEvent(1, new NodeId("n1"), state, ""));
+            samples.take(new NodeProcessEvent(1, new NodeId("n1"), state, ""));
         }
         assertThat(samples.marks())
                 .extracting(ChartSeries.Mark::what)

@@ -32,7 +32,7 @@ class NodeProcessTest {
     private static final Duration SOON = Duration.ofSeconds(20);
 
     private final List<String> lines = new CopyOnWriteArrayList<>();
-    private final List<AgentEvent> events = new CopyOnWriteArrayList<>();
+    private final List<NodeProcessEvent> events = new CopyOnWriteArrayList<>();
     private final OsProcessOperations system = new OsProcessOperations();
     private final NodeProcess node = process("echo hello; exec sleep 600");
 
@@ -94,7 +94,7 @@ class NodeProcessTest {
         up();
         await().atMost(SOON).until(() -> lines.contains("hello"));
         assertThat(events)
-                .extracting(AgentEvent::state)
+                .extracting(NodeProcessEvent::state)
                 .containsExactly(ProcessState.STARTING, ProcessState.UP);
     }
 
@@ -242,7 +242,7 @@ class NodeProcessTest {
         awaitState(paused, ProcessState.UP);
         paused.stop();
         assertThat(events)
-                .extracting(AgentEvent::state)
+                .extracting(NodeProcessEvent::state)
                 .containsExactly(
                         ProcessState.STARTING,
                         ProcessState.UP,

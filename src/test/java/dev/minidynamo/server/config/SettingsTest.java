@@ -3,7 +3,7 @@ package dev.minidynamo.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.minidynamo.cli.launch.FailureReporter;
+import dev.minidynamo.cli.launch.CommandErrorPrinter;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.storage.wal.SyncMode;
@@ -216,7 +216,7 @@ class SettingsTest {
     }
 
     private static String sentenceOf(Throwable failure) {
-        CommandException refused = FailureReporter.expected(failure);
+        CommandException refused = CommandErrorPrinter.expected(failure);
         assertThat(refused).isNotNull();
         assertThat(refused.exitStatus()).isEqualTo(2);
         return refused.sentence();

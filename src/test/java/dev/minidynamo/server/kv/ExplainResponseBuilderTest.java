@@ -7,7 +7,7 @@ import dev.minidynamo.client.JsonMapping;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReadOutcome;
-import dev.minidynamo.store.coordinator.RoundsReport;
+import dev.minidynamo.store.coordinator.ReplicaAnswersReport;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
@@ -40,8 +40,9 @@ class ExplainResponseBuilderTest {
         Version version = new Version(1, new NodeId("n1"), 1);
         Cell.Live value = new Cell.Live(version, new byte[bytes], "text/plain", Cell.NEVER);
         Siblings held = new Siblings(Siblings.NOTHING, List.of(), List.of(value, value));
-        RoundsReport rounds =
-                new RoundsReport(false, RoundsReport.Round.NONE, RoundsReport.Round.NONE);
+        ReplicaAnswersReport rounds =
+                new ReplicaAnswersReport(
+                        false, ReplicaAnswersReport.Round.NONE, ReplicaAnswersReport.Round.NONE);
         KeyRequest request =
                 new KeyRequest(
                         KeyRequest.Kind.GET,

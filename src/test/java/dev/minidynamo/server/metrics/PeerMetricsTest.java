@@ -31,7 +31,7 @@ class PeerMetricsTest {
 
     @Test
     void whoJoinsHasMetricsAndWhoHasLeftHasNone() {
-        PeerMetrics metrics = new PeerMetrics(registry, new StatusSampler(null, null, null));
+        PeerMetrics metrics = new PeerMetrics(registry, new NodeStatusSampler(null, null, null));
         metrics.follow(List.of(N2, N3));
         int ofTwo = registry.getMeters().size();
         metrics.follow(List.of(N3, N4));

@@ -47,7 +47,7 @@ class ReadinessTrackerTest {
     void aNodeWithAnotherRingDoesNotCount(int r, boolean ready) {
         List<FailureDetectorStatus.Peer> peers =
                 List.of(peer("n2", Liveness.UP, true), peer("n3", Liveness.UP, true));
-        StatusSample sample = sample(true, peers, Set.of(new NodeId("n3")));
+        NodeStatusSample sample = sample(true, peers, Set.of(new NodeId("n3")));
         assertThat(ReadinessTracker.hasCaughtUp(sample, r)).isEqualTo(ready);
     }
 
@@ -56,7 +56,7 @@ class ReadinessTrackerTest {
                 new NodeId(id), liveness, 0, 0, 0, 1, 0, answers, false, 0, "", false);
     }
 
-    private static StatusSample sample(
+    private static NodeStatusSample sample(
             boolean synchronised, List<FailureDetectorStatus.Peer> peers, Set<NodeId> otherRings) {
         NodeStatus status =
                 new NodeStatus(
@@ -73,6 +73,6 @@ class ReadinessTrackerTest {
                         null,
                         new FailureDetectorStatus(0, 0, peers),
                         List.of());
-        return new StatusSample(status, Map.of(), otherRings, true);
+        return new NodeStatusSample(status, Map.of(), otherRings, true);
     }
 }

@@ -100,10 +100,10 @@ class HandOffTest {
                             new ClusterConfig.Member(TransportFixture.N2, address, "", null),
                             null,
                             null);
-            List<PendingRequest> broken =
+            List<PendingPeerRequest> broken =
                     new AbstractList<>() {
                         @Override
-                        public PendingRequest get(int index) {
+                        public PendingPeerRequest get(int index) {
                             throw new NoClassDefFoundError("as if the jar had been replaced");
                         }
 

@@ -14,7 +14,7 @@ import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.ReadOutcome;
-import dev.minidynamo.store.coordinator.RoundsReport;
+import dev.minidynamo.store.coordinator.ReplicaAnswersReport;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
@@ -131,10 +131,10 @@ final class ClockMutants {
         private ReadOutcome judged(ReadOutcome outcome) {
             long now = parts.ports().clock().wallMillis();
             return switch (outcome) {
-                case ReadOutcome.Value(Cell.Live cell, RoundsReport rounds)
+                case ReadOutcome.Value(Cell.Live cell, ReplicaAnswersReport rounds)
                         when cell.isDeadAt(now) ->
                         new ReadOutcome.NotFound(cell, rounds);
-                case ReadOutcome.NotFound(Cell.Live cell, RoundsReport rounds)
+                case ReadOutcome.NotFound(Cell.Live cell, ReplicaAnswersReport rounds)
                         when !cell.isDeadAt(now) ->
                         new ReadOutcome.Value(cell, rounds);
                 default -> outcome;

@@ -16,7 +16,7 @@ import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
-import dev.minidynamo.store.coordinator.RoundsReport;
+import dev.minidynamo.store.coordinator.ReplicaAnswersReport;
 import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
@@ -164,8 +164,9 @@ final class WriteMutants {
 
     /** The same outcome, said to be that of a strict write or of another one. */
     static WriteOutcome called(boolean strict, WriteOutcome outcome) {
-        RoundsReport rounds =
-                new RoundsReport(strict, outcome.rounds().asked(), outcome.rounds().stored());
+        ReplicaAnswersReport rounds =
+                new ReplicaAnswersReport(
+                        strict, outcome.rounds().asked(), outcome.rounds().stored());
         return switch (outcome) {
             case WriteOutcome.Written o -> new WriteOutcome.Written(o.version(), rounds);
             case WriteOutcome.Rejected o ->

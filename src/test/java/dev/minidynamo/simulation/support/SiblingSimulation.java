@@ -14,7 +14,7 @@ import dev.minidynamo.teaching.simulator.FaultInjector;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimCluster;
-import dev.minidynamo.teaching.simulator.SimCrash;
+import dev.minidynamo.teaching.simulator.SimCrashError;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.SimOptions;
@@ -74,7 +74,7 @@ public final class SiblingSimulation {
             live();
         } catch (InvariantViolation found) {
             violation = found;
-        } catch (RuntimeException | SimCrash thrown) {
+        } catch (RuntimeException | SimCrashError thrown) {
             StackTraceElement[] at = thrown.getStackTrace();
             violation =
                     new InvariantViolation(

@@ -12,7 +12,7 @@ import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimClock;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
-import dev.minidynamo.teaching.simulator.SimCrash;
+import dev.minidynamo.teaching.simulator.SimCrashError;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.SimOptions;
@@ -91,7 +91,7 @@ public final class Simulation {
             live();
         } catch (InvariantViolation found) {
             violation = found;
-        } catch (RuntimeException | SimCrash thrown) {
+        } catch (RuntimeException | SimCrashError thrown) {
             violation = new InvariantViolation("exception", describe(thrown));
         }
         ClientHistoryChecker history = monitor.history();

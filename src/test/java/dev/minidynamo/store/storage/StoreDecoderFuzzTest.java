@@ -69,7 +69,7 @@ class StoreDecoderFuzzTest {
         SimDisk disk = new SimDisk(new SimRandom(1));
         disk.put("snapshot", bytes);
         try {
-            SnapshotFormat.load(disk, "snapshot", new KeyIndex());
+            IndexSnapshotFormat.load(disk, "snapshot", new KeyIndex());
             return true;
         } catch (DamagedException damaged) {
             return false;
@@ -79,8 +79,8 @@ class StoreDecoderFuzzTest {
     private static void buckets(byte[] bytes) {
         KeyIndex index = new KeyIndex();
         try {
-            SnapshotFormat.readBuckets(bytes, index);
-            SnapshotFormat.readTail(bytes, index);
+            IndexSnapshotFormat.readBuckets(bytes, index);
+            IndexSnapshotFormat.readTail(bytes, index);
         } catch (DamagedException damaged) {
             assertThat(damaged).hasMessageContaining(" ");
         }

@@ -46,9 +46,9 @@ class WriterIdTableTest {
                 leaf = index.nextLeaf(leaf + 1)) {
             ByteBuffer block = ByteBuffer.allocate(index.bucket(leaf).writtenBytes());
             index.bucket(leaf).write(leaf, block);
-            SnapshotFormat.readBuckets(block.array(), read);
+            IndexSnapshotFormat.readBuckets(block.array(), read);
         }
-        SnapshotFormat.readTail(SnapshotFormat.tail(index.writers, index.entries), read);
+        IndexSnapshotFormat.readTail(IndexSnapshotFormat.tail(index.writers, index.entries), read);
         put(read, 1_000, 70_000);
         assertThat(read.writers.all()).hasSize(70_000);
         assertThat(IntStream.rangeClosed(0, 1_000))

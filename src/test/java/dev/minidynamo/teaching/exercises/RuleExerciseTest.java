@@ -3,7 +3,7 @@ package dev.minidynamo.teaching.exercises;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.teaching.lessons.VisitorChanges;
-import dev.minidynamo.teaching.recording.RunVerdict;
+import dev.minidynamo.teaching.recording.ExerciseVerdict;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
@@ -34,7 +34,7 @@ class RuleExerciseTest {
         IntStream.rangeClosed(first, last)
                 .parallel()
                 .forEach(run -> {
-                    RunVerdict finding = rule.run(run, VisitorChanges.NOTHING).finding();
+                    ExerciseVerdict finding = rule.run(run, VisitorChanges.NOTHING).finding();
                     String address =
                             "http://localhost:8080/simulate?rule=%s&run=%d&event=%d"
                                     .formatted(rule.address(), run, finding.event());

@@ -15,10 +15,10 @@ import dev.minidynamo.store.ports.NodePorts;
 import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.replay.capture.Note;
-import dev.minidynamo.teaching.replay.capture.NoteBuffer;
 import dev.minidynamo.teaching.replay.capture.NoteTakingAssembly;
-import dev.minidynamo.teaching.replay.merge.CollectedNotes;
-import dev.minidynamo.teaching.replay.merge.NoteArchive;
+import dev.minidynamo.teaching.replay.capture.ReplayNoteBuffer;
+import dev.minidynamo.teaching.replay.merge.CollectedReplayNotes;
+import dev.minidynamo.teaching.replay.merge.ReplayNoteArchive;
 import dev.minidynamo.teaching.simulator.SimClock;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
@@ -43,8 +43,8 @@ final class NotedCluster {
     private static final long SHOWN_MICROS = 180_000_000;
 
     final SimCluster cluster;
-    NoteArchive archive = new NoteArchive();
-    private final Map<NodeId, NoteBuffer> notebooks = new HashMap<>();
+    ReplayNoteArchive archive = new ReplayNoteArchive();
+    private final Map<NodeId, ReplayNoteBuffer> notebooks = new HashMap<>();
     private final Map<NodeId, Map<NodeId, Note.Fault>> faults = new HashMap<>();
     private Runnable afterEachTask = () -> {};
     private long processes;
@@ -77,7 +77,7 @@ final class NotedCluster {
     }
 
     private NodeAssembly assembly(NodeOptions options, NodePorts ports) {
-        NoteBuffer buffer = new NoteBuffer(ports.clock(), ++processes);
+        ReplayNoteBuffer buffer = new ReplayNoteBuffer(ports.clock(), ++processes);
         notebooks.put(options.self(), buffer);
         return new NoteTakingAssembly(
                 options, ports, buffer, () -> List.copyOf(faults(options.self()).values()));
@@ -102,19 +102,20 @@ final class NotedCluster {
     void read() {
         for (SimNode node : cluster.nodes) {
             if (node.node() != null && !node.process().paused()) {
-                NoteArchive.Mark mark = archive.mark(node.id);
+                ReplayNoteArchive.Mark mark = archive.mark(node.id);
                 var page = notebooks.get(node.id).page(mark.process(), mark.sequence());
                 long now = nowMicros();
                 archive.add(
                         node.id,
                         page,
-                        new CollectedNotes.Reading(now - 300, page.nowMicros(), now));
+                        new CollectedReplayNotes.Reading(now - 300, page.nowMicros(), now));
             }
         }
     }
 
-    void tell(int node, CollectedNotes.State state) {
-        archive.add(new CollectedNotes.Event(nowMicros(), SimClusterSpec.id(node - 1), state));
+    void tell(int node, CollectedReplayNotes.State state) {
+        archive.add(
+                new CollectedReplayNotes.Event(nowMicros(), SimClusterSpec.id(node - 1), state));
     }
 
     Replay replay(@Nullable String key) {
@@ -165,11 +166,11 @@ final class NotedCluster {
 
     void kill(int node) {
         read();
-        killFromOutside(node, CollectedNotes.State.KILLED, 0);
+        killFromOutside(node, CollectedReplayNotes.State.KILLED, 0);
     }
 
     /** Kills a node without reading its notes; the agent notices it later. */
-    void killFromOutside(int node, CollectedNotes.State state, long noticedAfter) {
+    void killFromOutside(int node, CollectedReplayNotes.State state, long noticedAfter) {
         node(node).endFor(SimNode.End.KILL, 600_000);
         faults(node(node).id).clear();
         applyFaults();
@@ -178,26 +179,26 @@ final class NotedCluster {
     }
 
     void beginStart(int node) {
-        tell(node, CollectedNotes.State.STARTING);
+        tell(node, CollectedReplayNotes.State.STARTING);
         node(node).boot();
     }
 
     void start(int node) {
         beginStart(node);
         run(300);
-        tell(node, CollectedNotes.State.UP);
+        tell(node, CollectedReplayNotes.State.UP);
     }
 
     void pause(int node) {
         read();
         node(node).pause(600_000);
-        tell(node, CollectedNotes.State.PAUSED);
+        tell(node, CollectedReplayNotes.State.PAUSED);
     }
 
     void resume(int node) {
         node(node).resume();
         run(150);
-        tell(node, CollectedNotes.State.UP);
+        tell(node, CollectedReplayNotes.State.UP);
     }
 
     /** Cuts the links between the first nodes and the others. */

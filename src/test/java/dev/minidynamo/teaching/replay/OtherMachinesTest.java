@@ -3,7 +3,7 @@ package dev.minidynamo.teaching.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.teaching.recording.Recording;
-import dev.minidynamo.teaching.replay.merge.CollectedNotes;
+import dev.minidynamo.teaching.replay.merge.CollectedReplayNotes;
 
 import org.junit.jupiter.api.Test;
 
@@ -16,14 +16,14 @@ class OtherMachinesTest {
 
     @Test
     void aMachineThatIsSwitchedOffIsDownUntilItAnswersAgain() {
-        nodes.killFromOutside(2, CollectedNotes.State.SILENT, 1_500);
+        nodes.killFromOutside(2, CollectedReplayNotes.State.SILENT, 1_500);
         nodes.run(3_000).put(1, "lunch", "pizza");
         Recording meanwhile = nodes.replay("lunch").recording();
         int state = meanwhile.events().getLast().states().get(1);
         assertThat(meanwhile.states().get(state).condition()).isEqualTo("down");
 
         nodes.node(2).boot();
-        nodes.run(3_000).tell(2, CollectedNotes.State.UP);
+        nodes.run(3_000).tell(2, CollectedReplayNotes.State.UP);
         assertThat(nodes.steps("lunch"))
                 .containsSubsequence(
                         "n2 no longer answers.",
@@ -35,9 +35,9 @@ class OtherMachinesTest {
     @Test
     void aMachineThatStandsStillIsSilentFromThenOnAlthoughItsProcessContinues() {
         nodes.node(3).pause(600_000);
-        nodes.run(4_000).put(1, "lunch", "pizza").tell(3, CollectedNotes.State.SILENT);
+        nodes.run(4_000).put(1, "lunch", "pizza").tell(3, CollectedReplayNotes.State.SILENT);
         nodes.run(1_000).node(3).resume();
-        nodes.run(3_000).tell(3, CollectedNotes.State.UP);
+        nodes.run(3_000).tell(3, CollectedReplayNotes.State.UP);
         assertThat(nodes.steps("lunch"))
                 .containsSubsequence("n3 no longer answers.", PIZZA, "n3 answers again.");
     }

@@ -11,8 +11,8 @@ import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
 import dev.minidynamo.teaching.replay.ReplayEvent.DeliveryPath;
 import dev.minidynamo.teaching.replay.capture.Note;
-import dev.minidynamo.teaching.replay.merge.MergedHistory;
-import dev.minidynamo.teaching.replay.merge.MergedHistory.TimedNote;
+import dev.minidynamo.teaching.replay.merge.MergedReplayNotes;
+import dev.minidynamo.teaching.replay.merge.MergedReplayNotes.TimedNote;
 import dev.minidynamo.teaching.replay.merge.MessageExchange;
 
 import org.jspecify.annotations.Nullable;
@@ -46,7 +46,7 @@ class ReplayEventExtractorTest {
                 way, "n1", "n2", "lunch = pizza", needless, "lunch = " + held);
     }
 
-    private static List<ReplayChapter> story(MergedHistory history) {
+    private static List<ReplayChapter> story(MergedReplayNotes history) {
         return ReplayEventExtractor.of(history, List.of(), new NodeCopyHistory(history));
     }
 
@@ -79,8 +79,8 @@ class ReplayEventExtractorTest {
         MessageExchange exchange =
                 new MessageExchange(N1, N2, LUNCH, write, 100, 110, new Reply.Written(), 120, 130);
         TimedNote held = new TimedNote(50, N2, 0, new Note.Holds(LUNCH, before, List.of()));
-        MergedHistory history =
-                new MergedHistory(List.of(exchange), List.of(held), List.of(), List.of());
+        MergedReplayNotes history =
+                new MergedReplayNotes(List.of(exchange), List.of(held), List.of(), List.of());
         assertThat(story(history))
                 .extracting(ReplayChapter::what)
                 .containsExactlyElementsOf(expected);
@@ -96,7 +96,7 @@ class ReplayEventExtractorTest {
                         new TimedNote(100, N1, 1, new Note.Copied(LUNCH, N2, PIZZA)),
                         new TimedNote(390, N2, 0, new Note.Holds(LUNCH, SOUP, List.of())),
                         new TimedNote(405, N2, 0, new Note.Holds(LUNCH, PIZZA, List.of())));
-        assertThat(story(new MergedHistory(hints, notes, List.of(), List.of())))
+        assertThat(story(new MergedReplayNotes(hints, notes, List.of(), List.of())))
                 .extracting(chapter -> ReplayNarrator.of(chapter.what()))
                 .containsExactly(
                         "n2 compares its copies with those of n1, and gets lunch = pizza. This is"
@@ -122,7 +122,7 @@ class ReplayEventExtractorTest {
         List<MessageExchange> both = List.of(late, hint(N1, 6_100_000, 6_100_100));
         List<TimedNote> notes =
                 List.of(new TimedNote(6_000_100, N2, 0, new Note.Holds(LUNCH, PIZZA, List.of())));
-        assertThat(story(new MergedHistory(both, notes, List.of(), List.of())))
+        assertThat(story(new MergedReplayNotes(both, notes, List.of(), List.of())))
                 .extracting(chapter -> ReplayNarrator.of(chapter.what()))
                 .containsExactly(
                         "The message of n1 reaches n2 late. Now it has lunch = pizza.",
@@ -145,7 +145,8 @@ class ReplayEventExtractorTest {
         Note.Hint late = new Note.Hint(N3, PIZZA.version(), null);
         Note.Holds first = new Note.Holds(LUNCH, PIZZA, List.of(old, late));
         List<TimedNote> notes = List.of(new TimedNote(150, N1, 0, first));
-        MergedHistory history = new MergedHistory(List.of(exchange), notes, List.of(), List.of());
+        MergedReplayNotes history =
+                new MergedReplayNotes(List.of(exchange), notes, List.of(), List.of());
         assertThat(new NodeCopyHistory(history).earlierHints(first)).containsExactly(old);
         assertThat(new NodeCopyHistory(history).at(N1, LUNCH, 149)).isNull();
         assertThat(story(history))
@@ -175,7 +176,7 @@ class ReplayEventExtractorTest {
                                 new TimedNote(9_000_000, N1, 0, new Note.Links(List.of())),
                                 new TimedNote(9_040_000, N2, 1, new Note.Links(List.of())))
                         .toList();
-        assertThat(NetworkChangeFinder.chapters(NetworkChangeFinder.of(notes, List.of())))
+        assertThat(ReplayLinkChangeFinder.chapters(ReplayLinkChangeFinder.of(notes, List.of())))
                 .extracting(chapter -> ReplayNarrator.of(chapter.what()))
                 .containsExactly(sentence, "All links work again.");
     }

@@ -8,7 +8,7 @@ import dev.minidynamo.teaching.replay.ReplayEvent.DeliveryPath;
 import dev.minidynamo.teaching.replay.ReplayEvent.Link;
 import dev.minidynamo.teaching.replay.ReplayEvent.Storage;
 import dev.minidynamo.teaching.replay.capture.Note.Wish;
-import dev.minidynamo.teaching.replay.merge.CollectedNotes.State;
+import dev.minidynamo.teaching.replay.merge.CollectedReplayNotes.State;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;

@@ -9,8 +9,8 @@ import dev.minidynamo.teaching.recording.RecordedNodeState;
 import dev.minidynamo.teaching.recording.RecordedNodeState.PeerView;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.replay.capture.Note;
-import dev.minidynamo.teaching.replay.capture.NotePage;
-import dev.minidynamo.teaching.replay.merge.CollectedNotes;
+import dev.minidynamo.teaching.replay.capture.ReplayNotePage;
+import dev.minidynamo.teaching.replay.merge.CollectedReplayNotes;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 
 import org.junit.jupiter.api.Test;
@@ -78,7 +78,7 @@ class ReplayTest {
     void aProcessThatIsKilledFromOutsideLosesItsNotesAndItsAgentNoticesItLate() {
         NotedCluster nodes = NotedCluster.of(3);
         nodes.run(900).put(2, "lunch", "soup");
-        nodes.killFromOutside(2, CollectedNotes.State.CRASHED, 200);
+        nodes.killFromOutside(2, CollectedReplayNotes.State.CRASHED, 200);
         nodes.run(100).put(1, "lunch", "pizza").run(3_000);
         nodes.start(2);
         nodes.run(4_000);
@@ -229,14 +229,15 @@ class ReplayTest {
     void aNodeThatDiedAtAnUnknownTimeIsAlreadyDownAtTheBeginning() {
         NodeId n1 = new NodeId("n1");
         Note asked = new Note.Asked(1, Key.utf8("lunch"), Note.Wish.WRITE, "pizza");
-        CollectedNotes.Notes notes =
-                new CollectedNotes.Notes(
-                        n1, 1, List.of(new NotePage.Entry(1, 2_000_000, asked)), List.of());
-        CollectedNotes.Event seen =
-                new CollectedNotes.Event(1_900_000, new NodeId("n2"), CollectedNotes.State.KILLED);
+        CollectedReplayNotes.Notes notes =
+                new CollectedReplayNotes.Notes(
+                        n1, 1, List.of(new ReplayNotePage.Entry(1, 2_000_000, asked)), List.of());
+        CollectedReplayNotes.Event seen =
+                new CollectedReplayNotes.Event(
+                        1_900_000, new NodeId("n2"), CollectedReplayNotes.State.KILLED);
         Replay replay =
                 ReplayBuilder.of(
-                        new CollectedNotes(List.of(notes), List.of(seen)),
+                        new CollectedReplayNotes(List.of(notes), List.of(seen)),
                         new ReplayBuilder.Choice(null, 0, 3_000_000, 0),
                         Membership.of(NotedCluster.of(3).cluster.spec.config()));
         assertThat(replay.recording().steps())

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.teaching.recording.Recording;
-import dev.minidynamo.teaching.replay.merge.CollectedNotes;
-import dev.minidynamo.teaching.replay.merge.NoteArchive;
+import dev.minidynamo.teaching.replay.merge.CollectedReplayNotes;
+import dev.minidynamo.teaching.replay.merge.ReplayNoteArchive;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -56,8 +56,8 @@ class ReplayValuesTest {
     void theCopyOfAnOwnerThatHasNotedNothingAboutAnOldKeyIsUnknown() {
         NotedCluster nodes = NotedCluster.of(3).put(1, "lunch", "soup");
         IntStream.rangeClosed(1, 3).forEach(nodes::kill);
-        nodes.archive = new NoteArchive(); // the dashboard is restarted too
-        nodes.tell(2, CollectedNotes.State.KILLED);
+        nodes.archive = new ReplayNoteArchive(); // the dashboard is restarted too
+        nodes.tell(2, CollectedReplayNotes.State.KILLED);
         nodes.start(1);
         nodes.start(3);
         Recording recording = nodes.run(4_000).put(1, "lunch", "pizza").replay(null).recording();

@@ -34,7 +34,7 @@ final class CopyNoteTaker {
     /** Stands for the value of a damaged record. */
     private static final byte[] UNREADABLE = "(damaged)".getBytes(StandardCharsets.UTF_8);
 
-    private final NoteBuffer buffer;
+    private final ReplayNoteBuffer buffer;
     private final WalStore store;
     private final HintManager hints;
     private final Map<Key, LastSeen> keys =
@@ -55,7 +55,7 @@ final class CopyNoteTaker {
         private Note.@Nullable Holds noted;
     }
 
-    CopyNoteTaker(NoteBuffer buffer, WalStore store, HintManager hints) {
+    CopyNoteTaker(ReplayNoteBuffer buffer, WalStore store, HintManager hints) {
         this.buffer = buffer;
         this.store = store;
         this.hints = hints;
@@ -128,7 +128,7 @@ final class CopyNoteTaker {
             return null;
         }
         if (written != null && isAllThatIsStored(written, meta, last)) {
-            return new Stored(meta, ValueTruncator.of(written));
+            return new Stored(meta, ReplayValueTruncator.of(written));
         }
         // A write can change siblings and leave their version and size as they were.
         if (last != null && last.meta.equals(meta) && (written == null || !meta.siblings())) {
@@ -139,13 +139,14 @@ final class CopyNoteTaker {
                 meta,
                 cell == null
                         ? new Cell.Live(meta.version(), UNREADABLE, "", Cell.NEVER)
-                        : ValueTruncator.of(cell));
+                        : ReplayValueTruncator.of(cell));
     }
 
     /** Whether a write has replaced the last cell, and was not merged with other values. */
     private static boolean isAllThatIsStored(Cell written, IndexEntry meta, @Nullable Stored last) {
         return written.version().equals(meta.version())
                 && written.valueBytes() == meta.valueBytes()
-                && (last == null || CellMerge.includes(ValueTruncator.of(written), last.cell));
+                && (last == null
+                        || CellMerge.includes(ReplayValueTruncator.of(written), last.cell));
     }
 }

@@ -10,7 +10,7 @@ import dev.minidynamo.store.protocol.Transport;
 import java.util.function.Consumer;
 
 /** Passes the messages of a node on without a change, and notes those about single keys. */
-record MessageNoteTaker(NoteBuffer notebook) {
+record MessageNoteTaker(ReplayNoteBuffer notebook) {
 
     /** If anti-entropy fetches more copies at once, only those of recently used keys are noted. */
     private static final int FEW_COPIES = 16;
@@ -18,20 +18,20 @@ record MessageNoteTaker(NoteBuffer notebook) {
     /** Returns a transport that notes what the node sends to others, and their replies. */
     Transport sending(Transport real) {
         return (to, request, priority, timeoutMillis, onReply) -> {
-            Key key = ValueTruncator.keyOf(request);
+            Key key = ReplayValueTruncator.keyOf(request);
             if (key == null || !notebook.isNoted(key)) {
                 real.send(to, request, priority, timeoutMillis, onReply);
                 return;
             }
             long call = notebook.newCall();
-            notebook.add(new Note.Sent(call, key, to, ValueTruncator.of(request)));
+            notebook.add(new Note.Sent(call, key, to, ReplayValueTruncator.of(request)));
             real.send(
                     to,
                     request,
                     priority,
                     timeoutMillis,
                     reply -> {
-                        notebook.add(new Note.Heard(call, key, ValueTruncator.of(reply)));
+                        notebook.add(new Note.Heard(call, key, ReplayValueTruncator.of(reply)));
                         onReply.accept(reply);
                     });
         };
@@ -43,7 +43,7 @@ record MessageNoteTaker(NoteBuffer notebook) {
      */
     RequestHandler handling(NodeId self, RequestHandler real, CopyNoteTaker copies) {
         return (from, request, onReply) -> {
-            Key key = ValueTruncator.keyOf(request);
+            Key key = ReplayValueTruncator.keyOf(request);
             if (request instanceof Request.Fetch) {
                 real.handle(from, request, noteCopies(from, copies, onReply));
             } else if (key == null || !notebook.isNoted(key)) {
@@ -54,10 +54,11 @@ record MessageNoteTaker(NoteBuffer notebook) {
             } else {
                 copies.look(key, null);
                 long call = notebook.newCall();
-                notebook.add(new Note.Received(call, key, from, ValueTruncator.of(request)));
+                notebook.add(new Note.Received(call, key, from, ReplayValueTruncator.of(request)));
                 Consumer<Reply> noted =
                         reply -> {
-                            notebook.add(new Note.Replied(call, key, ValueTruncator.of(reply)));
+                            notebook.add(
+                                    new Note.Replied(call, key, ReplayValueTruncator.of(reply)));
                             onReply.accept(reply);
                         };
                 real.handle(from, request, looking(copies, key, request, noted));
@@ -84,7 +85,8 @@ record MessageNoteTaker(NoteBuffer notebook) {
                 for (Reply.KeyCell one : cells.cells()) {
                     if ((few || copies.isKnown(one.key())) && notebook.isNoted(one.key())) {
                         notebook.add(
-                                new Note.Copied(one.key(), peer, ValueTruncator.of(one.cell())));
+                                new Note.Copied(
+                                        one.key(), peer, ReplayValueTruncator.of(one.cell())));
                     }
                 }
             }

@@ -8,14 +8,14 @@ import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
-import dev.minidynamo.teaching.recording.ClientResult;
+import dev.minidynamo.teaching.recording.RecordedClientResult;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
 /**
- * Something that a node did or learned. Values are shortened, see {@link ValueTruncator}.
+ * Something that a node did or learned. Values are shortened, see {@link ReplayValueTruncator}.
  *
  * <p>The notes about one request have the same {@code call}, a number that is unique within the
  * process.
@@ -41,7 +41,7 @@ public sealed interface Note {
     record Asked(long call, Key key, Wish wish, String value) implements Note {}
 
     /** The node answers a client. */
-    record Told(long call, Key key, ClientResult answer) implements Note {}
+    record Told(long call, Key key, RecordedClientResult answer) implements Note {}
 
     /** The node sends a request to another node. */
     record Sent(long call, Key key, NodeId to, Request request) implements Note {}

@@ -28,7 +28,7 @@ public final class NoteTakingAssembly extends NodeAssembly {
 
     private final NodeOptions options;
     private final NodePorts ports;
-    private final NoteBuffer buffer;
+    private final ReplayNoteBuffer buffer;
     private final Supplier<List<Note.Fault>> faults;
 
     /** Null at first, so that a new process notes that its links have no faults yet. */
@@ -48,7 +48,7 @@ public final class NoteTakingAssembly extends NodeAssembly {
     public NoteTakingAssembly(
             NodeOptions options,
             NodePorts ports,
-            NoteBuffer buffer,
+            ReplayNoteBuffer buffer,
             Supplier<List<Note.Fault>> faults) {
         super(options, ports.withRemote(new MessageNoteTaker(buffer).sending(ports.remote())));
         this.options = options;

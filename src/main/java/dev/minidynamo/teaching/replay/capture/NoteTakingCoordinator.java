@@ -10,7 +10,7 @@ import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.merkle.ReplicaAccess;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.teaching.recording.ClientResult;
+import dev.minidynamo.teaching.recording.RecordedClientResult;
 import dev.minidynamo.teaching.replay.capture.Note.Wish;
 
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.function.Function;
 /** A coordinator that notes the requests of clients and their answers. */
 final class NoteTakingCoordinator extends QuorumCoordinator {
 
-    private final NoteBuffer buffer;
+    private final ReplayNoteBuffer buffer;
 
     /** Notes what has changed around the node, so that a fault precedes the requests it affects. */
     private final Runnable lookAround;
@@ -29,7 +29,7 @@ final class NoteTakingCoordinator extends QuorumCoordinator {
             ReplicaAccess node,
             CoordinatorPorts ports,
             CoordinatorOptions options,
-            NoteBuffer buffer,
+            ReplayNoteBuffer buffer,
             Runnable lookAround) {
         super(node.self(), node.ring(), ports, options);
         this.buffer = buffer;
@@ -40,8 +40,12 @@ final class NoteTakingCoordinator extends QuorumCoordinator {
     public void put(
             Key key, ValueToWrite value, OperationOptions options, Consumer<WriteOutcome> done) {
         if (buffer.isNoted(key)) {
-            String text = ValueTruncator.text(value.bytes(), value.contentType());
-            super.put(key, value, options, noted(key, Wish.WRITE, text, ClientResult::of, done));
+            String text = ReplayValueTruncator.text(value.bytes(), value.contentType());
+            super.put(
+                    key,
+                    value,
+                    options,
+                    noted(key, Wish.WRITE, text, RecordedClientResult::of, done));
         } else {
             super.put(key, value, options, done);
         }
@@ -52,7 +56,9 @@ final class NoteTakingCoordinator extends QuorumCoordinator {
         super.delete(
                 key,
                 options,
-                buffer.isNoted(key) ? noted(key, Wish.DELETE, "", ClientResult::of, done) : done);
+                buffer.isNoted(key)
+                        ? noted(key, Wish.DELETE, "", RecordedClientResult::of, done)
+                        : done);
     }
 
     @Override
@@ -66,20 +72,26 @@ final class NoteTakingCoordinator extends QuorumCoordinator {
     }
 
     /** Returns the answer with shortened values. */
-    private static ClientResult answer(Key key, ReadOutcome outcome) {
+    private static RecordedClientResult answer(Key key, ReadOutcome outcome) {
         return switch (outcome) {
             case ReadOutcome.Value(var cell, var rounds) ->
-                    ClientResult.of(key, new ReadOutcome.Value(ValueTruncator.of(cell), rounds));
+                    RecordedClientResult.of(
+                            key, new ReadOutcome.Value(ReplayValueTruncator.of(cell), rounds));
             case ReadOutcome.Several(var held, var alive, var rounds) -> {
-                List<Cell.Live> values = alive.stream().map(ValueTruncator::of).toList();
-                yield ClientResult.of(key, new ReadOutcome.Several(held.context(), values, rounds));
+                List<Cell.Live> values = alive.stream().map(ReplayValueTruncator::of).toList();
+                yield RecordedClientResult.of(
+                        key, new ReadOutcome.Several(held.context(), values, rounds));
             }
-            default -> ClientResult.of(key, outcome);
+            default -> RecordedClientResult.of(key, outcome);
         };
     }
 
     private <T> Consumer<T> noted(
-            Key key, Wish wish, String value, Function<T, ClientResult> answer, Consumer<T> done) {
+            Key key,
+            Wish wish,
+            String value,
+            Function<T, RecordedClientResult> answer,
+            Consumer<T> done) {
         lookAround.run();
         long call = buffer.newCall();
         buffer.add(new Note.Asked(call, key, wish, value));

@@ -5,7 +5,7 @@ import static dev.minidynamo.teaching.replay.merge.MessageExchange.NEVER;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.teaching.replay.capture.Note;
-import dev.minidynamo.teaching.replay.capture.NotePage;
+import dev.minidynamo.teaching.replay.capture.ReplayNotePage;
 import dev.minidynamo.teaching.replay.merge.ClockSkewEstimator.MessageTimes;
 
 import java.util.ArrayList;
@@ -24,10 +24,10 @@ final class SenderReceiverNoteMatcher {
     private final Map<NotedPeerRequest.Content, List<NotedPeerRequest>> received =
             new LinkedHashMap<>();
 
-    SenderReceiverNoteMatcher(List<CollectedNotes.Notes> processes, Predicate<Key> isShown) {
+    SenderReceiverNoteMatcher(List<CollectedReplayNotes.Notes> processes, Predicate<Key> isShown) {
         for (int i = 0; i < processes.size(); i++) {
             Map<Long, NotedPeerRequest> calls = new LinkedHashMap<>();
-            for (NotePage.Entry entry : processes.get(i).entries()) {
+            for (ReplayNotePage.Entry entry : processes.get(i).entries()) {
                 Key key = entry.note().key();
                 if (key != null && isShown.test(key)) {
                     add(calls, i + 1, processes.get(i), entry);
@@ -52,8 +52,8 @@ final class SenderReceiverNoteMatcher {
     private static void add(
             Map<Long, NotedPeerRequest> calls,
             int process,
-            CollectedNotes.Notes by,
-            NotePage.Entry entry) {
+            CollectedReplayNotes.Notes by,
+            ReplayNotePage.Entry entry) {
         long at = entry.micros();
         switch (entry.note()) {
             case Note.Sent(var call, var key, var to, var request) ->

@@ -6,7 +6,7 @@ import org.springframework.web.bind.annotation.ModelAttribute;
 
 /** Tells all pages whether there is anything to replay. Only then do they offer it. */
 @ControllerAdvice
-record ReplayAvailabilityAdvice(NotesReader notes) {
+record ReplayAvailabilityAdvice(ReplayNotesPoller notes) {
 
     @ModelAttribute
     void replays(Model model) {

@@ -27,11 +27,11 @@ final class ReplayController {
 
     private static final long MAX_MILLIS = 180_000;
 
-    private final NotesReader notes;
+    private final ReplayNotesPoller notes;
     private final ClusterPoller poller;
     private final ReplayCache cache = new ReplayCache();
 
-    ReplayController(NotesReader notes, ClusterPoller poller) {
+    ReplayController(ReplayNotesPoller notes, ClusterPoller poller) {
         this.notes = notes;
         this.poller = poller;
     }

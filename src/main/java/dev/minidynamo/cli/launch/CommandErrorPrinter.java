@@ -1,0 +1,177 @@
+package dev.minidynamo.cli.launch;
+
+import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.server.config.SpellingSuggester;
+import dev.minidynamo.store.storage.ForeignDirectoryException;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.SpringBootExceptionReporter;
+import org.springframework.boot.web.server.PortInUseException;
+import org.springframework.util.PlaceholderResolutionException;
+import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+
+import picocli.CommandLine;
+import picocli.CommandLine.IExecutionExceptionHandler;
+import picocli.CommandLine.IParameterExceptionHandler;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+import java.io.FileNotFoundException;
+import java.io.PrintWriter;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.FileSystemException;
+import java.nio.file.InvalidPathException;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Reports why a command failed. Prints an expected reason, such as an error on the command line, as
+ * one sentence. Prints a bug with its stack trace.
+ */
+public final class CommandErrorPrinter
+        implements IExecutionExceptionHandler,
+                IParameterExceptionHandler,
+                SpringBootExceptionReporter {
+
+    /** The system property that pom.xml sets for {@code spring-boot:run}. */
+    static final String RUN_BY_MAVEN = "run-by-maven";
+
+    /** A variable that is often meant for another program. */
+    private static final String MANAGEMENT_PORT = "MANAGEMENT_SERVER_PORT";
+
+    /** Suppresses Spring's own report of a failure that has an expected reason. */
+    @Override
+    public boolean reportException(Throwable failure) {
+        return expected(failure) != null;
+    }
+
+    @Override
+    public int handleExecutionException(
+            Exception failure, CommandLine command, ParseResult parsed) {
+        return tell(failure, command.getErr());
+    }
+
+    /** Reports a failure, and returns the exit status. */
+    static int tell(Exception failure, PrintWriter err) {
+        CommandException refused = expected(failure);
+        if (refused != null) {
+            err.println("mini-dynamo: " + withMaven(refused.sentence()));
+        } else {
+            failure.printStackTrace(err);
+            err.flush();
+        }
+        return refused == null ? CommandException.UNAVAILABLE : refused.exitStatus();
+    }
+
+    /** Adds to advice that names a flag how to pass it if Maven runs the program. */
+    static String withMaven(String advice) {
+        return Boolean.getBoolean(RUN_BY_MAVEN)
+                ? advice.replaceFirst(
+                        "(?s)^.*(--[a-z][\\w./:=-]*\\w).*$",
+                        "$0 With Maven: ./mvnw spring-boot:run -Dspring-boot.run.arguments=$1")
+                : advice;
+    }
+
+    @Override
+    public int handleParseException(ParameterException mistake, String[] arguments) {
+        PrintWriter err = mistake.getCommandLine().getErr();
+        err.println("mini-dynamo: " + withMaven(sentence(mistake)));
+        return CommandException.USAGE;
+    }
+
+    private static String sentence(ParameterException mistake) {
+        CommandLine command = mistake.getCommandLine();
+        if (mistake instanceof UnmatchedArgumentException unmatched) {
+            return unknown(command, unmatched.getUnmatched().getFirst());
+        }
+        if (mistake.getCause() instanceof IllegalArgumentException e) {
+            String flag = ((OptionSpec) mistake.getArgSpec()).longestName().substring(2);
+            String accepted = String.valueOf(e.getMessage());
+            return CommandException.value(flag, mistake.getValue(), accepted).sentence();
+        }
+        String message = String.valueOf(mistake.getMessage()).strip().replaceFirst("\\.$", "");
+        return message + "; see " + command.getCommandSpec().qualifiedName() + " --help.";
+    }
+
+    private static String unknown(CommandLine command, String argument) {
+        String name = command.getCommandSpec().qualifiedName();
+        if (!argument.startsWith("-")) {
+            List<String> commands =
+                    command.getSubcommands().values().stream()
+                            .map(CommandLine::getCommandSpec)
+                            .filter(spec -> !spec.usageMessage().hidden())
+                            .map(CommandLine.Model.CommandSpec::name)
+                            .toList();
+            return commands.isEmpty()
+                    ? "unexpected argument \"" + argument + "\"; see " + name + " --help."
+                    : "unknown command \"%s\"; the commands are %s."
+                            .formatted(argument, String.join(", ", commands));
+        }
+        String flag = argument.split("=", 2)[0];
+        List<String> flags =
+                command.getCommandSpec().options().stream()
+                        .filter(option -> !option.hidden())
+                        .flatMap(option -> Stream.of(option.names()))
+                        .filter(known -> known.startsWith("--"))
+                        .map(known -> known.substring(2))
+                        .toList();
+        return "unknown flag "
+                + flag
+                + SpellingSuggester.nearest(flag.replaceFirst("^-+", ""), flags)
+                        .map(near -> "; did you mean --" + near + "?")
+                        .orElse("; see " + name + " --help.");
+    }
+
+    /**
+     * Searches the causes of a failure for an expected reason, and returns it with a sentence for
+     * users. Returns null if there is none; the failure is then a bug.
+     */
+    public static @Nullable CommandException expected(Throwable failure) {
+        CommandException refused = null;
+        for (Throwable e = failure; e != null && refused == null; e = e.getCause()) {
+            refused = e instanceof CommandException itself ? itself : refused(e);
+        }
+        return refused;
+    }
+
+    private static @Nullable CommandException refused(Throwable reason) {
+        if (reason instanceof PortInUseException taken) {
+            String port = String.valueOf(taken.getPort());
+            boolean management = port.equals(System.getenv(MANAGEMENT_PORT));
+            return new CommandException(
+                    CommandException.UNAVAILABLE,
+                    "port %s%s is in use by another program."
+                            .formatted(port, management ? " (" + MANAGEMENT_PORT + ")" : ""));
+        }
+        String sentence =
+                switch (reason) {
+                    case ForeignDirectoryException e -> e.getMessage();
+                    case PlaceholderResolutionException e ->
+                            "application.yaml uses " + e.getPlaceholder() + ", which is not set.";
+                    case MarkedYAMLException e ->
+                            "application.yaml is not valid YAML: "
+                                    + e.getProblem()
+                                    + where(e)
+                                    + ".";
+                    case CharacterCodingException _ -> "application.yaml is not UTF-8.";
+                    case InvalidPathException e ->
+                            "the path \"%s\" is not valid (%s); if the locale does not support its characters, set LC_ALL=C.UTF-8."
+                                    .formatted(e.getInput(), e.getReason());
+                    case FileNotFoundException e ->
+                            "a file cannot be read: " + e.getMessage() + ".";
+                    case FileSystemException e -> "a file operation failed: " + e + ".";
+                    default -> null;
+                };
+        return sentence == null ? null : new CommandException(sentence);
+    }
+
+    private static String where(MarkedYAMLException e) {
+        Mark at = e.getProblemMark();
+        return at == null
+                ? ""
+                : " at line " + (at.getLine() + 1) + ", column " + (at.getColumn() + 1);
+    }
+}

@@ -1,0 +1,212 @@
+package dev.minidynamo.dashboard.live;
+
+import dev.minidynamo.client.CellPreview;
+import dev.minidynamo.client.CopiesReport;
+import dev.minidynamo.client.CopiesReport.Change;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.console.EncodedKey;
+import dev.minidynamo.dashboard.copies.KeyCopyComparison;
+import dev.minidynamo.dashboard.copies.KeyCopyComparison.Holding;
+import dev.minidynamo.dashboard.copies.KeyCopyComparison.State;
+import dev.minidynamo.dashboard.copies.LastCopiesReport;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.Request.Cause;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/**
+ * The table "What each node has" of one page, and the key that its ring shows.
+ *
+ * @param shown the row that the ring shows; null if there is no row
+ */
+public record KeyCopiesTable(
+        List<KeyRow> rows,
+        @Nullable KeyRow shown,
+        List<HintsAndDiskColumn> columns,
+        List<Delivery> deliveries) {
+
+    private static final long WRITTEN_MILLIS = 1_500;
+    private static final long REPAIRED_MILLIS = 8_000;
+    private static final long DELIVERY_MILLIS = 2_500;
+    private static final int MAX_LABEL = 14;
+
+    /** One key; {@code angle} is its place on the ring. */
+    public record KeyRow(EncodedKey key, String label, double angle, List<CopyCell> cells) {}
+
+    /**
+     * What one node has of one key.
+     *
+     * @param place the node's place in the key's preference list, from 1; 0 if it is no owner
+     * @param stale whether the node does not answer, so that this is what it had last
+     * @param note the state in words, unless the copy is current
+     * @param why the reason for a recent change, or an empty text
+     */
+    public record CopyCell(
+            String node,
+            String state,
+            int place,
+            boolean stale,
+            List<ValueLabel> values,
+            String note,
+            String why,
+            List<HintTag> hints) {}
+
+    public record HintTag(String target, List<ValueLabel> values) {}
+
+    /**
+     * A write that has just changed a copy or a hint. The ring shows it as a message.
+     *
+     * @param id identifies it, so that a page shows it once
+     * @param row the index of its key's row
+     * @param label the value, if the ring shows the key; otherwise empty
+     */
+    public record Delivery(
+            String id,
+            int row,
+            String from,
+            String to,
+            String cause,
+            long ageMillis,
+            String label) {}
+
+    /** Builds the table. It has a row for {@code chosen}, even if that key has not changed. */
+    public static KeyCopiesTable of(ClusterSnapshot snapshot, @Nullable Key chosen) {
+        List<KeyCopyComparison> keys = new ArrayList<>(snapshot.copies().rows());
+        if (chosen != null && keys.stream().noneMatch(row -> row.key().equals(chosen))) {
+            keys.add(snapshot.copies().compare(chosen, snapshot.ring()));
+        }
+        Key shown = chosen != null || keys.isEmpty() ? chosen : lastWritten(snapshot, keys);
+        List<KeyRow> rows = keys.stream().map(key -> row(snapshot, key)).toList();
+        int shownRow = keys.stream().map(KeyCopyComparison::key).toList().indexOf(shown);
+        List<Delivery> deliveries = new ArrayList<>();
+        for (int row = 0; row < keys.size(); row++) {
+            for (Holding holding : keys.get(row).holdings()) {
+                deliveries.addAll(deliveries(snapshot, holding, row, row == shownRow));
+            }
+        }
+        return new KeyCopiesTable(
+                rows,
+                shownRow < 0 ? null : rows.get(shownRow),
+                HintsAndDiskColumn.all(snapshot),
+                deliveries);
+    }
+
+    /** Returns the key that a client other than the traffic wrote last, or else the first key. */
+    private static Key lastWritten(ClusterSnapshot snapshot, List<KeyCopyComparison> keys) {
+        return keys.stream()
+                .filter(row -> !row.key().toString().startsWith(TrafficGenerator.PREFIX))
+                .filter(row -> writtenMillis(snapshot, row) > 0)
+                .max(Comparator.comparingLong(row -> writtenMillis(snapshot, row)))
+                .orElse(keys.getFirst())
+                .key();
+    }
+
+    private static long writtenMillis(ClusterSnapshot snapshot, KeyCopyComparison row) {
+        long last = 0;
+        for (Holding holding : row.holdings()) {
+            Change change = holding.change();
+            if (change != null && change.cause() == Cause.CLIENT) {
+                last = Math.max(last, snapshot.copies().of(holding.node()).timeOf(change));
+            }
+        }
+        return last;
+    }
+
+    private static KeyRow row(ClusterSnapshot snapshot, KeyCopyComparison key) {
+        EncodedKey typed = EncodedKey.of(key.key());
+        return new KeyRow(
+                typed,
+                DisplayFormat.shortened(typed.text(), MAX_LABEL),
+                RingGeometry.degrees(key.key().token()),
+                key.holdings().stream().map(one -> cell(snapshot, key.owners(), one)).toList());
+    }
+
+    private static CopyCell cell(ClusterSnapshot snapshot, List<NodeId> owners, Holding holding) {
+        boolean current = snapshot.copies().of(holding.node()).isCurrent();
+        int place = owners.indexOf(holding.node()) + 1;
+        CellPreview copy = holding.copy();
+        return new CopyCell(
+                holding.node().value(),
+                lowerCase(holding.state()),
+                place,
+                !current,
+                copy == null ? List.of() : ValueLabel.of(copy),
+                place == 0 ? "not an owner" : note(holding.state()),
+                current ? why(holding.change()) : "",
+                holding.hints().stream()
+                        .map(hint -> new HintTag(hint.target().value(), ValueLabel.of(hint.cell())))
+                        .toList());
+    }
+
+    private static String note(State state) {
+        return switch (state) {
+            case CURRENT, UNREADABLE -> "";
+            case OLD -> "old";
+            case CONCURRENT -> "incomplete";
+            case MISSING -> "missing";
+            case ABSENT -> "no copy";
+            case UNKNOWN -> "unknown";
+        };
+    }
+
+    private static String why(@Nullable Change change) {
+        if (change == null || change.ageMillis() > REPAIRED_MILLIS) {
+            return "";
+        }
+        return switch (change.cause()) {
+            case CLIENT -> change.ageMillis() > WRITTEN_MILLIS ? "" : "written";
+            case HINT -> "by a hint from " + change.from();
+            case READ_REPAIR -> "by read repair";
+            case ANTI_ENTROPY -> "by anti-entropy";
+        };
+    }
+
+    private static List<Delivery> deliveries(
+            ClusterSnapshot snapshot, Holding holding, int row, boolean labelled) {
+        record Arrival(@Nullable Change change, @Nullable CellPreview cell) {}
+        LastCopiesReport node = snapshot.copies().of(holding.node());
+        CopiesReport report = node.report();
+        List<Arrival> arrivals =
+                Stream.concat(
+                                Stream.of(new Arrival(holding.change(), holding.copy())),
+                                holding.hints().stream()
+                                        .map(h -> new Arrival(h.change(), h.cell())))
+                        .toList();
+        List<Delivery> deliveries = new ArrayList<>();
+        for (Arrival arrival : node.isCurrent() ? arrivals : List.<Arrival>of()) {
+            Change change = arrival.change();
+            CellPreview cell = arrival.cell();
+            if (report != null
+                    && cell != null
+                    && change != null
+                    && change.ageMillis() < DELIVERY_MILLIS) {
+                deliveries.add(
+                        new Delivery(
+                                holding.node()
+                                        + "."
+                                        + report.startedMillis()
+                                        + "."
+                                        + change.number(),
+                                row,
+                                change.from().value(),
+                                holding.node().value(),
+                                lowerCase(change.cause()),
+                                change.ageMillis(),
+                                labelled ? ValueLabel.newest(cell).text() : ""));
+            }
+        }
+        return deliveries;
+    }
+
+    private static String lowerCase(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+}

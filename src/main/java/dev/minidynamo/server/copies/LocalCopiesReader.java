@@ -1,0 +1,214 @@
+package dev.minidynamo.server.copies;
+
+import dev.minidynamo.client.CellPreview;
+import dev.minidynamo.client.CopiesReport;
+import dev.minidynamo.client.CopiesReport.Hint;
+import dev.minidynamo.client.CopiesReport.KeyState;
+import dev.minidynamo.client.HintPage;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.store.storage.IndexEntry;
+import dev.minidynamo.store.storage.IndexEntryPage;
+import dev.minidynamo.store.storage.IndexedCellLog;
+import dev.minidynamo.store.storage.StoreStatus;
+import dev.minidynamo.store.storage.wal.LogSpaceMap;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Reads the copies and hints of a node for display. It asks no other node and changes nothing, so
+ * that watching does not repair. All methods are called on the event loop; workers read the disk.
+ */
+final class LocalCopiesReader {
+
+    static final int RECENT_KEYS = 8;
+    static final int HINTS_PER_PAGE = 20;
+
+    /** A larger value is shown by its size. Siblings are always read, to compare their versions. */
+    static final int MAX_READ_BYTES = 64 << 10;
+
+    private final Node node;
+    private final RecentCopyChanges changes;
+
+    /** Creates the reader, and starts to observe the node's writes. */
+    LocalCopiesReader(Node node) {
+        this.node = node;
+        this.changes = new RecentCopyChanges(node.store().cells(), node.ports().clock());
+        node.intercept(changes::observing);
+    }
+
+    /** Reports the given keys and those that changed last, all as they are at this moment. */
+    void report(List<Key> wanted, Consumer<CopiesReport> done) {
+        IndexedCellLog store = node.store().cells();
+        Set<Key> keys = recentKeys();
+        keys.addAll(wanted);
+        boolean complete =
+                keys.stream().filter(key -> store.meta(key) != null).count() == store.entries();
+        long hintsReceived = changes.hintsReceived();
+        LogSpaceMap layout = store.layout();
+        StoreStatus.Start start = node.store().status().start();
+        read(
+                keys,
+                states ->
+                        done.accept(
+                                new CopiesReport(
+                                        node.startedMillis(),
+                                        states,
+                                        complete,
+                                        hintsReceived,
+                                        layout,
+                                        start)));
+    }
+
+    /** Returns the keys that changed last. If few have since the start, adds any other keys. */
+    private Set<Key> recentKeys() {
+        Set<Key> keys = new LinkedHashSet<>(changes.keys(RECENT_KEYS));
+        List<IndexedCellLog> logs = new ArrayList<>(node.hints().logs().values());
+        logs.add(node.store().cells());
+        for (IndexedCellLog log : logs) {
+            if (keys.size() < RECENT_KEYS) {
+                for (IndexEntry entry : page(log, 0, RECENT_KEYS).entries()) {
+                    if (keys.size() < RECENT_KEYS) {
+                        keys.add(entry.key());
+                    }
+                }
+            }
+        }
+        return keys;
+    }
+
+    /** Returns about {@code limit} entries; fewer only at the end of the index. */
+    private static IndexEntryPage page(IndexedCellLog log, int fromLeaf, int limit) {
+        List<IndexEntry> entries = new ArrayList<>();
+        int leaf = fromLeaf;
+        while (leaf != IndexEntryPage.END && entries.size() < limit) {
+            IndexEntryPage part = log.page(Long.MAX_VALUE, leaf, limit - entries.size());
+            entries.addAll(part.entries());
+            leaf = part.nextLeaf();
+        }
+        return new IndexEntryPage(entries, leaf);
+    }
+
+    private void read(Set<Key> keys, Consumer<List<KeyState>> done) {
+        Map<NodeId, IndexedCellLog> hintLogs = node.hints().logs();
+        Map<Key, Held> copies = new HashMap<>();
+        Map<NodeId, Map<Key, Held>> hints = new TreeMap<>();
+        Runnable oneRead =
+                Scheduler.countdown(
+                        hintLogs.size() + 1,
+                        () ->
+                                done.accept(
+                                        keys.stream()
+                                                .map(key -> state(key, copies.get(key), hints))
+                                                .toList()));
+        hintLogs.forEach((target, log) ->
+                preview(
+                        log,
+                        target,
+                        keys,
+                        found -> {
+                            hints.put(target, found);
+                            oneRead.run();
+                        }));
+        preview(
+                node.store().cells(),
+                null,
+                keys,
+                found -> {
+                    copies.putAll(found);
+                    oneRead.run();
+                });
+    }
+
+    /** A copy or a hint, and the change that made it. */
+    private record Held(CellPreview cell, CopiesReport.@Nullable Change change) {}
+
+    private static KeyState state(
+            Key key, @Nullable Held copy, Map<NodeId, Map<Key, Held>> hintsByTarget) {
+        List<Hint> hints = new ArrayList<>();
+        hintsByTarget.forEach((target, kept) -> {
+            Held hint = kept.get(key);
+            if (hint != null) {
+                hints.add(new Hint(target, hint.cell, hint.change));
+            }
+        });
+        return copy == null
+                ? new KeyState(key.bytes(), null, null, hints)
+                : new KeyState(key.bytes(), copy.cell, copy.change, hints);
+    }
+
+    /** Reads those of the keys that a log has. {@code hintFor} is null for the node's own log. */
+    private void preview(
+            IndexedCellLog log,
+            @Nullable NodeId hintFor,
+            Collection<Key> keys,
+            Consumer<Map<Key, Held>> done) {
+        long now = node.failureDetector().clusterMillis();
+        List<IndexEntry> entries = keys.stream().map(log::meta).filter(Objects::nonNull).toList();
+        Map<Key, Held> found = new LinkedHashMap<>();
+        for (IndexEntry entry : entries) {
+            found.put(
+                    entry.key(), new Held(unread(entry, now), changes.last(entry.key(), hintFor)));
+        }
+        log.peek(
+                entries.stream().filter(LocalCopiesReader::isRead).map(IndexEntry::key).toList(),
+                cells -> {
+                    found.replaceAll((key, held) -> {
+                        Cell cell = cells.get(key);
+                        return cell == null
+                                ? held
+                                : new Held(CellPreview.of(cell, now), held.change);
+                    });
+                    done.accept(found);
+                });
+    }
+
+    private static boolean isRead(IndexEntry entry) {
+        return entry.siblings() || entry.valueBytes() <= MAX_READ_BYTES;
+    }
+
+    /** Returns what the index alone says about a cell that is too large or cannot be read. */
+    private static CellPreview unread(IndexEntry entry, long nowMillis) {
+        boolean expired = nowMillis >= entry.deadSinceMillis();
+        CellPreview.Value value =
+                new CellPreview.Value(entry.version(), null, entry.valueBytes(), expired, false);
+        List<CellPreview.Value> values = entry.tombstone() ? List.of() : List.of(value);
+        return new CellPreview(entry.version(), List.of(), values, isRead(entry));
+    }
+
+    /** Lists the hints for a target, from a cursor on; the first page has the cursor 0. */
+    void hints(NodeId target, int cursor, Consumer<HintPage> done) {
+        IndexedCellLog log = node.hints().logs().get(target);
+        if (log == null) {
+            done.accept(new HintPage(List.of(), null));
+            return;
+        }
+        IndexEntryPage page = page(log, cursor, HINTS_PER_PAGE);
+        boolean more = !page(log, page.nextLeaf(), 1).entries().isEmpty();
+        preview(
+                log,
+                target,
+                page.entries().stream().map(IndexEntry::key).toList(),
+                found -> {
+                    List<HintPage.Entry> hints = new ArrayList<>();
+                    found.forEach(
+                            (key, held) -> hints.add(new HintPage.Entry(key.bytes(), held.cell)));
+                    done.accept(new HintPage(hints, more ? page.nextLeaf() : null));
+                });
+    }
+}

@@ -1,0 +1,88 @@
+package dev.minidynamo.server.replication;
+
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.RequestBatch;
+import dev.minidynamo.store.protocol.Transport.Priority;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.function.Consumer;
+
+/**
+ * A request whose sender waits for the reply, and gets exactly one. Used on the event loop, except
+ * for {@link #leftAt}.
+ */
+final class PendingPeerRequest {
+
+    private static final int OVERHEAD_BYTES = 200;
+
+    private final NodeId to;
+    final Request request;
+    final Priority priority;
+    final long deadlineNanos;
+    private @Nullable Consumer<Reply> onReply;
+    private boolean sent;
+
+    PendingPeerRequest(
+            NodeId to,
+            Request request,
+            Priority priority,
+            long deadlineNanos,
+            Consumer<Reply> onReply) {
+        this.to = to;
+        this.request = request;
+        this.priority = priority;
+        this.deadlineNanos = deadlineNanos;
+        this.onReply = onReply;
+    }
+
+    boolean answered() {
+        return onReply == null;
+    }
+
+    /** Passes the reply to the sender, unless the sender has already received one. */
+    void answer(Reply reply) {
+        Consumer<Reply> receiver = onReply;
+        if (receiver != null) {
+            onReply = null;
+            receiver.accept(reply);
+        }
+    }
+
+    void markSent() {
+        sent = true;
+    }
+
+    /** Returns the request with its remaining timeout. */
+    RequestBatch.Item leftAt(long nanos) {
+        long millis = Math.clamp((deadlineNanos - nanos) / 1_000_000L, 0, Integer.MAX_VALUE);
+        return new RequestBatch.Item((int) millis, priority, request);
+    }
+
+    /** Returns the reply for a timeout; it shows whether the request was sent. */
+    Reply timedOut() {
+        return sent
+                ? new Reply.Failed(Reply.Failure.TIMEOUT, to + " did not answer in time")
+                : new Reply.Failed(
+                        Reply.Failure.NOT_SENT,
+                        "timed out while waiting for earlier requests to " + to);
+    }
+
+    /** Returns the approximate size of the request in memory and in a message. */
+    int bytes() {
+        return OVERHEAD_BYTES
+                + switch (request) {
+                    case Request.Write write ->
+                            write.key().bytes().length + write.cell().valueBytes();
+                    case Request.Update update ->
+                            update.key().bytes().length + update.change().valueBytes();
+                    case Request.Read read -> read.key().bytes().length;
+                    case Request.Fetch fetch -> 8 * fetch.tokens().size();
+                    case Request.ConfirmTombstones ask -> OVERHEAD_BYTES * ask.tombstones().size();
+                    case Request.ReapTombstones reap -> OVERHEAD_BYTES * reap.tombstones().size();
+                    default -> 0;
+                };
+    }
+}

@@ -1,0 +1,207 @@
+package dev.minidynamo.store.storage;
+
+import dev.minidynamo.store.ports.DiskFile;
+import dev.minidynamo.store.ports.DiskWorker;
+import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.storage.wal.LogPosition;
+import dev.minidynamo.store.storage.wal.SegmentedLog;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Writes a snapshot of the index while reads and writes go on.
+ *
+ * <p>The event loop copies a few buckets of the index at a time, and the background worker writes
+ * them. So the buckets are from different moments. This does no harm: the next start of the node
+ * replays the log from the point at which the snapshot was begun, and applying a record twice
+ * changes nothing.
+ */
+final class IndexSnapshotWriter {
+
+    private static final int BLOCK_BYTES = 256 << 10;
+    private static final int LEAVES_PER_STEP = 4096;
+    private static final int SYNC_EVERY_BLOCKS = 32;
+
+    private final NodePorts ports;
+    private final DiskWorker worker;
+    private final StoreOptions options;
+    private final IndexedCellLog cells;
+    private final SegmentedLog log;
+    private final KeyIndex index;
+    private final String path;
+    private final List<Consumer<String>> waiting = new ArrayList<>();
+    private boolean running;
+    private LogPosition mark = LogPosition.START;
+    private int leaf;
+    private int blocks;
+    private long bytes;
+    private long written;
+    private long startedNanos;
+
+    private long lastAtMillis;
+    private long lastMillis;
+    private long lastBytes;
+    private String lastError = "";
+
+    /**
+     * @param lastMark the point up to which the existing snapshot covers the log
+     */
+    IndexSnapshotWriter(IndexedCellLog cells, StoreOptions options, LogPosition lastMark) {
+        this.ports = cells.ports.node();
+        this.worker = ports.backgroundWorker();
+        this.options = options;
+        this.cells = cells;
+        this.log = cells.log;
+        this.index = cells.index;
+        this.path = path(options);
+        cells.snapshotMark = lastMark;
+    }
+
+    static String path(StoreOptions options) {
+        return options.log().directory() + "/snapshot";
+    }
+
+    StoreStatus.Snapshot status() {
+        return new StoreStatus.Snapshot(
+                running, lastAtMillis, lastMillis, lastBytes, logBytesSince(), lastError);
+    }
+
+    /** Returns the number of log bytes that a start would replay on top of the last snapshot. */
+    private long logBytesSince() {
+        long segments = log.end().segment() - cells.snapshotMark.segment();
+        long offset = log.end().offset() - cells.snapshotMark.offset();
+        return Math.min(log.bytes(), segments * options.log().segmentBytes() + offset);
+    }
+
+    /**
+     * Writes a snapshot if one is due according to {@link StoreOptions.Maintenance}: the log has
+     * grown by {@code snapshotBytes}, or it has grown at all and the last snapshot is older than
+     * {@code snapshotMillis}.
+     */
+    void runIfNeeded() {
+        long grown = logBytesSince();
+        boolean old =
+                ports.clock().wallMillis() - lastAtMillis >= options.upkeep().snapshotMillis();
+        long enough = old ? 1 : options.upkeep().snapshotBytes();
+        if (!running && grown >= enough) {
+            run(sentence -> {});
+        }
+    }
+
+    void run(Consumer<String> done) {
+        waiting.add(done);
+        if (running) {
+            return;
+        }
+        running = true;
+        // An entry stays in the index, and so in the snapshot, until its removal is synced. So the
+        // replay must begin before all removals that are not synced yet.
+        mark = log.durable();
+        leaf = 0;
+        blocks = 0;
+        bytes = 0;
+        written = 0;
+        startedNanos = ports.clock().monotonicNanos();
+        write(IndexSnapshotFormat.head(mark), this::step);
+    }
+
+    /** Appends a block to the new file, then runs {@code next}. */
+    private void write(byte[] body, Runnable next) {
+        ByteBuffer block = IndexSnapshotFormat.block(blocks++, body);
+        boolean sync = blocks % SYNC_EVERY_BLOCKS == 0;
+        long at = bytes;
+        bytes += block.remaining();
+        job(
+                file -> {
+                    if (at == 0) {
+                        file.truncate(0);
+                    }
+                    file.write(at, block);
+                    if (sync) {
+                        file.sync();
+                    }
+                },
+                next);
+    }
+
+    private interface Writing {
+        void to(DiskFile file) throws IOException;
+    }
+
+    private void job(Writing writing, Runnable next) {
+        worker.submit(
+                () -> {
+                    try (DiskFile file = ports.disk().open(path + ".tmp")) {
+                        writing.to(file);
+                    }
+                    return true;
+                },
+                done -> next.run(),
+                this::abandon);
+    }
+
+    private void step() {
+        if (leaf == KeyIndex.LEAVES) {
+            byte[] tail = IndexSnapshotFormat.tail(index.writers, written);
+            write(tail, () -> log.sync(this::publish));
+            return;
+        }
+        int first = leaf;
+        int size = 0;
+        while (leaf < KeyIndex.LEAVES && leaf - first < LEAVES_PER_STEP && size < BLOCK_BYTES) {
+            size += index.bucket(leaf++).writtenBytes();
+        }
+        if (size == 0) {
+            ports.scheduler().execute(this::step);
+            return;
+        }
+        ByteBuffer out = ByteBuffer.allocate(size);
+        for (int i = first; i < leaf; i++) {
+            index.bucket(i).write(i, out);
+            written += index.bucket(i).count;
+        }
+        write(out.array(), this::step);
+    }
+
+    private void publish() {
+        job(
+                file -> {
+                    file.sync();
+                    ports.disk().rename(path + ".tmp", path);
+                    ports.disk().syncDirectory(options.log().directory());
+                },
+                this::finish);
+    }
+
+    private void finish() {
+        cells.snapshotMark = mark;
+        lastBytes = bytes;
+        lastAtMillis = ports.clock().wallMillis();
+        lastMillis = (ports.clock().monotonicNanos() - startedNanos) / 1_000_000;
+        lastError = "";
+        end("Wrote a snapshot of " + written + " keys, " + bytes + " bytes.");
+    }
+
+    private void abandon(IOException failure) {
+        lastError = String.valueOf(failure.getMessage());
+        worker.submit(
+                () -> {
+                    ports.disk().delete(path + ".tmp");
+                    return true;
+                },
+                deleted -> {},
+                ignored -> {});
+        end("The snapshot failed: " + lastError);
+    }
+
+    private void end(String sentence) {
+        running = false;
+        List<Consumer<String>> callbacks = List.copyOf(waiting);
+        waiting.clear();
+        callbacks.forEach(listener -> listener.accept(sentence));
+    }
+}

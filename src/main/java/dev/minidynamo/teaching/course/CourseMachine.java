@@ -1,0 +1,125 @@
+package dev.minidynamo.teaching.course;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.teaching.course.CourseNode.Copy;
+import dev.minidynamo.teaching.course.CourseNode.Hint;
+import dev.minidynamo.teaching.simulator.SimProcess;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** The computer of one node: its disk, and the process in which the student's object lives. */
+final class CourseMachine {
+
+    private static final int HINT_INTERVAL_MILLIS = 100;
+    private static final int COMPARE_INTERVAL_MILLIS = 500;
+
+    /** Passes the machine to {@link CourseNode}, so that a student needs no constructor for it. */
+    private static final ScopedValue<CourseMachine> STARTING = ScopedValue.newInstance();
+
+    final CourseCluster cluster;
+    final int number;
+    final String name;
+    final Map<String, Copy> copies = new LinkedHashMap<>();
+    final Map<Hint, Copy> hints = new LinkedHashMap<>();
+    private SimProcess process = new SimProcess();
+    private @Nullable CourseNode node;
+
+    CourseMachine(CourseCluster cluster, int number) {
+        this.cluster = cluster;
+        this.number = number;
+        name = cluster.names.get(number);
+    }
+
+    /** Returns the machine whose node is being constructed. */
+    static CourseMachine starting() {
+        return STARTING.orElseThrow(
+                () -> new IllegalStateException("Only the grader can make a node; call grade."));
+    }
+
+    /** Starts a new process, with a new object of the student's class. */
+    void start() {
+        crash();
+        process = new SimProcess();
+        node =
+                cluster.code.call(
+                        () -> name + " starts.",
+                        () -> ScopedValue.where(STARTING, this).call(cluster.code.factory::get));
+        // Hints and anti-entropy would hide the mistakes of earlier steps, so they do not run
+        // there.
+        if (cluster.step.includes(CourseStep.HINTS)) {
+            scheduler().every(HINT_INTERVAL_MILLIS + number, this::deliverHints);
+        }
+        if (cluster.step.includes(CourseStep.ANTI_ENTROPY)) {
+            List<String> peers = new ArrayList<>(cluster.names);
+            peers.remove(name);
+            scheduler().every(COMPARE_INTERVAL_MILLIS + number, () -> compareWithNext(peers));
+        }
+    }
+
+    private void deliverHints() {
+        run(() -> name + " runs deliverHints.", CourseNode::deliverHints);
+    }
+
+    private void compareWithNext(List<String> peers) {
+        Collections.rotate(peers, 1);
+        String peer = peers.getFirst();
+        run(() -> name + " runs compareWith(" + peer + ").", own -> own.compareWith(peer));
+    }
+
+    void crash() {
+        process.end();
+    }
+
+    boolean isUp() {
+        return !process.ended();
+    }
+
+    /** Returns the scheduler of the present process, whose tasks are dropped when it crashes. */
+    Scheduler scheduler() {
+        return cluster.loop.scheduler(process);
+    }
+
+    /** Runs the student's code, and checks what it has done to the disk. */
+    void run(Supplier<String> situation, Consumer<CourseNode> task) {
+        if (!cluster.hasEnded()) {
+            cluster.code.call(
+                    situation,
+                    () -> {
+                        task.accept(requireNonNull(node));
+                        cluster.disks.checkChanges(this);
+                        return true;
+                    });
+        }
+    }
+
+    /** Returns the student's list, which is empty if the student has returned null. */
+    List<String> preferenceList(long position) {
+        return cluster.code.call(
+                () -> name + " runs preferenceList(" + position + ").",
+                () -> {
+                    List<String> list = requireNonNull(node).preferenceList(position);
+                    return list == null ? List.of() : new ArrayList<>(list);
+                });
+    }
+
+    /** Returns the value in {@code copies}, or null if there is none or a tombstone. */
+    @Nullable String valueOf(String key) {
+        Copy copy = copies.get(key);
+        return copy == null ? null : copy.value();
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

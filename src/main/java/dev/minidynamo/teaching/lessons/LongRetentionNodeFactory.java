@@ -1,0 +1,45 @@
+package dev.minidynamo.teaching.lessons;
+
+import dev.minidynamo.store.NodeAssembly;
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.hints.HintOptions;
+import dev.minidynamo.store.merkle.AntiEntropyOptions;
+import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
+
+/**
+ * Nodes that keep hints and tombstones three times as long as other simulated nodes. So a hint does
+ * not expire in the seconds that pass after each of a visitor's acts.
+ */
+record LongRetentionNodeFactory(SimNodeFactory usual) implements SimNodeFactory {
+
+    private static final int FACTOR = 3;
+
+    @Override
+    public NodeAssembly assembly(NodeOptions options, NodePorts ports) {
+        HintOptions hints = options.hints();
+        AntiEntropyOptions repair = options.antiEntropy();
+        NodeOptions longer =
+                new NodeOptions(
+                        options.self(),
+                        options.cluster(),
+                        options.store(),
+                        new HintOptions(
+                                hints.maxBytesPerTarget(),
+                                hints.maxHintsPerTarget(),
+                                hints.maxAgeMillis() * FACTOR,
+                                hints.sync(),
+                                hints.segmentBytes()),
+                        new AntiEntropyOptions(
+                                repair.enabled(),
+                                repair.intervalMillis(),
+                                repair.maxKeysPerRound(),
+                                repair.maxKeysPerSecond(),
+                                repair.youngMillis(),
+                                repair.requestTimeoutMillis(),
+                                repair.graceMillis() * FACTOR,
+                                repair.reapPeriodMillis()),
+                        options.coordinator());
+        return usual.assembly(longer, ports);
+    }
+}

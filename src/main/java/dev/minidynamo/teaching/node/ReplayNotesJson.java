@@ -1,0 +1,55 @@
+package dev.minidynamo.teaching.node;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonValue;
+
+import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.teaching.replay.capture.Note;
+import dev.minidynamo.teaching.replay.capture.ReplayNotePage;
+
+import tools.jackson.databind.json.JsonMapper;
+
+/** Converts the notes of a node to JSON and back. Their messages keep all their fields. */
+public final class ReplayNotesJson {
+
+    private static final JsonMapper MAPPER =
+            JsonMapping.MAPPER
+                    .rebuild()
+                    .addMixIn(Key.class, Bytes.class)
+                    .addMixIn(Note.class, Typed.class)
+                    .addMixIn(Request.class, Typed.class)
+                    .addMixIn(Reply.class, Typed.class)
+                    .addMixIn(Cell.class, Typed.class)
+                    .build();
+
+    private ReplayNotesJson() {}
+
+    public static String write(ReplayNotePage page) {
+        return MAPPER.writeValueAsString(page);
+    }
+
+    /** Reads a page; throws {@code JacksonException} if it is not valid. */
+    public static ReplayNotePage read(byte[] json) {
+        return MAPPER.readValue(json, ReplayNotePage.class);
+    }
+
+    /** Adds the name of the record to its fields. */
+    @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
+    private interface Typed {}
+
+    private abstract static class Bytes {
+
+        @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+        static Key of(byte[] bytes) {
+            return Key.of(bytes);
+        }
+
+        @JsonValue
+        abstract byte[] bytes();
+    }
+}

@@ -1,0 +1,172 @@
+package dev.minidynamo.teaching.recording;
+
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.storage.wal.SyncMode;
+import dev.minidynamo.teaching.simulator.LinearizabilityChecker;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Records the requests of clients and their answers, and finds answers that contradict earlier
+ * ones.
+ */
+public final class RecordedClientHistory {
+
+    private final List<String> nodes;
+    private final Recording.Quorums quorums;
+    private final boolean synced;
+    private final List<Request> requests = new ArrayList<>();
+    private final LinearizabilityChecker all = new LinearizabilityChecker();
+    private final LinearizabilityChecker strict = new LinearizabilityChecker();
+    private final Set<Key> mayBeForgotten = new HashSet<>();
+    private long moment;
+
+    /**
+     * A client's request. {@code question} and {@code answer} are the indexes of its messages in
+     * the recording.
+     */
+    public final class Request implements LinearizabilityChecker.Timed {
+
+        public final int node;
+        private final int place = requests.size();
+        private final Key key;
+        private final MessageLabel requestLabel;
+        private final int question;
+        private final long began = ++moment;
+        private int answer = Recording.NEVER;
+        private MessageLabel heard = MessageLabel.SILENCE;
+        private long ended;
+
+        private Request(int node, Key key, MessageLabel requestLabel, int question) {
+            this.node = node;
+            this.key = key;
+            this.requestLabel = requestLabel;
+            this.question = question;
+        }
+
+        @Override
+        public long began() {
+            return began;
+        }
+
+        @Override
+        public long ended() {
+            return ended;
+        }
+
+        /** Returns a short text for the value that the request wrote or read. */
+        private String value() {
+            String written =
+                    requestLabel.label().equals("delete") ? "deleted" : requestLabel.label();
+            return requestLabel.kind().equals(MessageLabel.ASK) ? heard.label() : written;
+        }
+    }
+
+    /**
+     * Creates an empty book.
+     *
+     * @param nodes the names of all nodes
+     * @param synced whether nodes sync each write before they acknowledge it. Otherwise, even
+     *     strict requests can contradict each other
+     */
+    public RecordedClientHistory(List<String> nodes, Recording.Quorums quorums, boolean synced) {
+        this.nodes = nodes;
+        this.quorums = quorums;
+        this.synced = synced;
+    }
+
+    public RecordedClientHistory(SimClusterSpec spec) {
+        this(
+                IntStream.range(0, spec.nodes())
+                        .mapToObj(i -> SimClusterSpec.id(i).value())
+                        .toList(),
+                new Recording.Quorums(spec.n(), spec.r(), spec.w(), spec.vnodes()),
+                spec.sync() instanceof SyncMode.Always);
+    }
+
+    public Request asked(int node, Key key, MessageLabel label, int question) {
+        Request request = new Request(node, key, label, question);
+        requests.add(request);
+        return request;
+    }
+
+    /**
+     * Records that a key may be deleted or expire. Once the nodes have removed its tombstone, a
+     * read correctly finds nothing. So reads of this key that find no version are not checked.
+     */
+    public void mayForget(Key key) {
+        mayBeForgotten.add(key);
+    }
+
+    public void answered(Request request, RecordedClientResult answer, int message) {
+        request.ended = ++moment;
+        request.answer = message;
+        request.heard = answer.words();
+        if (answer.known() && !request.key.toString().startsWith(SimClusterSpec.SIBLINGS)) {
+            tell(all, request, answer);
+            if (answer.strict() && synced) {
+                tell(strict, request, answer);
+            }
+        }
+    }
+
+    private void tell(LinearizabilityChecker copy, Request request, RecordedClientResult answer) {
+        if (answer.version() != null) {
+            copy.ended(request.key, request, answer.version(), request);
+        } else if (!mayBeForgotten.contains(request.key)) {
+            copy.readNothing(request.key, request);
+        }
+    }
+
+    public ClientObservations clientView() {
+        Map<LinearizabilityChecker.Timed, LinearizabilityChecker.Contradiction> found =
+                new LinkedHashMap<>();
+        all.contradictions().forEach(one -> found.put(one.answered(), one));
+        strict.contradictions().forEach(one -> found.put(one.answered(), one));
+        return new ClientObservations(
+                requests.stream()
+                        .map(one -> new ClientObservations.Request(one.question, one.answer))
+                        .toList(),
+                found.values().stream().map(this::describe).toList());
+    }
+
+    private ClientObservations.Contradiction describe(LinearizabilityChecker.Contradiction found) {
+        Request before = (Request) found.before();
+        Request answered = (Request) found.answered();
+        boolean broken = strict.contradictions().contains(found);
+        String what =
+                nodes.get(answered.node)
+                        + " answered “"
+                        + answered.value()
+                        + "”, although "
+                        + before.key
+                        + " was already “"
+                        + before.value()
+                        + "”. ";
+        return new ClientObservations.Contradiction(
+                before.place, answered.place, broken, what + why(broken));
+    }
+
+    private String why(boolean broken) {
+        if (broken) {
+            return "Both requests were strict, so this breaks promise P5: strict requests behave as"
+                    + " if there were one copy.";
+        }
+        int together = quorums.r() + quorums.w();
+        return together <= quorums.n()
+                ? "This is allowed: R + W = "
+                        + together
+                        + " is not more than N = "
+                        + quorums.n()
+                        + ", so a read can miss the last write."
+                : "This is allowed: a key behaves as if there were one copy only if all its"
+                        + " requests are strict.";
+    }
+}

@@ -1,0 +1,172 @@
+package dev.minidynamo.teaching.replay;
+
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.teaching.replay.capture.Note.Wish;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Folds the chapters of busy keys. After each fault, the first chapter of each kind keeps its step:
+ * the first failed request, the first hint for a node and the write that caused it, the first
+ * delivery. All others, up to the next step, are told together.
+ */
+final class RepeatedStepCollapser {
+
+    /** A key with more requests is busy. People who use the console seldom send as many. */
+    private static final int MAX_SINGLE_REQUESTS = 12;
+
+    /** Up to this many reads of a busy key between two steps are shown without a sentence. */
+    private static final int MAX_UNTOLD_READS = 2;
+
+    private RepeatedStepCollapser() {}
+
+    /**
+     * Returns the folded chapters.
+     *
+     * @param requestMicros the last request by this time keeps its step
+     */
+    static List<ReplayChapter> fold(List<ReplayChapter> chapters, long requestMicros) {
+        BitSet single = single(chapters);
+        int wanted =
+                last(
+                        chapters,
+                        chapters.size(),
+                        one -> isRequest(one) && one.micros() <= requestMicros);
+        if (wanted >= 0) {
+            single.set(wanted);
+        }
+        List<ReplayChapter> folded = new ArrayList<>();
+        for (int from = 0; from < chapters.size(); ) {
+            int next = single.nextSetBit(from);
+            int end = next < 0 ? chapters.size() : next;
+            addRepeated(folded, chapters.subList(from, end));
+            if (next >= 0) {
+                folded.add(chapters.get(next));
+            }
+            from = end + 1;
+        }
+        return folded;
+    }
+
+    /** Returns the indexes of the chapters that keep their own step. */
+    private static BitSet single(List<ReplayChapter> chapters) {
+        Map<Key, Integer> requests = new HashMap<>();
+        for (ReplayChapter one : chapters) {
+            if (one.key() != null && isRequest(one)) {
+                requests.merge(one.key(), 1, Integer::sum);
+            }
+        }
+        BitSet single = new BitSet();
+        Set<List<Object>> described = new HashSet<>();
+        for (int i = 0; i < chapters.size(); i++) {
+            ReplayChapter one = chapters.get(i);
+            Key key = one.key();
+            if (key == null) {
+                single.set(i);
+                if (beginsAnotherSituation(one.what())) {
+                    described.clear();
+                }
+            } else if (!ReplayKeySelector.isTraffic(key)
+                    && requests.getOrDefault(key, 0) <= MAX_SINGLE_REQUESTS) {
+                single.set(i);
+            } else if (described.addAll(kinds(key, one.what()))) {
+                single.set(i);
+                single.set(cause(chapters, i));
+            }
+        }
+        return single;
+    }
+
+    private static boolean beginsAnotherSituation(ReplayEvent what) {
+        return what instanceof ReplayEvent.ProcessChange change
+                ? LatestFault.isFault(change.state())
+                : !(what instanceof ReplayEvent.Suspicion);
+    }
+
+    /** Returns the kinds to which a chapter belongs; none for a successful request. */
+    private static List<List<Object>> kinds(Key key, ReplayEvent what) {
+        return switch (what) {
+            case ReplayEvent.Request request when !request.isSuccessful() ->
+                    List.of(List.of(key, "failure"));
+            case ReplayEvent.HintKept hint -> List.of(List.of(key, "hint", hint.target()));
+            case ReplayEvent.Delivery one -> {
+                List<Object> any = List.of(key, one.way(), one.to());
+                yield one.needless() ? List.of(any) : List.of(any, List.of(any, one.from()));
+            }
+            default -> List.of();
+        };
+    }
+
+    /** Returns the index of the write that has caused a hint; otherwise the given index. */
+    private static int cause(List<ReplayChapter> chapters, int index) {
+        ReplayChapter chapter = chapters.get(index);
+        if (!(chapter.what() instanceof ReplayEvent.HintKept hint)) {
+            return index;
+        }
+        Predicate<ReplayChapter> isWrite =
+                one ->
+                        Objects.equals(one.key(), chapter.key())
+                                && one.what() instanceof ReplayEvent.Request request
+                                && request.wish() != Wish.READ;
+        // A late hint can follow the next write. The hint of a cart can contain several writes.
+        int same =
+                last(
+                        chapters,
+                        index,
+                        one ->
+                                one.what() instanceof ReplayEvent.Request request
+                                        && request.what().equals(hint.what()));
+        int write = same < 0 ? last(chapters, index, isWrite) : same;
+        return write < 0 ? index : write;
+    }
+
+    /** Adds repeated chapters as a step, or to the last step if its picture shows no value. */
+    private static void addRepeated(List<ReplayChapter> folded, List<ReplayChapter> repeated) {
+        ReplayChapter last = folded.isEmpty() ? null : folded.getLast();
+        if (repeated.isEmpty() || (last != null && areFewReads(repeated))) {
+            return;
+        }
+        ReplayEvent.Repeated all = new ReplayEvent.Repeated(List.copyOf(repeated));
+        Key key = repeated.getLast().key();
+        if (last != null && last.key() == null) {
+            folded.set(
+                    folded.size() - 1,
+                    new ReplayChapter(
+                            last.micros(), key, new ReplayEvent.Continued(last.what(), all)));
+        } else {
+            ReplayChapter first = repeated.getFirst();
+            folded.add(repeated.size() == 1 ? first : new ReplayChapter(first.micros(), key, all));
+        }
+    }
+
+    private static boolean areFewReads(List<ReplayChapter> chapters) {
+        return chapters.size() <= MAX_UNTOLD_READS
+                && chapters.stream()
+                        .allMatch(one ->
+                                one.what() instanceof ReplayEvent.Request request
+                                        && request.wish() == Wish.READ
+                                        && request.isSuccessful());
+    }
+
+    private static boolean isRequest(ReplayChapter chapter) {
+        return chapter.what() instanceof ReplayEvent.Request;
+    }
+
+    /** Returns the index of the last wanted chapter before {@code end}, or -1. */
+    private static int last(
+            List<ReplayChapter> chapters, int end, Predicate<ReplayChapter> isWanted) {
+        int index = end - 1;
+        while (index >= 0 && !isWanted.test(chapters.get(index))) {
+            index--;
+        }
+        return index;
+    }
+}

@@ -1,0 +1,105 @@
+package dev.minidynamo.teaching.replay;
+
+import dev.minidynamo.teaching.replay.capture.Note.Wish;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Describes a folded step: how often each key was used, and what came of it. */
+final class RepeatedStepSummary {
+
+    private RepeatedStepSummary() {}
+
+    static String of(ReplayEvent.Repeated repeated) {
+        if (repeated.chapters().size() == 1
+                && repeated.chapters().getFirst().what() instanceof ReplayEvent.Request only) {
+            return ReplayNarrator.of(only);
+        }
+        Map<String, List<ReplayEvent>> byKey = new LinkedHashMap<>();
+        for (ReplayChapter one : repeated.chapters()) {
+            byKey.computeIfAbsent(String.valueOf(one.key()), _ -> new ArrayList<>())
+                    .add(one.what());
+        }
+        List<String> sentences = new ArrayList<>();
+        byKey.forEach((key, all) -> {
+            sentences.addAll(requests(key, only(ReplayEvent.Request.class, all)));
+            sentences.addAll(hints(only(ReplayEvent.HintKept.class, all)));
+            sentences.addAll(deliveries(key, only(ReplayEvent.Delivery.class, all)));
+        });
+        return String.join(" ", sentences);
+    }
+
+    private static <T> List<T> only(Class<T> type, List<ReplayEvent> all) {
+        return all.stream().filter(type::isInstance).map(type::cast).toList();
+    }
+
+    private static List<String> requests(String key, List<ReplayEvent.Request> all) {
+        if (all.isEmpty()) {
+            return List.of();
+        }
+        List<String> counts = new ArrayList<>();
+        for (Wish wish : List.of(Wish.WRITE, Wish.DELETE, Wish.READ)) {
+            long count = all.stream().filter(one -> one.wish() == wish).count();
+            if (count > 0) {
+                String verb = wish.name().toLowerCase(Locale.ROOT);
+                counts.add(verb + " " + (counts.isEmpty() ? key : "it") + " " + times(count));
+            }
+        }
+        List<String> sentences =
+                new ArrayList<>(List.of("Clients " + ReplayNarrator.list(counts) + "."));
+        long failed = all.stream().filter(one -> !one.isSuccessful()).count();
+        if (failed > 0) {
+            sentences.add("This fails, or has no answer, " + times(failed) + ".");
+        }
+        all.reversed().stream()
+                .filter(one -> one.wish() != Wish.READ && one.isSuccessful())
+                .findFirst()
+                .ifPresent(last -> sentences.add(lastWrite(last, failed > 0)));
+        return sentences;
+    }
+
+    private static String lastWrite(ReplayEvent.Request last, boolean othersFailed) {
+        String what = last.wish() == Wish.DELETE ? "the delete of " + last.what() : last.what();
+        return "The last " + (othersFailed ? "successful " : "") + "write is " + what + ".";
+    }
+
+    private static List<String> hints(List<ReplayEvent.HintKept> all) {
+        Map<String, Set<String>> keepers = new TreeMap<>();
+        all.forEach(hint ->
+                keepers.computeIfAbsent(hint.target(), _ -> new TreeSet<>()).add(hint.keeper()));
+        List<String> sentences = new ArrayList<>();
+        keepers.forEach((target, nodes) -> {
+            String keep = nodes.size() == 1 ? " keeps a hint for " : " keep hints for ";
+            sentences.add(ReplayNarrator.list(List.copyOf(nodes)) + keep + target + ".");
+        });
+        return sentences;
+    }
+
+    private static List<String> deliveries(String key, List<ReplayEvent.Delivery> all) {
+        return all.stream()
+                .map(one ->
+                        switch (one.way()) {
+                            case HINT ->
+                                    "%s delivers a hint to %s.".formatted(one.from(), one.to());
+                            case LATE_WRITE -> "Writes reach %s late.".formatted(one.to());
+                            case READ_REPAIR ->
+                                    "%s gets %s by read repair.".formatted(one.to(), key);
+                            case ANTI_ENTROPY ->
+                                    "%s gets %s by anti-entropy.".formatted(one.to(), key);
+                            case HANDOVER ->
+                                    "%s hands %s over to %s.".formatted(one.from(), key, one.to());
+                        })
+                .distinct()
+                .toList();
+    }
+
+    private static String times(long count) {
+        return count == 1 ? "once" : count == 2 ? "twice" : count + " times";
+    }
+}

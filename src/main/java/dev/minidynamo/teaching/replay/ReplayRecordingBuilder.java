@@ -1,0 +1,162 @@
+package dev.minidynamo.teaching.replay;
+
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.teaching.recording.MessageLabel;
+import dev.minidynamo.teaching.recording.RecordedNodeState;
+import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.recording.Recording.Message;
+import dev.minidynamo.teaching.recording.StateChangeText;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Writes the events, messages and steps of a recording, moment by moment. Everything between two
+ * calls of {@link #next} is one event.
+ */
+public final class ReplayRecordingBuilder {
+
+    /** A message that is not shown, because it began before the replay. */
+    public static final int UNSEEN = -1;
+
+    public final List<Recording.Event> events = new ArrayList<>();
+    public final List<Message> messages = new ArrayList<>();
+    public final List<Recording.Step> steps = new ArrayList<>();
+    public final List<Replay.Scene> scenes = new ArrayList<>();
+    public final Map<RecordedNodeState, Integer> states = new LinkedHashMap<>();
+    private final List<String> names;
+    private final List<Key> keys;
+    private final StateChangeText changes;
+    private final List<String> sentences = new ArrayList<>();
+    private final List<ReplayChapter> begun = new ArrayList<>();
+    private List<RecordedNodeState> shown = List.of();
+    private int ring;
+    private boolean showsMessages;
+    private boolean beginsLatestFault;
+
+    public ReplayRecordingBuilder(List<String> names, List<Key> keys, StateChangeText changes) {
+        this.names = names;
+        this.keys = keys;
+        this.changes = changes;
+    }
+
+    /** Shows messages from now on. Until then, only steps and changes of nodes are shown. */
+    public void showMessages() {
+        showsMessages = true;
+    }
+
+    boolean showsMessages() {
+        return showsMessages;
+    }
+
+    /** Returns the number of a new message. The question of a client left one event earlier. */
+    public int fly(int from, int to, MessageLabel label) {
+        if (!showsMessages) {
+            return UNSEEN;
+        }
+        int event = events.size();
+        boolean asks = from == Recording.CLIENT;
+        messages.add(
+                label.message(from, to, asks ? event - 1 : event, asks ? event : Recording.NEVER));
+        sentences.add(name(from) + " to " + name(to) + ": " + label.text());
+        return messages.size() - 1;
+    }
+
+    public void land(int flight) {
+        if (flight != UNSEEN) {
+            Message message = messages.get(flight).arrivedAt(events.size());
+            messages.set(flight, message);
+            sentences.add(
+                    name(message.to())
+                            + " gets “"
+                            + message.text()
+                            + "” from "
+                            + name(message.from()));
+        }
+    }
+
+    public void tell(String text) {
+        if (showsMessages) {
+            sentences.add(text);
+        }
+    }
+
+    /** Begins a step with the next event; {@code latestFault} marks it as that of this fault. */
+    void begin(ReplayChapter chapter, boolean latestFault) {
+        begun.add(chapter);
+        beginsLatestFault |= latestFault;
+    }
+
+    void use(int newRing) {
+        ring = newRing;
+    }
+
+    private String name(int node) {
+        return node == Recording.CLIENT ? "the client" : names.get(node);
+    }
+
+    /** Ends the present event, unless nothing has happened. */
+    public void next(long micros, List<RecordedNodeState> now) {
+        boolean first = events.isEmpty();
+        for (int node = 0; node < shown.size(); node++) {
+            sentences.addAll(changes.between(node, shown.get(node), now.get(node)));
+        }
+        boolean sameRing = !first && events.getLast().ring() == ring;
+        if (!first && sentences.isEmpty() && begun.isEmpty() && sameRing && now.equals(shown)) {
+            return;
+        }
+        if (!begun.isEmpty()) {
+            String text =
+                    begun.stream()
+                            .map(chapter -> ReplayNarrator.of(chapter.what()))
+                            .reduce((one, next) -> one + " " + next)
+                            .orElseThrow();
+            boolean request =
+                    begun.stream().anyMatch(one -> one.what() instanceof ReplayEvent.Request);
+            // The first key is one that the latest fault has affected.
+            Key key =
+                    beginsLatestFault && !keys.isEmpty() ? keys.getFirst() : begun.getLast().key();
+            step(text, events.size(), key, request);
+            begun.clear();
+            beginsLatestFault = false;
+        }
+        List<Integer> numbers =
+                now.stream()
+                        .map(state -> states.computeIfAbsent(state, _ -> states.size()))
+                        .toList();
+        events.add(new Recording.Event(micros, ring, numbers, List.copyOf(sentences)));
+        sentences.clear();
+        shown = now;
+    }
+
+    /** Begins a step with an event. The step before it ends with the event before. */
+    public void step(String text, int event, @Nullable Key key, boolean request) {
+        end(event - 1, "");
+        int from = Math.max(0, event - 1);
+        int marks = keys.isEmpty() ? 0 : Recording.Step.ALL_MARKS;
+        steps.add(new Recording.Step(text, from, event, marks, false, "", List.of(), ""));
+        scenes.add(
+                new Replay.Scene(key == null ? -1 : keys.indexOf(key), request, beginsLatestFault));
+    }
+
+    /** Ends the last step with an event, and adds a sentence to it unless that is empty. */
+    public void end(int event, String sentence) {
+        if (!steps.isEmpty()) {
+            Recording.Step last = steps.removeLast();
+            steps.add(
+                    new Recording.Step(
+                            sentence.isEmpty() ? last.text() : last.text() + " " + sentence,
+                            last.from(),
+                            Math.max(last.to(), event),
+                            last.marks(),
+                            false,
+                            "",
+                            List.of(),
+                            ""));
+        }
+    }
+}

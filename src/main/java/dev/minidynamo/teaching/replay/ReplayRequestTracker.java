@@ -1,0 +1,136 @@
+package dev.minidynamo.teaching.replay;
+
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.teaching.recording.ClientObservations;
+import dev.minidynamo.teaching.recording.MessageLabel;
+import dev.minidynamo.teaching.recording.RecordedClientHistory;
+import dev.minidynamo.teaching.recording.RecordedClientResult;
+import dev.minidynamo.teaching.recording.RecordedVersionTable;
+import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.replay.capture.Note;
+import dev.minidynamo.teaching.replay.merge.MergedReplayNotes;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The requests of clients in a replay, their answers, and which answers contradict each other. */
+final class ReplayRequestTracker {
+
+    /** The assumed time that an answer takes to the client. */
+    static final long FLIGHT_MICROS = 200;
+
+    /**
+     * A node sees a request as shorter than its client does. So two requests count as one after the
+     * other only if there is so much time between them.
+     */
+    private static final long MARGIN_MICROS = 10_000;
+
+    private final Ring ring;
+    private final ReplayRecordingBuilder builder;
+    private final RecordedClientHistory clientHistory;
+    private final Map<List<Long>, Request> open = new HashMap<>();
+    private final List<Request> requests = new ArrayList<>();
+
+    private static final class Request {
+        private final int node;
+        private final Note.Asked request;
+        private final MessageLabel label;
+        private final int question;
+        private final long began;
+        private long ended;
+        private int flight = Recording.NEVER;
+        private @Nullable RecordedClientResult answer;
+        private RecordedClientHistory.@Nullable Request noted;
+
+        Request(int node, Note.Asked request, MessageLabel label, int question, long began) {
+            this.node = node;
+            this.request = request;
+            this.label = label;
+            this.question = question;
+            this.began = began;
+        }
+    }
+
+    ReplayRequestTracker(List<String> names, Membership members, ReplayRecordingBuilder builder) {
+        this.ring = new Ring(members);
+        this.builder = builder;
+        this.clientHistory = new RecordedClientHistory(names, quorums(members), true);
+    }
+
+    static Recording.Quorums quorums(Membership members) {
+        ClusterConfig config = members.config();
+        return new Recording.Quorums(config.n(), config.r(), config.w(), config.vnodes());
+    }
+
+    private static MessageLabel labelOf(Note.Asked request) {
+        return switch (request.wish()) {
+            case READ -> new MessageLabel(MessageLabel.ASK, "?", "what is " + request.key() + "?");
+            case DELETE ->
+                    new MessageLabel(MessageLabel.WRITE, "delete", "delete " + request.key());
+            case WRITE ->
+                    new MessageLabel(
+                            MessageLabel.WRITE,
+                            RecordedVersionTable.label(request.value()),
+                            request.key() + " = " + RecordedVersionTable.text(request.value()));
+        };
+    }
+
+    void asks(MergedReplayNotes.TimedNote dated, int node, Note.Asked asked) {
+        if (builder.showsMessages()) {
+            MessageLabel label = labelOf(asked);
+            int question = builder.fly(Recording.CLIENT, node, label);
+            Request request = new Request(node, asked, label, question, dated.micros());
+            open.put(List.of((long) dated.process(), asked.call()), request);
+            requests.add(request);
+        }
+    }
+
+    /** Returns the number of the message with the answer. */
+    int hears(MergedReplayNotes.TimedNote dated, Note.Told response) {
+        Request request = open.get(List.of((long) dated.process(), response.call()));
+        if (request == null) {
+            return ReplayRecordingBuilder.UNSEEN;
+        }
+        request.ended = dated.micros();
+        request.answer = response.answer();
+        request.flight = builder.fly(request.node, Recording.CLIENT, response.answer().words());
+        return request.flight;
+    }
+
+    private record TimedChange(long micros, Runnable change) {}
+
+    ClientObservations clientView() {
+        List<TimedChange> turns = new ArrayList<>();
+        for (Request one : requests) {
+            turns.add(new TimedChange(one.began - MARGIN_MICROS, () -> ask(one)));
+            if (one.answer != null) {
+                turns.add(new TimedChange(one.ended + MARGIN_MICROS, () -> answer(one)));
+            }
+        }
+        turns.sort(Comparator.comparingLong(TimedChange::micros));
+        turns.forEach(turn -> turn.change().run());
+        return clientHistory.clientView();
+    }
+
+    private void ask(Request one) {
+        one.noted = clientHistory.asked(one.node, one.request.key(), one.label, one.question);
+    }
+
+    private void answer(Request one) {
+        RecordedClientResult answer = one.answer;
+        if (answer != null && one.noted != null) {
+            boolean known = answer.known() && !ring.keepsSiblings(one.request.key());
+            RecordedClientResult judged =
+                    new RecordedClientResult(
+                            answer.words(), known, answer.version(), answer.strict());
+            clientHistory.answered(one.noted, judged, one.flight);
+        }
+    }
+}

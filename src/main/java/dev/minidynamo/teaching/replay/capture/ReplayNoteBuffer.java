@@ -1,0 +1,128 @@
+package dev.minidynamo.teaching.replay.capture;
+
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.ports.Clock;
+import dev.minidynamo.teaching.replay.capture.ReplayNotePage.Entry;
+
+import java.util.ArrayDeque;
+import java.util.List;
+
+/**
+ * The latest notes of a node, in a buffer of limited size. All methods are called on the event
+ * loop.
+ *
+ * <p>A busy node notes only some keys. They are chosen by the last bits of their tokens, so that
+ * all nodes choose the same ones.
+ */
+public final class ReplayNoteBuffer {
+
+    static final int MAX_NOTES = 8_192;
+
+    /**
+     * The limit of the total {@link ReplayValueTruncator#weight} of all notes, which is about their
+     * size.
+     */
+    private static final long MAX_BYTES = 8 << 20;
+
+    /** The number of notes in a second from which on the node notes fewer keys. */
+    static final int BUSY = 500;
+
+    /**
+     * The limit of notes in a second while only some keys are noted. A replay shows few keys, so a
+     * small sample is enough, and the dashboard can keep it for all of its three minutes.
+     */
+    static final int SAMPLE = 100;
+
+    private static final long SECOND = 1_000_000;
+    private static final int MAX_BITS = 30;
+
+    private final Clock clock;
+    private final long process;
+    private final long startMicros;
+    private final long startNanos;
+    private final ArrayDeque<Entry> entries = new ArrayDeque<>();
+    private long bytes;
+    private long last;
+    private long calls;
+    private int zeroBits;
+    private int recent;
+    private long recentSince;
+
+    /**
+     * Creates an empty notebook.
+     *
+     * @param process a random number that identifies the process
+     */
+    public ReplayNoteBuffer(Clock clock, long process) {
+        this.clock = clock;
+        this.process = process;
+        this.startMicros = clock.wallMillis() * 1_000;
+        this.startNanos = clock.monotonicNanos();
+        this.recentSince = startMicros;
+    }
+
+    private long nowMicros() {
+        return startMicros + (clock.monotonicNanos() - startNanos) / 1_000;
+    }
+
+    /** Whether the node takes notes about a key at present. */
+    boolean isNoted(Key key) {
+        return zeroBits == 0 || Long.numberOfTrailingZeros(key.token()) >= zeroBits;
+    }
+
+    long newCall() {
+        return ++calls;
+    }
+
+    void add(Note note) {
+        if (note.key() != null && ++recent > (zeroBits == 0 ? BUSY : SAMPLE)) {
+            thin(zeroBits + 1);
+        }
+        put(note);
+    }
+
+    private void put(Note note) {
+        entries.add(new Entry(++last, nowMicros(), note));
+        bytes += ReplayValueTruncator.weight(note);
+        while (entries.size() > MAX_NOTES || bytes > MAX_BYTES) {
+            bytes -= ReplayValueTruncator.weight(entries.remove().note());
+        }
+    }
+
+    /**
+     * Changes which keys are noted, and starts a new second of counting. Otherwise, {@link #relax}
+     * would take the few notes in the rest of this second for a low load.
+     */
+    private void thin(int bits) {
+        zeroBits = Math.min(bits, MAX_BITS);
+        recent = 0;
+        recentSince = nowMicros();
+        put(new Note.Thinned(zeroBits));
+    }
+
+    /** Notes more keys again if the last second was quiet. Called several times a second. */
+    void relax() {
+        long now = nowMicros();
+        if (now - recentSince < SECOND) {
+            return;
+        }
+        long ofAllKeys = (long) recent << zeroBits;
+        if (zeroBits > 0 && ofAllKeys < BUSY / 4) {
+            thin(0);
+        } else if (zeroBits > 0 && recent < SAMPLE / 8) {
+            thin(zeroBits - 1); // one key in a small sample can look like a high load
+        }
+        recent = 0;
+        recentSince = now;
+    }
+
+    /**
+     * Returns the notes after {@code sequence}, or all notes if the reader knows those of another
+     * process.
+     */
+    public ReplayNotePage page(long ofProcess, long sequence) {
+        long known = ofProcess == process ? sequence : 0;
+        List<Entry> news = entries.stream().filter(entry -> entry.sequence() > known).toList();
+        return new ReplayNotePage(process, nowMicros(), news);
+    }
+}

@@ -1,0 +1,141 @@
+package dev.minidynamo.teaching.replay.capture;
+
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.teaching.recording.RecordedVersionTable;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Shortens values, so that notes need little memory and a replay can show them. */
+final class ReplayValueTruncator {
+
+    private static final int MAX_BYTES_READ = 4 * RecordedVersionTable.MAX_LENGTH_IN_TEXT;
+    private static final int NOTE_BYTES = 200;
+    private static final int VERSION_BYTES = 60;
+    private static final Pattern SPACES = Pattern.compile("\\s+");
+    private static final Pattern CHARSET =
+            Pattern.compile(";\\s*charset\\s*=\\s*\"?([\\w.:+-]{1,40})", Pattern.CASE_INSENSITIVE);
+
+    /** A byte order mark, and the characters that would reverse the sentence around a value. */
+    private static final Pattern INVISIBLE =
+            Pattern.compile("[\\uFEFF\\u202A-\\u202E\\u2066-\\u2069]");
+
+    /** Texts that cannot be seen, or look like the description of another value. */
+    private static final Pattern MISTAKABLE = Pattern.compile(" ?|\\(empty\\)|\\d+ bytes?");
+
+    private ReplayValueTruncator() {}
+
+    /** Returns the beginning of a value as text, or its size if it is not text in its charset. */
+    static String text(byte[] value, String contentType) {
+        if (value.length == 0) {
+            return "(empty)";
+        }
+        String decoded = beginning(value, charset(contentType));
+        String visible = decoded == null ? "" : INVISIBLE.matcher(decoded).replaceAll("");
+        String text = SPACES.matcher(visible).replaceAll(" ");
+        if (decoded == null || text.chars().anyMatch(Character::isISOControl)) {
+            return value.length == 1 ? "1 byte" : value.length + " bytes";
+        }
+        String whole = value.length > MAX_BYTES_READ ? text + "…" : text;
+        return MISTAKABLE.matcher(whole).matches()
+                ? "“" + whole + "”"
+                : RecordedVersionTable.shortened(whole, RecordedVersionTable.MAX_LENGTH_IN_TEXT);
+    }
+
+    /** Decodes the first bytes; returns null if they are not valid in the charset. */
+    private static @Nullable String beginning(byte[] value, Charset charset) {
+        ByteBuffer bytes = ByteBuffer.wrap(value, 0, Math.min(value.length, MAX_BYTES_READ));
+        CharBuffer text = CharBuffer.allocate(2 * MAX_BYTES_READ);
+        boolean whole = value.length <= MAX_BYTES_READ;
+        return charset.newDecoder().decode(bytes, text, whole).isError()
+                ? null
+                : text.flip().toString();
+    }
+
+    /** Returns the charset of a content type; UTF-8 if it has none that Java knows. */
+    private static Charset charset(String contentType) {
+        Matcher named = CHARSET.matcher(contentType);
+        return named.find()
+                ? Charset.forName(named.group(1), StandardCharsets.UTF_8)
+                : StandardCharsets.UTF_8;
+    }
+
+    static Cell of(Cell cell) {
+        return switch (cell) {
+            case Cell.Live live -> of(live);
+            case Cell.Tombstone tombstone -> tombstone;
+            case Siblings siblings -> of(siblings);
+        };
+    }
+
+    static Cell.Live of(Cell.Live live) {
+        byte[] text = text(live.value(), live.contentType()).getBytes(StandardCharsets.UTF_8);
+        return new Cell.Live(live.version(), text, "", Cell.NEVER);
+    }
+
+    static Siblings of(Siblings siblings) {
+        return new Siblings(
+                siblings.floor(),
+                siblings.seen(),
+                siblings.values().stream().map(ReplayValueTruncator::of).toList());
+    }
+
+    static Request of(Request request) {
+        return switch (request) {
+            case Request.Write(var key, var cell, var cause, var hintFor) ->
+                    new Request.Write(key, of(cell), cause, hintFor);
+            case Request.Update(var key, var change) -> new Request.Update(key, of(change));
+            default -> request;
+        };
+    }
+
+    static Reply of(Reply reply) {
+        return reply instanceof Reply.Found(Cell cell) ? new Reply.Found(of(cell)) : reply;
+    }
+
+    /** Returns the key of a request for one key, or null for all other requests. */
+    static @Nullable Key keyOf(Request request) {
+        return switch (request) {
+            case Request.Write write -> write.key();
+            case Request.Update update -> update.key();
+            case Request.Read read -> read.key();
+            default -> null;
+        };
+    }
+
+    /** Returns about how many bytes a note needs in memory. */
+    static int weight(Note note) {
+        Key key = note.key();
+        Cell cell =
+                switch (note) {
+                    case Note.Sent(_, _, _, Request.Write write) -> write.cell();
+                    case Note.Received(_, _, _, Request.Write write) -> write.cell();
+                    case Note.Heard(_, _, Reply.Found(Cell found)) -> found;
+                    case Note.Replied(_, _, Reply.Found(Cell found)) -> found;
+                    case Note.Copied copied -> copied.cell();
+                    case Note.Holds holds -> holds.copy();
+                    default -> null;
+                };
+        int versions = versions(cell);
+        if (note instanceof Note.Holds holds) {
+            versions += holds.hints().stream().mapToInt(hint -> versions(hint.siblings())).sum();
+        }
+        return NOTE_BYTES + (key == null ? 0 : key.bytes().length) + VERSION_BYTES * versions;
+    }
+
+    private static int versions(@Nullable Cell cell) {
+        return cell instanceof Siblings siblings
+                ? siblings.seen().size() + 2 * siblings.values().size()
+                : 1;
+    }
+}

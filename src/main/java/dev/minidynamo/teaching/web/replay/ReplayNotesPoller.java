@@ -1,0 +1,158 @@
+package dev.minidynamo.teaching.web.replay;
+
+import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.client.NodeClient.Response;
+import dev.minidynamo.dashboard.process.NodeProcessEvent;
+import dev.minidynamo.dashboard.process.NodeProcessView;
+import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.teaching.node.ReplayNotesJson;
+import dev.minidynamo.teaching.replay.capture.ReplayNotePage;
+import dev.minidynamo.teaching.replay.merge.CollectedReplayNotes;
+import dev.minidynamo.teaching.replay.merge.ReplayNoteArchive;
+
+import jakarta.annotation.PreDestroy;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpStatus;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.stereotype.Component;
+
+import tools.jackson.core.JacksonException;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/**
+ * Reads the notes of all nodes once a second, and before the dashboard kills a node. A process that
+ * is killed in another way takes its notes of the last second with it.
+ */
+@Component
+public final class ReplayNotesPoller {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReplayNotesPoller.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofMillis(700);
+
+    /** The time after which a node that takes no notes is asked again. */
+    private static final long ASK_AGAIN_MILLIS = 30_000;
+
+    private final ProcessSupervisor supervisor;
+    private final NodeClient http;
+    private final TaskScheduler timer;
+    private final ReplayNoteArchive archive = new ReplayNoteArchive();
+    private final Map<NodeId, Object> locks = new ConcurrentHashMap<>();
+    private final Map<NodeId, Long> withoutNotes = new ConcurrentHashMap<>();
+    private final ExecutorService threads =
+            Executors.newCachedThreadPool(
+                    task -> Thread.ofPlatform().daemon().name("notes").unstarted(task));
+
+    /**
+     * @param timer used instead of {@code @Scheduled}, which would name this class in a metric
+     */
+    ReplayNotesPoller(ProcessSupervisor supervisor, NodeClient http, TaskScheduler timer) {
+        this.supervisor = supervisor;
+        this.http = http;
+        this.timer = timer;
+        supervisor.onEvent(this::add);
+        supervisor.beforeEnd(this::read);
+        var _ = timer.scheduleWithFixedDelay(this::readSoon, INTERVAL);
+    }
+
+    @PreDestroy
+    void close() {
+        threads.shutdownNow();
+    }
+
+    private void add(NodeProcessEvent event) {
+        CollectedReplayNotes.State state =
+                switch (event.state()) {
+                    case STARTING -> CollectedReplayNotes.State.STARTING;
+                    case UP -> CollectedReplayNotes.State.UP;
+                    case PAUSED -> CollectedReplayNotes.State.PAUSED;
+                    case KILLED -> CollectedReplayNotes.State.KILLED;
+                    case CRASHED -> CollectedReplayNotes.State.CRASHED;
+                    case STOPPED -> CollectedReplayNotes.State.STOPPED;
+                    case UNKNOWN -> CollectedReplayNotes.State.SILENT;
+                };
+        archive.add(new CollectedReplayNotes.Event(event.atMillis() * 1_000, event.node(), state));
+    }
+
+    /** Whether a node takes notes, as far as is known. */
+    boolean mayHaveNotes() {
+        return supervisor.views().stream().anyMatch(node -> !withoutNotes.containsKey(node.id()));
+    }
+
+    /** Spreads the reads over the interval, so that they do not take all processors at once. */
+    private void readSoon() {
+        List<NodeProcessView> nodes = supervisor.views();
+        for (int i = 0; i < nodes.size(); i++) {
+            NodeProcessView node = nodes.get(i);
+            Instant turn = Instant.now().plus(INTERVAL.multipliedBy(i).dividedBy(nodes.size()));
+            var _ = timer.schedule(() -> threads.execute(() -> read(node)), turn);
+        }
+    }
+
+    /** Reads the latest notes of all nodes. */
+    void readAll() {
+        List<Callable<Object>> reads =
+                supervisor.views().stream()
+                        .map(node -> Executors.callable(() -> read(node)))
+                        .toList();
+        try {
+            threads.invokeAll(reads);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns everything that is known. */
+    CollectedReplayNotes collected() {
+        return archive.past();
+    }
+
+    private void read(NodeProcessView node) {
+        long now = System.currentTimeMillis();
+        boolean paused = node.state() == ProcessState.PAUSED;
+        if (paused || now - withoutNotes.getOrDefault(node.id(), 0L) < ASK_AGAIN_MILLIS) {
+            return;
+        }
+        synchronized (locks.computeIfAbsent(node.id(), _ -> new Object())) {
+            ReplayNoteArchive.Mark mark = archive.mark(node.id());
+            String path = "/notes?process=" + mark.process() + "&after=" + mark.sequence();
+            long askedAt = nowMicros();
+            try {
+                Response answer = http.send("GET", node.address(), path, null, TIMEOUT);
+                long answered = nowMicros();
+                if (answer.ok()) {
+                    ReplayNotePage page = ReplayNotesJson.read(answer.bytes());
+                    CollectedReplayNotes.Reading reading =
+                            new CollectedReplayNotes.Reading(askedAt, page.nowMicros(), answered);
+                    archive.add(node.id(), page, reading);
+                    withoutNotes.remove(node.id());
+                } else if (answer.status() == HttpStatus.NOT_FOUND.value()) {
+                    withoutNotes.put(node.id(), now);
+                }
+            } catch (IOException e) {
+                LOG.debug("{} did not send its notes.", node.id(), e); // it may be down
+            } catch (JacksonException e) {
+                LOG.debug("{} sent notes of another version.", node.id(), e);
+                withoutNotes.put(node.id(), now);
+            }
+        }
+    }
+
+    private static long nowMicros() {
+        return ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
+    }
+}

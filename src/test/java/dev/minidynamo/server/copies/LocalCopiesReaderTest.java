@@ -1,0 +1,228 @@
+package dev.minidynamo.server.copies;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.CALLS_REAL_METHODS;
+import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.mock;
+
+import dev.minidynamo.client.CopiesReport;
+import dev.minidynamo.client.CopiesReport.KeyState;
+import dev.minidynamo.client.HintPage;
+import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.server.http.EventLoopCaller;
+import dev.minidynamo.simulation.support.SimScript;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.Request.Cause;
+import dev.minidynamo.store.storage.wal.LogSpaceMap;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
+import dev.minidynamo.teaching.simulator.SimNode;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** What a simulated node reports about itself. Its peers are down, so nothing repairs it. */
+class LocalCopiesReaderTest {
+
+    private static final NodeId N2 = SimClusterSpec.id(1);
+
+    private final SimScript script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
+    private LocalCopiesReader reader;
+
+    @BeforeEach
+    void theNodeIsAlone() {
+        script.cluster.observe(new SimClusterListener() {});
+        script.node(1).endFor(SimNode.End.KILL, 10_000_000);
+        script.node(2).endFor(SimNode.End.KILL, 10_000_000);
+        reader = new LocalCopiesReader(node());
+    }
+
+    private Node node() {
+        return script.node(0).node();
+    }
+
+    private <T> T await(Consumer<Consumer<T>> action) {
+        List<T> results = new ArrayList<>();
+        action.accept(results::add);
+        assertThat(script.runUntil(() -> !results.isEmpty(), 60_000)).isTrue();
+        return results.getFirst();
+    }
+
+    private Cell cell(String value) {
+        script.run(1);
+        long now = Version.timestampOf(node().ports().clock().wallMillis());
+        byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
+        return new Cell.Live(new Version(now, N2, 1), bytes, "text/plain", Cell.NEVER);
+    }
+
+    private void write(String key, Cell cell, Cause cause, NodeId hintFor) {
+        Request write = new Request.Write(Key.utf8(key), cell, cause, hintFor);
+        Reply reply = await(done -> node().handler().handle(N2, write, done));
+        assertThat(reply.isStored()).as("%s", reply).isTrue();
+    }
+
+    private void put(String key, String value) {
+        write(key, cell(value), Cause.CLIENT, null);
+    }
+
+    /** Returns the report as the dashboard gets it. */
+    private CopiesReport report(String... keys) {
+        CopiesReport report =
+                await(done -> reader.report(Stream.of(keys).map(Key::utf8).toList(), done));
+        return JsonMapping.MAPPER.readValue(
+                JsonMapping.MAPPER.writeValueAsString(report), CopiesReport.class);
+    }
+
+    private static String name(byte[] key) {
+        return Key.of(key).toString();
+    }
+
+    private KeyState state(String key) {
+        return report(key).keys().stream()
+                .filter(state -> name(state.key()).equals(key))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private void restart() {
+        script.node(0).endFor(SimNode.End.KILL, 100);
+        script.run(5_000);
+        reader = new LocalCopiesReader(node());
+    }
+
+    @Test
+    void itReportsTheKeysThatChangedLastAndThoseThatWereRequested() {
+        put("first", "value");
+        assertThat(report().complete()).isTrue();
+        for (int i = 0; i < RecentCopyChanges.MAX_CHANGES; i++) {
+            put("k" + i, "value");
+        }
+
+        CopiesReport report = report("first", "nowhere");
+
+        assertThat(report.keys()).hasSize(LocalCopiesReader.RECENT_KEYS + 2);
+        assertThat(name(report.keys().getFirst().key())).isEqualTo("k255");
+        assertThat(report.complete()).isFalse();
+        assertThat(state("first").copy().values().getFirst().text()).isEqualTo("value");
+        assertThat(state("first").change()).as("forgotten").isNull();
+        assertThat(state("nowhere").copy()).isNull();
+    }
+
+    @Test
+    void aRepairIsTheReasonOnlyIfItChangedTheCopy() {
+        Cell soup = cell("soup");
+        write("lunch", soup, Cause.CLIENT, null);
+        write("lunch", soup, Cause.READ_REPAIR, null);
+        assertThat(state("lunch").change().cause()).isEqualTo(Cause.CLIENT);
+
+        write("lunch", cell("fish"), Cause.HINT, null);
+
+        assertThat(state("lunch").change().cause()).isEqualTo(Cause.HINT);
+        assertThat(state("lunch").change().from()).isEqualTo(N2);
+        assertThat(report().hintsReceived()).isOne();
+    }
+
+    @Test
+    void valuesAreCutAndLargeOnesAreNotRead() {
+        put("long", "x".repeat(1_000));
+        put("large", "x".repeat(LocalCopiesReader.MAX_READ_BYTES + 1));
+
+        assertThat(state("long").copy().values().getFirst().text()).isEqualTo("x".repeat(39) + "…");
+        assertThat(state("large").copy().values().getFirst().text()).isNull();
+        assertThat(state("large").copy().unreadable()).isFalse();
+        assertThat(node().store().status().reads()).isZero();
+    }
+
+    @Test
+    void hintsAreListedInPagesAndShownAfterARestart() {
+        for (int i = 0; i < 45; i++) {
+            write("k" + i, cell("for n2"), Cause.CLIENT, N2);
+        }
+        restart();
+
+        List<String> listed = new ArrayList<>();
+        int pages = 0;
+        for (Integer cursor = 0; cursor != null; pages++) {
+            int from = cursor;
+            HintPage page = await(done -> reader.hints(N2, from, done));
+            page.hints().forEach(hint -> listed.add(name(hint.key())));
+            cursor = page.cursor();
+        }
+
+        assertThat(listed).hasSize(45).doesNotHaveDuplicates();
+        assertThat(pages).isEqualTo(3);
+        assertThat(report().keys())
+                .hasSize(LocalCopiesReader.RECENT_KEYS)
+                .allSatisfy(state -> assertThat(state.hints().getFirst().target()).isEqualTo(N2));
+    }
+
+    @Test
+    void theLayoutSaysWhatARestartReplaysAndWhatCompactionRemoves() {
+        for (int i = 0; i < 10; i++) {
+            put("lunch", "soup");
+        }
+        assertThat(report().log().snapshotBytes()).isNull();
+        await(node().store()::snapshot);
+        put("lunch", "fish");
+        put("lunch", "cake");
+        LogSpaceMap before = report().log();
+        assertThat(List.of(before.records(), before.liveRecords(), before.replayRecords()))
+                .containsExactly(12L, 1L, 2L);
+        assertThat(before.snapshotBytes()).isEqualTo(before.bytes() * 10 / 12);
+        assertThat(before.liveBytes().getFirst()).isZero();
+        assertThat(before.liveBytes().getLast()).isPositive();
+
+        restart();
+        assertThat(report().start().snapshotKeys()).isOne();
+        assertThat(report().start().recovery().records()).isEqualTo(2);
+
+        await(node().store()::compact);
+        LogSpaceMap after = report().log();
+        assertThat(List.of(after.records(), after.replayRecords())).containsExactly(1L, 1L);
+        assertThat(after.bytes()).isEqualTo(before.bytes() / 12);
+        restart();
+        assertThat(report().start().recovery().records()).isOne();
+    }
+
+    /** Simulated time stands still, so no read ends. */
+    @Test
+    void onlyAFewReadsWaitForADiskThatHangs() {
+        Scheduler atOnce = mock(Scheduler.class, CALLS_REAL_METHODS);
+        doAnswer(call -> atOnce.attempt(call.getArgument(0))).when(atOnce).execute(any());
+        CopiesController controller = new CopiesController(new EventLoopCaller(atOnce, 1), node());
+        CopiesReport.Query query = new CopiesReport.Query(List.of());
+
+        for (int i = 0; i < CopiesController.MAX_READS; i++) {
+            assertThatThrownBy(() -> controller.copies(query)).hasMessageContaining("not finish");
+        }
+        assertThatThrownBy(() -> controller.copies(query)).hasMessageContaining("too many reads");
+    }
+
+    @Test
+    void theLiveBytesOfManyKeysAreEstimated() {
+        for (int i = 0; i < 1_200; i++) {
+            put("k%03d".formatted(i % 600), "value");
+        }
+
+        LogSpaceMap log = report().log();
+
+        assertThat(log.liveBytes()).hasSizeLessThanOrEqualTo(LogSpaceMap.MAX_SLICES);
+        assertThat(log.liveBytes().stream().mapToDouble(live -> live).sum() / log.bytes())
+                .isBetween(0.49, 0.51);
+    }
+}

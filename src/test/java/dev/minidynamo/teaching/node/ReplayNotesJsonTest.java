@@ -1,0 +1,79 @@
+package dev.minidynamo.teaching.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.teaching.recording.RecordedClientResult;
+import dev.minidynamo.teaching.replay.capture.Note;
+import dev.minidynamo.teaching.replay.capture.ReplayNotePage;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+class ReplayNotesJsonTest {
+
+    private static final Key KEY = Key.of(new byte[] {'a', (byte) 0xff});
+    private static final NodeId N2 = new NodeId("n2");
+    private static final Version VERSION = new Version(5, N2, 7);
+    private static final Cell.Live LIVE = new Cell.Live(VERSION, new byte[] {1}, "", 0);
+    private static final Siblings SIBLINGS =
+            new Siblings(Siblings.NOTHING, List.of(VERSION), List.of(LIVE));
+
+    static List<Note> notes() {
+        ClusterConfig config =
+                new ClusterConfig(
+                        "demo",
+                        List.of(new ClusterConfig.Member(N2, "localhost:9001", "", null)),
+                        16,
+                        1,
+                        1,
+                        1,
+                        List.of("cart:"));
+        return List.of(
+                new Note.Asked(1, KEY, Note.Wish.WRITE, "x"),
+                new Note.Told(1, KEY, RecordedClientResult.SILENCE),
+                new Note.Sent(2, KEY, N2, new Request.Write(KEY, LIVE, Request.Cause.HINT, N2)),
+                new Note.Received(2, KEY, N2, new Request.Read(KEY, VERSION, true)),
+                new Note.Heard(2, KEY, new Reply.Failed(Reply.Failure.TIMEOUT, "late")),
+                new Note.Replied(2, KEY, new Reply.Found(SIBLINGS)),
+                new Note.Copied(KEY, N2, new Cell.Tombstone(VERSION)),
+                new Note.Holds(KEY, null, List.of(new Note.Hint(N2, VERSION, SIBLINGS))),
+                new Note.Believes(N2, "down"),
+                new Note.Links(List.of(new Note.Fault(N2, true, 0, 0))),
+                new Note.Uses(Membership.of(config)),
+                new Note.Thinned(3));
+    }
+
+    @Test
+    void theHintsOfOlderNodesHaveNoSiblingsAndUnknownFieldsOfNewerOnesAreIgnored() {
+        Note holds = new Note.Holds(KEY, null, List.of(new Note.Hint(N2, VERSION, null)));
+        ReplayNotePage page =
+                new ReplayNotePage(1, 2, List.of(new ReplayNotePage.Entry(3, 4, holds)));
+        String json = ReplayNotesJson.write(page).replace("\"siblings\":null", "\"later\":1");
+        assertThat(json).contains("later");
+        assertThat(ReplayNotesJson.read(json.getBytes(StandardCharsets.UTF_8))).isEqualTo(page);
+    }
+
+    @ParameterizedTest
+    @MethodSource("notes")
+    void aNoteIsReadAsItWasWritten(Note note) {
+        ReplayNotePage page =
+                new ReplayNotePage(1, 2, List.of(new ReplayNotePage.Entry(3, 4, note)));
+        assertThat(
+                        ReplayNotesJson.read(
+                                ReplayNotesJson.write(page).getBytes(StandardCharsets.UTF_8)))
+                .isEqualTo(page);
+    }
+}
