@@ -12,6 +12,7 @@ import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -82,11 +83,21 @@ public record HostPort(String host, int port) {
         try {
             tryToBind(address);
         } catch (IOException e) {
-            boolean taken = String.valueOf(e.getMessage()).contains("in use");
+            boolean taken = saysThatThePortIsTaken(e);
             String why = taken ? ": the port is in use by another program" : ": " + e.getMessage();
             throw new CommandException(
                     CommandException.UNAVAILABLE,
                     what + " cannot listen on " + this + why + (taken ? instead.get() : "."));
+        }
+    }
+
+    /** The system describes errors in the user's language, so this compares with a known one. */
+    private static boolean saysThatThePortIsTaken(IOException error) {
+        try (ServerSocket own = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            tryToBind(new InetSocketAddress(own.getInetAddress(), own.getLocalPort()));
+            return false;
+        } catch (IOException taken) {
+            return Objects.equals(taken.getMessage(), error.getMessage());
         }
     }
 
