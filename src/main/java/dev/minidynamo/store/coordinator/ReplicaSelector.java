@@ -56,7 +56,7 @@ record ReplicaSelector(
         return failureDetector.liveness(node) != Liveness.UP;
     }
 
-    /** Returns how many of the key's N {@link WriteQuorumRule} can be filled now. */
+    /** Returns how many of the key's N copies can be stored now; see {@link WriteQuorumRule}. */
     int live() {
         return (int)
                 Stream.concat(primaries().stream(), fallbacks().stream())

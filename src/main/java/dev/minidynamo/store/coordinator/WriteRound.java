@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 
 /**
  * Sends a cell to the replicas of a key, which store it (Dynamo §4.5, §4.6). The round succeeds
- * when W of the key's N {@link WriteQuorumRule} are filled.
+ * when W of the key's N copies are stored; {@link WriteQuorumRule} counts them.
  *
  * <p>An owner that stores the cell fills its place. For each owner that does not store a client's
  * write, another node keeps a <b>hint</b>:

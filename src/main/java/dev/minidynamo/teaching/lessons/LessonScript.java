@@ -23,10 +23,9 @@ import java.util.stream.Stream;
  * Runs the script of a lesson and records it as steps. Each step has a text, and shows the events
  * that happen during the step.
  *
- * <p>With a {@link VisitorChanges} of a visitor, the events can differ from those that the texts
- * describe. So the lesson is also run without the change. If something that happens there is
- * missing in a step of the changed run, the text of the step is replaced by a description of the
- * difference.
+ * <p>With {@link VisitorChanges}, the events can differ from those that the texts describe. So the
+ * lesson is also run without the change. If something that happens there is missing in a step of
+ * the changed run, the text of the step is replaced by a description of the difference.
  */
 public final class LessonScript extends LessonCluster {
 

@@ -17,7 +17,7 @@ public final class SimProcess {
     private boolean paused;
 
     /**
-     * @param crashed runs if a {@link SimCrashError} ends this life, but not after {@link #end}
+     * @param crashed runs if a {@link SimCrashError} ends this process, but not after {@link #end}
      */
     SimProcess(Runnable crashed) {
         this.crashed = crashed;
