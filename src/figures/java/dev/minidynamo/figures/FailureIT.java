@@ -1,6 +1,6 @@
 package dev.minidynamo.figures;
 
-import dev.minidynamo.cli.bench.Workload;
+import dev.minidynamo.cli.bench.YcsbWorkload;
 import dev.minidynamo.system.support.RealCluster;
 
 import org.junit.jupiter.api.Tag;
@@ -121,7 +121,8 @@ class FailureIT {
     void oneNodeIsSlow() {
         try (RealCluster cluster = LoadPlan.plan(3).start()) {
             LoadPlan load = ready(cluster);
-            LoadPlan reads = LoadPlan.of(cluster, Workload.C).through(OTHERS).seconds(0, SECONDS);
+            LoadPlan reads =
+                    LoadPlan.of(cluster, YcsbWorkload.C).through(OTHERS).seconds(0, SECONDS);
             phase("healthy, writes", cluster, load);
             phase("healthy, reads", cluster, reads);
             others(cluster, "/admin/links", "{\"peer\":\"n2\",\"delayMillis\":500,\"seconds\":60}");
@@ -136,7 +137,7 @@ class FailureIT {
     void twiceTheCapacityIsOffered() {
         try (RealCluster cluster = LoadPlan.plan(3).start()) {
             LoadPlan load = ready(cluster).through(cluster.ids());
-            for (Workload workload : List.of(Workload.W, Workload.C)) {
+            for (YcsbWorkload workload : List.of(YcsbWorkload.W, YcsbWorkload.C)) {
                 LoadPlan of = LoadPlan.of(cluster, workload).seconds(DETECTION_SECONDS, SECONDS);
                 LoadPlan.Measured peak = of.run(cluster);
                 report("peak %s: %s", workload, peak);
@@ -156,8 +157,8 @@ class FailureIT {
     }
 
     private static LoadPlan ready(RealCluster cluster) {
-        LoadPlan.of(cluster, Workload.W).store(cluster);
+        LoadPlan.of(cluster, YcsbWorkload.W).store(cluster);
         LoadPlan.warm(cluster, WARM_UP_SECONDS);
-        return LoadPlan.of(cluster, Workload.W).through(OTHERS).seconds(0, SECONDS);
+        return LoadPlan.of(cluster, YcsbWorkload.W).through(OTHERS).seconds(0, SECONDS);
     }
 }

@@ -1,6 +1,6 @@
 package dev.minidynamo.figures;
 
-import dev.minidynamo.cli.bench.Workload;
+import dev.minidynamo.cli.bench.YcsbWorkload;
 import dev.minidynamo.store.storage.StoreFiller;
 import dev.minidynamo.system.support.RealCluster;
 
@@ -18,10 +18,10 @@ class GrowthIT {
     void connections() {
         GrowthCurve curve = new GrowthCurve("connections", "connections", true);
         try (RealCluster cluster = LoadPlan.plan(3).start()) {
-            LoadPlan.of(cluster, Workload.W).store(cluster);
+            LoadPlan.of(cluster, YcsbWorkload.W).store(cluster);
             LoadPlan.warm(cluster, WARM_UP_SECONDS);
             for (int count : new int[] {1, 4, 16, 64, 256}) {
-                add(curve, count, cluster, LoadPlan.of(cluster, Workload.W).connections(count));
+                add(curve, count, cluster, LoadPlan.of(cluster, YcsbWorkload.W).connections(count));
             }
         }
         curve.show();
@@ -32,9 +32,9 @@ class GrowthIT {
         GrowthCurve curve = new GrowthCurve("nodes", "nodes", false);
         for (int count : new int[] {3, 5, 7}) {
             try (RealCluster cluster = LoadPlan.plan(count).start()) {
-                LoadPlan.of(cluster, Workload.W).store(cluster);
+                LoadPlan.of(cluster, YcsbWorkload.W).store(cluster);
                 LoadPlan.warm(cluster, WARM_UP_SECONDS);
-                add(curve, count, cluster, LoadPlan.of(cluster, Workload.W));
+                add(curve, count, cluster, LoadPlan.of(cluster, YcsbWorkload.W));
             }
         }
         curve.show();
@@ -47,7 +47,7 @@ class GrowthIT {
             LoadPlan.warm(cluster, WARM_UP_SECONDS);
             for (int bytes : new int[] {10, 100, 1_000, 10_000, 100_000}) {
                 LoadPlan load =
-                        LoadPlan.of(cluster, Workload.W)
+                        LoadPlan.of(cluster, YcsbWorkload.W)
                                 .valueBytes(bytes)
                                 .keys(Math.min(100_000, MAX_BYTES / bytes));
                 load.store(cluster);
@@ -68,7 +68,7 @@ class GrowthIT {
                                     StoreFiller.fill(folder, "test", node, keys, 100))
                             .start()) {
                 LoadPlan.warm(cluster, WARM_UP_SECONDS);
-                add(curve, keys, cluster, LoadPlan.of(cluster, Workload.W).keys(keys));
+                add(curve, keys, cluster, LoadPlan.of(cluster, YcsbWorkload.W).keys(keys));
             }
         }
         curve.show();
@@ -77,7 +77,7 @@ class GrowthIT {
     private static void add(GrowthCurve curve, double x, RealCluster cluster, LoadPlan writes) {
         LoadPlan.Measured written = writes.run(cluster);
         LoadPlan reads =
-                LoadPlan.of(cluster, Workload.C)
+                LoadPlan.of(cluster, YcsbWorkload.C)
                         .keys(writes.keys())
                         .valueBytes(writes.valueBytes())
                         .connections(writes.connections());

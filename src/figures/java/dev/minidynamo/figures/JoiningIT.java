@@ -3,7 +3,7 @@ package dev.minidynamo.figures;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.cli.bench.BenchResult;
-import dev.minidynamo.cli.bench.Workload;
+import dev.minidynamo.cli.bench.YcsbWorkload;
 import dev.minidynamo.store.storage.StoreFiller;
 import dev.minidynamo.system.chaos.ChaosClient;
 import dev.minidynamo.system.chaos.ChaosHistory;
@@ -115,7 +115,7 @@ class JoiningIT {
 
     private static void run(List<String> asked, Disturbance disturbance) throws Exception {
         try (RealCluster cluster = LoadPlan.plan(3).start()) {
-            LoadPlan load = LoadPlan.of(cluster, Workload.A).through(asked);
+            LoadPlan load = LoadPlan.of(cluster, YcsbWorkload.A).through(asked);
             load.store(cluster);
             load.seconds(WARM_UP_SECONDS, SLICE_SECONDS).run(cluster);
             ChaosHistory history = new ChaosHistory();

@@ -3,7 +3,7 @@ package dev.minidynamo.figures;
 import dev.minidynamo.cli.bench.BenchOptions;
 import dev.minidynamo.cli.bench.BenchResult;
 import dev.minidynamo.cli.bench.LoadRun;
-import dev.minidynamo.cli.bench.Workload;
+import dev.minidynamo.cli.bench.YcsbWorkload;
 import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.RealCluster;
 
@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
  */
 record LoadPlan(
         List<String> nodes,
-        Workload workload,
+        YcsbWorkload workload,
         int keys,
         int valueBytes,
         int connections,
@@ -63,7 +63,7 @@ record LoadPlan(
         }
     }
 
-    static LoadPlan of(RealCluster cluster, Workload workload) {
+    static LoadPlan of(RealCluster cluster, YcsbWorkload workload) {
         return new LoadPlan(cluster.ids(), workload, 100_000, 100, 64, 3, 8, 0);
     }
 
@@ -165,7 +165,7 @@ record LoadPlan(
     /** Lets the just-in-time compiler see what is to come. */
     static void warm(RealCluster cluster, int seconds) {
         IntStream.range(0, 2)
-                .mapToObj(i -> of(cluster, i == 0 ? Workload.W : Workload.C))
+                .mapToObj(i -> of(cluster, i == 0 ? YcsbWorkload.W : YcsbWorkload.C))
                 .forEach(load -> load.seconds(0, seconds).run(cluster));
     }
 }

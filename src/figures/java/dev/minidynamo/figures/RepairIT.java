@@ -1,6 +1,6 @@
 package dev.minidynamo.figures;
 
-import dev.minidynamo.cli.bench.Workload;
+import dev.minidynamo.cli.bench.YcsbWorkload;
 import dev.minidynamo.store.storage.StoreFiller;
 import dev.minidynamo.system.support.RealCluster;
 
@@ -90,7 +90,7 @@ class RepairIT {
     void hintsFillAReplicaThatWasDead() {
         try (RealCluster cluster = LoadPlan.plan(3).flags("--ae=false").start()) {
             cluster.kill("n2");
-            LoadPlan.of(cluster, Workload.W).through(List.of("n1", "n3")).store(cluster);
+            LoadPlan.of(cluster, YcsbWorkload.W).through(List.of("n1", "n3")).store(cluster);
             double hints = cluster.metric("dynamo_hints");
             double before = cluster.metric(BYTES);
             long start = System.nanoTime();

@@ -6,7 +6,7 @@ import dev.minidynamo.client.JsonMapping;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.AsyncResponseHandler;
 import dev.minidynamo.server.http.EventLoopCaller;
-import dev.minidynamo.server.http.ServedNodeProvider;
+import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.kv.KeyArgumentResolver;
 import dev.minidynamo.server.kv.KeyPathHandlerMapping;
 import dev.minidynamo.store.antientropy.AntiEntropyStatus;
@@ -71,10 +71,10 @@ class ApiConfiguration implements WebMvcConfigurer {
     private interface Restamped {}
 
     private final Scheduler loop;
-    private final ServedNodeProvider node;
+    private final LocalNodeRingView node;
     private final ApiOptions options;
 
-    ApiConfiguration(Scheduler loop, ServedNodeProvider node, ApiOptions options) {
+    ApiConfiguration(Scheduler loop, LocalNodeRingView node, ApiOptions options) {
         this.loop = loop;
         this.node = node;
         this.options = options;

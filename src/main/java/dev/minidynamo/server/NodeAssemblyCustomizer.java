@@ -2,11 +2,11 @@ package dev.minidynamo.server;
 
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 
 /** An optional bean that changes how the node is assembled, for example to take notes. */
 @FunctionalInterface
 public interface NodeAssemblyCustomizer {
 
-    NodeAssembly create(NodeOptions options, NodePorts ports);
+    NodeAssembly create(NodeOptions options, NodeEnvironment ports);
 }

@@ -3,12 +3,12 @@ package dev.minidynamo.server;
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.EventLoopCaller;
-import dev.minidynamo.server.http.ServedNodeProvider;
+import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.replication.HttpTransport;
+import dev.minidynamo.server.runtime.DiskWorkerThread;
 import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.server.runtime.FileDisk;
 import dev.minidynamo.server.runtime.SystemClock;
-import dev.minidynamo.server.runtime.WorkerThread;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
@@ -18,7 +18,7 @@ import dev.minidynamo.store.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.BatchAdmissionCheck;
 import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.store.protocol.RequestHandler;
@@ -100,23 +100,23 @@ public class NodeConfiguration {
     }
 
     @Bean
-    WorkerThread logWorker(EventLoop loop) {
-        return new WorkerThread("log-" + self, loop, NodeConfiguration::halt);
+    DiskWorkerThread logWorker(EventLoop loop) {
+        return new DiskWorkerThread("log-" + self, loop, NodeConfiguration::halt);
     }
 
     @Bean
-    WorkerThread hintWorker(EventLoop loop) {
-        return new WorkerThread("hints-" + self, loop, NodeConfiguration::halt);
+    DiskWorkerThread hintWorker(EventLoop loop) {
+        return new DiskWorkerThread("hints-" + self, loop, NodeConfiguration::halt);
     }
 
     @Bean
-    WorkerThread backgroundWorker(EventLoop loop) {
-        return new WorkerThread("background-" + self, loop, NodeConfiguration::halt);
+    DiskWorkerThread backgroundWorker(EventLoop loop) {
+        return new DiskWorkerThread("background-" + self, loop, NodeConfiguration::halt);
     }
 
     @Bean
-    WorkerThread readWorker(EventLoop loop) {
-        return new WorkerThread("reads-" + self, loop, NodeConfiguration::halt);
+    DiskWorkerThread readWorker(EventLoop loop) {
+        return new DiskWorkerThread("reads-" + self, loop, NodeConfiguration::halt);
     }
 
     @Bean
@@ -136,15 +136,15 @@ public class NodeConfiguration {
             EventLoop loop,
             Clock clock,
             FileDisk disk,
-            WorkerThread logWorker,
-            WorkerThread hintWorker,
-            WorkerThread backgroundWorker,
-            WorkerThread readWorker,
+            DiskWorkerThread logWorker,
+            DiskWorkerThread hintWorker,
+            DiskWorkerThread backgroundWorker,
+            DiskWorkerThread readWorker,
             HttpTransport transport,
             SpringTaskTimers timers,
             ObjectProvider<NodeAssemblyCustomizer> assemblies) {
-        NodePorts ports =
-                new NodePorts(
+        NodeEnvironment ports =
+                new NodeEnvironment(
                         clock,
                         timers.scheduler(),
                         disk,
@@ -218,8 +218,8 @@ public class NodeConfiguration {
     }
 
     @Bean
-    ServedNodeProvider nodeView(Node node, HttpTransport transport) {
-        return new ServedNodeProvider(
+    LocalNodeRingView nodeView(Node node, HttpTransport transport) {
+        return new LocalNodeRingView(
                 self, node.ring(), transport::otherRings, node.rings()::sloppyConfig);
     }
 

@@ -4,8 +4,8 @@ import dev.minidynamo.server.gate.NodeRequestGate;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.ConnectionLimiter;
 import dev.minidynamo.server.http.EventLoopConnector;
+import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.server.http.ServedNodeProvider;
 import dev.minidynamo.server.http.ShutdownDrain;
 import dev.minidynamo.server.kv.KeyService;
 import dev.minidynamo.server.runtime.EventLoop;
@@ -56,7 +56,7 @@ class WebServerConfiguration {
     }
 
     @Bean
-    NodeRequestGate gate(ApiOptions options, ServedNodeProvider node, KeyService keys) {
+    NodeRequestGate gate(ApiOptions options, LocalNodeRingView node, KeyService keys) {
         return new NodeRequestGate(options, node, keys);
     }
 

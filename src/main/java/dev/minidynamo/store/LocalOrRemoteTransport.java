@@ -4,7 +4,7 @@ import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.membership.RingGossip;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
@@ -48,7 +48,7 @@ final class LocalOrRemoteTransport implements Transport {
     /** The parts of the node that the transport calls. */
     record Parts(RequestHandler handler, FailureDetector failureDetector, RingGossip rings) {}
 
-    LocalOrRemoteTransport(NodeId self, NodePorts ports, Ring ring) {
+    LocalOrRemoteTransport(NodeId self, NodeEnvironment ports, Ring ring) {
         this.ring = ring;
         this.self = self;
         this.clock = ports.clock();

@@ -8,9 +8,9 @@ import dev.minidynamo.store.membership.RingGossip;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.BatchHeader;
-import dev.minidynamo.store.protocol.BatchHeaderSource;
+import dev.minidynamo.store.protocol.BatchHeaderExchange;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.RequestHandler;
@@ -34,7 +34,7 @@ import java.util.function.UnaryOperator;
  */
 public record Node(
         NodeOptions options,
-        NodePorts ports,
+        NodeEnvironment ports,
         LocalOrRemoteTransport transport,
         RingGossip rings,
         Ring ring,
@@ -50,7 +50,7 @@ public record Node(
         QuorumCoordinator coordinator,
         NodeEventLog watch,
         long startedMillis)
-        implements BatchHeaderSource {
+        implements BatchHeaderExchange {
 
     /** Starts the periodic work. Waits for no write, because the disk may be full. */
     public void start() {

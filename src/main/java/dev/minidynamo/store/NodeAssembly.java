@@ -6,10 +6,10 @@ import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.membership.RingGossip;
-import dev.minidynamo.store.merkle.ReplicaAccess;
+import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.replica.LargeReadLimit;
 import dev.minidynamo.store.replica.ReadEligibility;
@@ -33,9 +33,9 @@ import java.util.function.Function;
 public class NodeAssembly {
 
     private final NodeOptions options;
-    private final NodePorts ports;
+    private final NodeEnvironment ports;
 
-    public NodeAssembly(NodeOptions options, NodePorts ports) {
+    public NodeAssembly(NodeOptions options, NodeEnvironment ports) {
         this.options = options;
         this.ports = ports;
     }
@@ -48,7 +48,7 @@ public class NodeAssembly {
                 ports,
                 options.store(),
                 store -> {
-                    ReplicaAccess own = ownNode(ring, transport, store);
+                    RepairStoreAndPeerAccess own = ownNode(ring, transport, store);
                     HintManager.open(
                             own,
                             options.hints(),
@@ -58,12 +58,13 @@ public class NodeAssembly {
                 failed);
     }
 
-    private ReplicaAccess ownNode(Ring ring, LocalOrRemoteTransport transport, WalStore store) {
+    private RepairStoreAndPeerAccess ownNode(
+            Ring ring, LocalOrRemoteTransport transport, WalStore store) {
         FailureDetector failureDetector =
                 new FailureDetector(
                         options.self(), ring.nodes(), ports.clock(), ports.scheduler(), transport);
         store.expireBy(failureDetector::clusterMillis);
-        return new ReplicaAccess(
+        return new RepairStoreAndPeerAccess(
                 options.self(),
                 ring,
                 store,
@@ -74,7 +75,8 @@ public class NodeAssembly {
                 options.coordinator().siblingLimits());
     }
 
-    private Node build(LocalOrRemoteTransport transport, ReplicaAccess own, HintManager hints) {
+    private Node build(
+            LocalOrRemoteTransport transport, RepairStoreAndPeerAccess own, HintManager hints) {
         WalStore store = own.store();
         HybridLogicalClock hlc = hybridClock(store);
         TimestampGuard bound = new TimestampGuard(own, hlc, options.coordinator().maxDriftMillis());
@@ -111,7 +113,8 @@ public class NodeAssembly {
         return node;
     }
 
-    private QuorumCoordinator coordinator(ReplicaAccess own, VersionSource versionSource) {
+    private QuorumCoordinator coordinator(
+            RepairStoreAndPeerAccess own, VersionSource versionSource) {
         CoordinatorPorts coordinatorPorts =
                 new CoordinatorPorts(
                         own.clock(),
@@ -140,7 +143,7 @@ public class NodeAssembly {
         return new HybridLogicalClock(ports.clock(), store.hlcFloor());
     }
 
-    protected AntiEntropyScheduler antiEntropy(ReplicaAccess own, HintManager hints) {
+    protected AntiEntropyScheduler antiEntropy(RepairStoreAndPeerAccess own, HintManager hints) {
         return new AntiEntropyScheduler(own, hints::all);
     }
 

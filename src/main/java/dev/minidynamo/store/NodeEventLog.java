@@ -5,7 +5,7 @@ import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.hints.HintStatus;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.storage.StoreStatus;
 
@@ -26,7 +26,7 @@ public final class NodeEventLog {
     private static final long PERIOD_MILLIS = 1_000;
     private static final int KEPT = 200;
 
-    private final NodePorts ports;
+    private final NodeEnvironment ports;
     private final ArrayDeque<NodeEvent> events = new ArrayDeque<>();
 
     /** The counters at the last check, by the kind of event that reports an increase. */
@@ -41,7 +41,7 @@ public final class NodeEventLog {
     private boolean mayAnswer;
     private String otherFile = "";
 
-    NodeEventLog(NodePorts ports) {
+    NodeEventLog(NodeEnvironment ports) {
         this.ports = ports;
     }
 

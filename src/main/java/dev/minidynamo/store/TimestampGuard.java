@@ -1,7 +1,7 @@
 package dev.minidynamo.store;
 
 import dev.minidynamo.store.heartbeat.FailureDetector;
-import dev.minidynamo.store.merkle.ReplicaAccess;
+import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.Scheduler;
@@ -34,7 +34,7 @@ public final class TimestampGuard implements VersionSource {
     private static final long SOME_CLOCKS_NANOS = 2_000_000_000L;
     private static final long NO_CLOCKS_NANOS = 10_000_000_000L;
 
-    private final ReplicaAccess node;
+    private final RepairStoreAndPeerAccess node;
     private final Clock clock;
     private final FailureDetector failureDetector;
     private final HybridLogicalClock hlc;
@@ -49,7 +49,7 @@ public final class TimestampGuard implements VersionSource {
 
     private boolean writing;
 
-    TimestampGuard(ReplicaAccess node, HybridLogicalClock hlc, long maxDriftMillis) {
+    TimestampGuard(RepairStoreAndPeerAccess node, HybridLogicalClock hlc, long maxDriftMillis) {
         this.node = node;
         this.clock = node.clock();
         this.failureDetector = node.failureDetector();

@@ -5,11 +5,11 @@ import dev.minidynamo.teaching.exercises.PuzzleCatalog;
 import dev.minidynamo.teaching.exercises.RuleExercise;
 import dev.minidynamo.teaching.lessons.Lesson;
 import dev.minidynamo.teaching.lessons.LessonCatalog;
+import dev.minidynamo.teaching.lessons.LessonRunOverrides;
 import dev.minidynamo.teaching.lessons.LessonScript;
 import dev.minidynamo.teaching.lessons.LessonSetup;
 import dev.minidynamo.teaching.lessons.PlanRecorder;
 import dev.minidynamo.teaching.lessons.VisitorAction;
-import dev.minidynamo.teaching.lessons.VisitorChanges;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.simulator.FaultGroup;
 import dev.minidynamo.teaching.simulator.FaultKind;
@@ -56,10 +56,10 @@ public final class SimulationRecordingFactory {
      * @throws IllegalArgumentException if a parameter is invalid; the message is for users
      */
     public static Recording recording(Map<String, List<String>> query) {
-        List<VisitorAction> interventions = VisitorAction.all(query.getOrDefault("do", List.of()));
-        VisitorChanges overrides =
-                new VisitorChanges(
-                        interventions, some("without", query, OptionalStoreFeature.values()));
+        List<VisitorAction> actions = VisitorAction.all(query.getOrDefault("do", List.of()));
+        LessonRunOverrides overrides =
+                new LessonRunOverrides(
+                        actions, some("without", query, OptionalStoreFeature.values()));
         List<String> seeds = query.getOrDefault("seed", List.of());
         if (!seeds.isEmpty()) {
             Set<FaultKind> faults = kinds(some("faults", query, FaultGroup.values()));
@@ -68,7 +68,7 @@ public final class SimulationRecordingFactory {
         }
         List<String> puzzles = query.getOrDefault("puzzle", List.of());
         if (!puzzles.isEmpty()) {
-            return puzzle(puzzles.getFirst()).play(interventions);
+            return puzzle(puzzles.getFirst()).play(actions);
         }
         List<String> rules = query.getOrDefault("rule", List.of());
         if (!rules.isEmpty()) {

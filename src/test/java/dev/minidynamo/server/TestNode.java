@@ -5,7 +5,7 @@ import dev.minidynamo.server.admin.LegacyReplicaController;
 import dev.minidynamo.server.admin.LinkFaultController;
 import dev.minidynamo.server.admin.OpenApiController;
 import dev.minidynamo.server.http.ApiOptions;
-import dev.minidynamo.server.http.ServedNodeProvider;
+import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.http.ShutdownDrain;
 import dev.minidynamo.server.kv.KeyController;
 import dev.minidynamo.server.kv.KeyService;
@@ -23,7 +23,7 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.protocol.BatchAdmissionCheck;
 import dev.minidynamo.store.protocol.BatchHeader;
-import dev.minidynamo.store.protocol.BatchHeaderSource;
+import dev.minidynamo.store.protocol.BatchHeaderExchange;
 import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.store.protocol.RecordCountWatermark;
 import dev.minidynamo.store.protocol.Reply;
@@ -127,7 +127,7 @@ public final class TestNode implements AutoCloseable {
         transport = new HttpTransport(self, loop, secret, null);
         Clock clock = new AdvancedClock();
         HybridLogicalClock hlc = new HybridLogicalClock(clock, 0);
-        BatchHeaderSource identity = identity(clock, hlc);
+        BatchHeaderExchange identity = identity(clock, hlc);
         transport.connect(config, identity, faults);
         coordinator =
                 new QuorumCoordinator(
@@ -153,16 +153,16 @@ public final class TestNode implements AutoCloseable {
                             c.registerBean(Clock.class, () -> clock);
                             c.registerBean(QuorumCoordinator.class, () -> coordinator);
                             c.registerBean(
-                                    ServedNodeProvider.class,
+                                    LocalNodeRingView.class,
                                     () ->
-                                            new ServedNodeProvider(
+                                            new LocalNodeRingView(
                                                     self,
                                                     ring,
                                                     transport::otherRings,
                                                     () -> ring.members().config()));
                             c.registerBean(Ring.class, () -> ring);
                             c.registerBean(ApiOptions.class, () -> options);
-                            c.registerBean(BatchHeaderSource.class, () -> identity);
+                            c.registerBean(BatchHeaderExchange.class, () -> identity);
                             c.registerBean(
                                     BatchAdmissionCheck.class,
                                     () ->
@@ -202,8 +202,8 @@ public final class TestNode implements AutoCloseable {
         return Integer.parseInt(address.substring(address.indexOf(':') + 1));
     }
 
-    private BatchHeaderSource identity(Clock clock, HybridLogicalClock hlc) {
-        return new BatchHeaderSource() {
+    private BatchHeaderExchange identity(Clock clock, HybridLogicalClock hlc) {
+        return new BatchHeaderExchange() {
             @Override
             public BatchHeader header() {
                 return new BatchHeader(

@@ -14,7 +14,7 @@ public final class BenchOptions {
             defaultValue = "A",
             paramLabel = "A|B|C|D|F|W",
             description = "The YCSB workload, or W for writes only (default: ${DEFAULT-VALUE}).")
-    public Workload workload = Workload.A;
+    public YcsbWorkload workload = YcsbWorkload.A;
 
     @Option(
             names = "--keys",

@@ -1,7 +1,7 @@
 package dev.minidynamo.cli.bench;
 
 import dev.minidynamo.cli.bench.LoadRun.Phase;
-import dev.minidynamo.cli.bench.Workload.Operation;
+import dev.minidynamo.cli.bench.YcsbWorkload.Operation;
 import dev.minidynamo.server.replication.HttpConnection;
 
 import org.jspecify.annotations.Nullable;

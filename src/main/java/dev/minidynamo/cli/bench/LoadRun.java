@@ -88,7 +88,7 @@ public final class LoadRun {
      * newest keys.
      */
     long existingKey(RandomGenerator random) {
-        return options.workload == Workload.D
+        return options.workload == YcsbWorkload.D
                 ? Math.max(0, inserted.get() - 1 - popularity.rank(random))
                 : popularity.scrambled(random);
     }

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-/** The servers that a command asks: each request goes to the first one that can be reached. */
+/** Sends each request of a command to the first of its servers that can be reached. */
 final class FailoverClient {
 
     /** The URL path and query of a request for a key, up to the percent-encoded key. */

@@ -21,7 +21,7 @@ public record ConsoleForm(
         String node,
         EncodedKey key,
         String value,
-        ValueDisplayFormat format,
+        ConsoleValueFormat format,
         String r,
         String w,
         String mode,
@@ -43,7 +43,7 @@ public record ConsoleForm(
                 key,
                 // HTML forms end each line with \r\n, the console's script with \n.
                 given.getOrDefault("value", "").replace("\r\n", "\n"),
-                ValueDisplayFormat.of(given.getOrDefault("format", "text")),
+                ConsoleValueFormat.of(given.getOrDefault("format", "text")),
                 given.getOrDefault("r", String.valueOf(config.r())),
                 given.getOrDefault("w", String.valueOf(config.w())),
                 given.getOrDefault("mode", "sloppy"),
@@ -85,11 +85,11 @@ public record ConsoleForm(
             return curl + (reads() ? "" : "-X DELETE ") + url;
         }
         String put = curl + "-X PUT -H " + quoted("Content-Type: " + format.contentType);
-        if (format != ValueDisplayFormat.HEX
+        if (format != ConsoleValueFormat.HEX
                 && value.getBytes(StandardCharsets.UTF_8).length < MAX_ARGUMENT_BYTES) {
             return put + " --data-raw " + quoted(value) + " " + url;
         }
-        String bytes = format == ValueDisplayFormat.HEX ? " | xxd -r -p | " : " | ";
+        String bytes = format == ConsoleValueFormat.HEX ? " | xxd -r -p | " : " | ";
         return "printf %s " + quoted(value) + bytes + put + " --data-binary @- " + url;
     }
 

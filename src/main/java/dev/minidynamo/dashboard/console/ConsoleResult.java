@@ -42,18 +42,18 @@ public record ConsoleResult(
     public record Row(Replica replica, String answer, String meaning) {}
 
     /** Returns the format of a merged value: the chosen one, or hex if a sibling is not text. */
-    public ValueDisplayFormat mergeFormat(ValueDisplayFormat chosen) {
+    public ConsoleValueFormat mergeFormat(ConsoleValueFormat chosen) {
         boolean binary =
                 told != null
                         && told.siblings().stream()
                                 .anyMatch(one ->
                                         chosen.fallsBackToHex(one.bytes(), one.contentType()));
-        return binary ? ValueDisplayFormat.HEX : chosen;
+        return binary ? ConsoleValueFormat.HEX : chosen;
     }
 
     /** Returns all distinct siblings, as a proposal for the merged value. */
-    public String merged(ValueDisplayFormat chosen) {
-        ValueDisplayFormat format = mergeFormat(chosen);
+    public String merged(ConsoleValueFormat chosen) {
+        ConsoleValueFormat format = mergeFormat(chosen);
         return told == null
                 ? ""
                 : told.siblings().stream()
@@ -61,7 +61,7 @@ public record ConsoleResult(
                         .distinct()
                         .collect(
                                 Collectors.joining(
-                                        format == ValueDisplayFormat.TEXT ? ", " : "\n"));
+                                        format == ConsoleValueFormat.TEXT ? ", " : "\n"));
     }
 
     /** Says for which nodes a write has left hints, and where; empty if it has left none. */

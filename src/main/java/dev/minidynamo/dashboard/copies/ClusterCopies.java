@@ -12,12 +12,13 @@ import java.util.Map;
  *
  * @param rows the keys of the table, in its order
  */
-public record ClusterCopies(Map<NodeId, LastCopiesReport> nodes, List<KeyCopyComparison> rows) {
+public record ClusterCopies(
+        Map<NodeId, LatestNodeCopiesReport> nodes, List<KeyCopyComparison> rows) {
 
     public static final ClusterCopies NONE = new ClusterCopies(Map.of(), List.of());
 
-    public LastCopiesReport of(NodeId node) {
-        return nodes.getOrDefault(node, LastCopiesReport.NONE);
+    public LatestNodeCopiesReport of(NodeId node) {
+        return nodes.getOrDefault(node, LatestNodeCopiesReport.NONE);
     }
 
     public KeyCopyComparison compare(Key key, Ring ring) {

@@ -1,11 +1,11 @@
 package dev.minidynamo.dashboard.copies;
 
-import dev.minidynamo.client.CopiesReport;
 import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.client.LocalCopiesReport;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.NodeClient.Body;
 import dev.minidynamo.client.NodeClient.Response;
-import dev.minidynamo.dashboard.copies.LastCopiesReport.Status;
+import dev.minidynamo.dashboard.copies.LatestNodeCopiesReport.Status;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.Ring;
@@ -29,14 +29,14 @@ import java.util.stream.Stream;
  */
 public final class CopyPoller {
 
-    static final int MAX_CHOSEN = CopiesReport.Query.MAX_KEYS - TableRowSelector.MAX_ROWS;
+    static final int MAX_CHOSEN = LocalCopiesReport.Query.MAX_KEYS - RecentKeyRowSelector.MAX_ROWS;
 
     /** An open page chooses its key again every second or, if it polls, every three seconds. */
     private static final long CHOSEN_MILLIS = 10_000;
 
     private final NodeClient http;
-    private final TableRowSelector rows = new TableRowSelector();
-    private final Map<NodeId, LastCopiesReport> nodes = new HashMap<>();
+    private final RecentKeyRowSelector rows = new RecentKeyRowSelector();
+    private final Map<NodeId, LatestNodeCopiesReport> nodes = new HashMap<>();
     private final Map<Key, Long> chosenUntil = new HashMap<>();
 
     public CopyPoller(NodeClient http) {
@@ -56,7 +56,11 @@ public final class CopyPoller {
         Body query = Body.of("application/json", JsonMapping.MAPPER.writeValueAsString(query()));
         try {
             Response answer = http.send("POST", address, "/copies", query, timeout);
-            take(node, now, answer.ok() ? answer.as(CopiesReport.class) : null, failure(answer));
+            take(
+                    node,
+                    now,
+                    answer.ok() ? answer.as(LocalCopiesReport.class) : null,
+                    failure(answer));
         } catch (IOException e) {
             take(node, now, null, Status.SILENT);
         }
@@ -70,17 +74,17 @@ public final class CopyPoller {
         };
     }
 
-    synchronized CopiesReport.Query query() {
+    synchronized LocalCopiesReport.Query query() {
         List<byte @Nullable []> keys = new ArrayList<>();
         Stream.concat(rows.keys().stream(), chosenUntil.keySet().stream())
                 .distinct()
                 .forEach(key -> keys.add(key.bytes()));
-        return new CopiesReport.Query(keys);
+        return new LocalCopiesReport.Query(keys);
     }
 
     private synchronized void take(
-            NodeId node, long requestedMillis, @Nullable CopiesReport report, Status failure) {
-        LastCopiesReport before = nodes.getOrDefault(node, LastCopiesReport.NONE);
+            NodeId node, long requestedMillis, @Nullable LocalCopiesReport report, Status failure) {
+        LatestNodeCopiesReport before = nodes.getOrDefault(node, LatestNodeCopiesReport.NONE);
         if (report == null) {
             nodes.put(node, before.after(failure));
         } else if (!before.isCurrent() || requestedMillis >= before.atMillis()) {
@@ -92,17 +96,18 @@ public final class CopyPoller {
     public synchronized ClusterCopies assemble(List<NodeId> shown, Ring ring, long nowMillis) {
         nodes.keySet().retainAll(shown);
         chosenUntil.values().removeIf(until -> until < nowMillis);
-        Map<NodeId, LastCopiesReport> reports = new LinkedHashMap<>();
-        shown.forEach(node -> reports.put(node, nodes.getOrDefault(node, LastCopiesReport.NONE)));
+        Map<NodeId, LatestNodeCopiesReport> reports = new LinkedHashMap<>();
+        shown.forEach(
+                node -> reports.put(node, nodes.getOrDefault(node, LatestNodeCopiesReport.NONE)));
         ClusterCopies all = new ClusterCopies(reports, List.of());
         rows.update(observe(all, ring, nowMillis));
         return new ClusterCopies(
                 reports, rows.keys().stream().map(key -> all.compare(key, ring)).toList());
     }
 
-    private TableRowSelector.Observation observe(ClusterCopies all, Ring ring, long nowMillis) {
+    private RecentKeyRowSelector.Observation observe(ClusterCopies all, Ring ring, long nowMillis) {
         Map<Key, Long> changed = new LinkedHashMap<>();
-        for (LastCopiesReport node : all.nodes().values()) {
+        for (LatestNodeCopiesReport node : all.nodes().values()) {
             node.keys()
                     .forEach(
                             (key, held) -> changed.merge(key, node.changedMillis(held), Math::max));
@@ -116,7 +121,7 @@ public final class CopyPoller {
                 unsettled.add(key);
             }
         }
-        return new TableRowSelector.Observation(
+        return new RecentKeyRowSelector.Observation(
                 nowMillis, changed, unsettled, Set.copyOf(chosenUntil.keySet()));
     }
 }

@@ -1,9 +1,9 @@
 package dev.minidynamo.dashboard.copies;
 
 import dev.minidynamo.client.CellPreview;
-import dev.minidynamo.client.CopiesReport.Change;
-import dev.minidynamo.client.CopiesReport.Hint;
-import dev.minidynamo.client.CopiesReport.KeyState;
+import dev.minidynamo.client.LocalCopiesReport.Change;
+import dev.minidynamo.client.LocalCopiesReport.Hint;
+import dev.minidynamo.client.LocalCopiesReport.KeyState;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 
@@ -50,7 +50,7 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
     }
 
     public static KeyCopyComparison of(
-            Key key, List<NodeId> owners, Map<NodeId, LastCopiesReport> nodes) {
+            Key key, List<NodeId> owners, Map<NodeId, LatestNodeCopiesReport> nodes) {
         List<CellPreview> cells = readableCells(key, nodes);
         List<Holding> holdings = new ArrayList<>();
         nodes.forEach((node, copies) -> {
@@ -66,9 +66,10 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
         return new KeyCopyComparison(key, owners, holdings);
     }
 
-    private static List<CellPreview> readableCells(Key key, Map<NodeId, LastCopiesReport> nodes) {
+    private static List<CellPreview> readableCells(
+            Key key, Map<NodeId, LatestNodeCopiesReport> nodes) {
         List<CellPreview> cells = new ArrayList<>();
-        for (LastCopiesReport node : nodes.values()) {
+        for (LatestNodeCopiesReport node : nodes.values()) {
             KeyState held = node.keys().get(key);
             if (held != null) {
                 if (held.copy() != null) {

@@ -1,6 +1,6 @@
 package dev.minidynamo.dashboard.live;
 
-import dev.minidynamo.client.CopiesReport;
+import dev.minidynamo.client.LocalCopiesReport;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeCondition;
@@ -181,7 +181,7 @@ record ClusterHeadline(ClusterSnapshot snapshot) {
     /** Describes a node that has just started and has received hints. */
     private Optional<String> back() {
         for (NodeSnapshot node : snapshot.nodes()) {
-            CopiesReport report = snapshot.copies().of(node.view().id()).report();
+            LocalCopiesReport report = snapshot.copies().of(node.view().id()).report();
             if (report != null
                     && report.hintsReceived() > 0
                     && report.start().foundData()

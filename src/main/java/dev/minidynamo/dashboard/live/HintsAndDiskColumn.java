@@ -1,10 +1,10 @@
 package dev.minidynamo.dashboard.live;
 
-import dev.minidynamo.client.CopiesReport;
+import dev.minidynamo.client.LocalCopiesReport;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.copies.LastCopiesReport;
+import dev.minidynamo.dashboard.copies.LatestNodeCopiesReport;
 import dev.minidynamo.store.hints.HintStatus;
 
 import java.util.List;
@@ -37,7 +37,7 @@ public record HintsAndDiskColumn(
 
     private static HintsAndDiskColumn of(
             ClusterSnapshot snapshot, NodeSnapshot node, long sliceBytes) {
-        LastCopiesReport copies = snapshot.copies().of(node.view().id());
+        LatestNodeCopiesReport copies = snapshot.copies().of(node.view().id());
         long silentMillis = node.answering() ? 0 : snapshot.atMillis() - node.told().atMillis();
         List<KeptHints> kept =
                 node.report().hints().targets().stream()
@@ -74,8 +74,8 @@ public record HintsAndDiskColumn(
                         DisplayFormat.list(snapshot.keepersFor(node.id())));
     }
 
-    private static String note(NodeSnapshot node, LastCopiesReport copies, boolean none) {
-        CopiesReport report = copies.report();
+    private static String note(NodeSnapshot node, LatestNodeCopiesReport copies, boolean none) {
+        LocalCopiesReport report = copies.report();
         if (node.told().atMillis() == 0) {
             return none ? "unknown" : "";
         }
@@ -93,7 +93,7 @@ public record HintsAndDiskColumn(
                 : "keeps none";
     }
 
-    private static String problem(ClusterSnapshot snapshot, LastCopiesReport copies) {
+    private static String problem(ClusterSnapshot snapshot, LatestNodeCopiesReport copies) {
         return switch (copies.status()) {
             case ANSWERED -> "";
             case SILENT ->

@@ -1,15 +1,15 @@
 package dev.minidynamo.dashboard.live;
 
 import dev.minidynamo.client.CellPreview;
-import dev.minidynamo.client.CopiesReport;
-import dev.minidynamo.client.CopiesReport.Change;
+import dev.minidynamo.client.LocalCopiesReport;
+import dev.minidynamo.client.LocalCopiesReport.Change;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.console.EncodedKey;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison.Holding;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison.State;
-import dev.minidynamo.dashboard.copies.LastCopiesReport;
+import dev.minidynamo.dashboard.copies.LatestNodeCopiesReport;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Request.Cause;
@@ -172,8 +172,8 @@ public record KeyCopiesTable(
     private static List<Delivery> deliveries(
             ClusterSnapshot snapshot, Holding holding, int row, boolean labelled) {
         record Arrival(@Nullable Change change, @Nullable CellPreview cell) {}
-        LastCopiesReport node = snapshot.copies().of(holding.node());
-        CopiesReport report = node.report();
+        LatestNodeCopiesReport node = snapshot.copies().of(holding.node());
+        LocalCopiesReport report = node.report();
         List<Arrival> arrivals =
                 Stream.concat(
                                 Stream.of(new Arrival(holding.change(), holding.copy())),

@@ -1,13 +1,13 @@
 package dev.minidynamo.dashboard.live;
 
-import dev.minidynamo.client.CopiesReport;
+import dev.minidynamo.client.LocalCopiesReport;
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot.Link;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
-import dev.minidynamo.dashboard.copies.LastCopiesReport;
+import dev.minidynamo.dashboard.copies.LatestNodeCopiesReport;
 import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.store.antientropy.AntiEntropyStatus;
 import dev.minidynamo.store.hints.HintStatus;
@@ -150,8 +150,8 @@ final class LivePageTexts {
 
     /** Returns how many hints a node has received since it started, if any. */
     private String received(NodeSnapshot node) {
-        LastCopiesReport copies = snapshot.copies().of(node.view().id());
-        CopiesReport report = copies.report();
+        LatestNodeCopiesReport copies = snapshot.copies().of(node.view().id());
+        LocalCopiesReport report = copies.report();
         return report == null || !copies.isCurrent() || report.hintsReceived() == 0
                 ? ""
                 : " · got " + DisplayFormat.count(report.hintsReceived(), "hint");

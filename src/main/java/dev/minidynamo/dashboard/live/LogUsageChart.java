@@ -1,11 +1,11 @@
 package dev.minidynamo.dashboard.live;
 
-import dev.minidynamo.client.CopiesReport;
+import dev.minidynamo.client.LocalCopiesReport;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.copies.ClusterCopies;
-import dev.minidynamo.dashboard.copies.LastCopiesReport;
+import dev.minidynamo.dashboard.copies.LatestNodeCopiesReport;
 import dev.minidynamo.store.storage.StoreStatus;
 import dev.minidynamo.store.storage.wal.LogSpaceMap;
 import dev.minidynamo.store.storage.wal.RecoveryResult;
@@ -18,8 +18,8 @@ import java.util.Locale;
 import java.util.Objects;
 
 /**
- * The log of a node as a strip, and in words. Each bar is a slice of the log, filled as far as its
- * records are live. The strips of all nodes have the same scale.
+ * A chart of the log of a node as a strip, and in words. Each bar is a slice of the log, filled as
+ * far as its records are live. The strips of all nodes have the same scale.
  *
  * @param paths null if the node has not reported where its records lie
  * @param replay says what a restart would do
@@ -46,14 +46,15 @@ public record LogUsageChart(
     /** Returns the size of a slice with which the longest log fits. */
     static long sliceBytes(ClusterCopies copies) {
         return copies.nodes().values().stream()
-                .map(LastCopiesReport::report)
+                .map(LatestNodeCopiesReport::report)
                 .filter(Objects::nonNull)
                 .mapToLong(report -> report.log().sliceBytes())
                 .max()
                 .orElse(LogSpaceMap.MIN_SLICE_BYTES);
     }
 
-    static LogUsageChart of(NodeSnapshot node, @Nullable CopiesReport report, long sliceBytes) {
+    static LogUsageChart of(
+            NodeSnapshot node, @Nullable LocalCopiesReport report, long sliceBytes) {
         StoreStatus store = node.report().store();
         List<String> problems = problems(store, report);
         if (report == null) {
@@ -126,7 +127,7 @@ public record LogUsageChart(
                                 DisplayFormat.number(start.millis()));
     }
 
-    private static List<String> problems(StoreStatus store, @Nullable CopiesReport report) {
+    private static List<String> problems(StoreStatus store, @Nullable LocalCopiesReport report) {
         List<String> problems = new ArrayList<>();
         if (store.log().spaceShort()) {
             problems.add("The disk is full, so writes are refused.");

@@ -21,7 +21,7 @@ final class FailureScenarios {
 
     private FailureScenarios() {}
 
-    static void handoff(ScenarioDriver run) throws InterruptedException {
+    static void handoff(ScenarioOperations run) throws InterruptedException {
         boolean fallback = run.nodes().size() > run.config().n() || addStandIn(run);
         awaitKeys(run);
         String writer = run.nodes().get(0);
@@ -73,7 +73,7 @@ final class FailureScenarios {
      * Waits until every node has received the keys that it owns. A node that lacks keys would fetch
      * them after its next start, together with the writes that it misses in the scenario.
      */
-    private static void awaitKeys(ScenarioDriver run) throws InterruptedException {
+    private static void awaitKeys(ScenarioOperations run) throws InterruptedException {
         run.await(
                 "every node to have its keys",
                 () ->
@@ -85,7 +85,7 @@ final class FailureScenarios {
      * Adds a node to a cluster that has no fallbacks, because every node is a replica of every key.
      * Returns false if no node can be added.
      */
-    private static boolean addStandIn(ScenarioDriver run) throws InterruptedException {
+    private static boolean addStandIn(ScenarioOperations run) throws InterruptedException {
         run.step("Add a node that can stand in for others");
         try {
             run.evidence(run.join() + " has joined and leaves at the end");
@@ -96,7 +96,7 @@ final class FailureScenarios {
         }
     }
 
-    static void tombstone(ScenarioDriver run) throws InterruptedException {
+    static void tombstone(ScenarioOperations run) throws InterruptedException {
         String other = run.nodes().get(0);
         String victim = run.nodes().get(1);
         ScenarioKeySet keys = ScenarioKeySet.of(run, victim);
@@ -128,11 +128,11 @@ final class FailureScenarios {
         run.check(keys.onAllOwners(other), "A replica no longer holds the delete.");
     }
 
-    private static long comparisons(ScenarioDriver run, String node) {
+    private static long comparisons(ScenarioOperations run, String node) {
         return run.report(node).antiEntropy().peers().stream().mapToLong(p -> p.rounds()).sum();
     }
 
-    static void coldKeys(ScenarioDriver run) throws InterruptedException {
+    static void coldKeys(ScenarioOperations run) throws InterruptedException {
         String other = run.nodes().get(0);
         String victim = run.nodes().get(1);
         ScenarioKeySet keys = miss(run, victim, other);
@@ -149,7 +149,7 @@ final class FailureScenarios {
                 "A hint was stored, so this does not prove that anti-entropy is enough.");
     }
 
-    static void readRepair(ScenarioDriver run) throws InterruptedException {
+    static void readRepair(ScenarioOperations run) throws InterruptedException {
         String other = run.nodes().get(0);
         String victim = run.nodes().get(1);
         ScenarioKeySet keys = miss(run, victim, other);
@@ -169,7 +169,7 @@ final class FailureScenarios {
      * Makes a node miss writes for which there are no hints. It is cut off rather than killed,
      * because a node that starts can catch up even while anti-entropy is paused.
      */
-    private static ScenarioKeySet miss(ScenarioDriver run, String victim, String other)
+    private static ScenarioKeySet miss(ScenarioOperations run, String victim, String other)
             throws InterruptedException {
         awaitKeys(run);
         ScenarioKeySet keys = ScenarioKeySet.of(run, victim);
@@ -196,7 +196,7 @@ final class FailureScenarios {
         return keys;
     }
 
-    static void durability(ScenarioDriver run) throws InterruptedException {
+    static void durability(ScenarioOperations run) throws InterruptedException {
         String[] all = run.nodes().toArray(String[]::new);
         Map<String, String> acknowledged = new ConcurrentHashMap<>();
         AtomicBoolean writing = new AtomicBoolean(true);
@@ -241,7 +241,7 @@ final class FailureScenarios {
         run.evidence("all " + acknowledged.size() + " acknowledged writes are readable");
     }
 
-    static void quorumLoss(ScenarioDriver run) throws InterruptedException {
+    static void quorumLoss(ScenarioOperations run) throws InterruptedException {
         int all = run.nodes().size();
         int needed = run.config().w();
         String survivor = run.nodes().getFirst();
@@ -274,7 +274,7 @@ final class FailureScenarios {
         run.evidence("writes succeed again " + took + " ms after " + victims[0] + " was up");
     }
 
-    private static void refused(ScenarioDriver run, Write write) {
+    private static void refused(ScenarioOperations run, Write write) {
         run.check(
                 write.status() == 503,
                 "The write was answered with " + write.status() + " instead of 503.");
@@ -283,7 +283,7 @@ final class FailureScenarios {
         run.evidence("503, " + counts + ", after " + DisplayFormat.micros(write.micros()));
     }
 
-    static void grayFailure(ScenarioDriver run) throws InterruptedException {
+    static void grayFailure(ScenarioOperations run) throws InterruptedException {
         String other = run.nodes().get(0);
         String victim = run.nodes().get(1);
         ScenarioKeySet keys = ScenarioKeySet.of(run, victim);
@@ -325,7 +325,7 @@ final class FailureScenarios {
     }
 
     /** Writes sixty keys one after the other; returns the median latency in microseconds. */
-    private static long medianOfWrites(ScenarioDriver run, String through, String name) {
+    private static long medianOfWrites(ScenarioOperations run, String through, String name) {
         long[] micros = new long[60];
         for (int i = 0; i < micros.length; i++) {
             Write write = run.write(through, run.key(name + i), name);

@@ -19,7 +19,7 @@ final class GrowAndShrinkScenario {
 
     private GrowAndShrinkScenario() {}
 
-    static void run(ScenarioDriver run) throws InterruptedException {
+    static void run(ScenarioOperations run) throws InterruptedException {
         String through = run.nodes().getFirst();
         ScenarioKeySet keys = ScenarioKeySet.anywhere(run, KEYS);
         run.step("Write keys, count them on each node");
@@ -56,7 +56,7 @@ final class GrowAndShrinkScenario {
     }
 
     /** Waits until every key is exactly on the nodes that the ring assigns to it. */
-    private static void settle(ScenarioDriver run, ScenarioKeySet keys, String through)
+    private static void settle(ScenarioOperations run, ScenarioKeySet keys, String through)
             throws InterruptedException {
         List<String> words = new ArrayList<>();
         long took =
@@ -76,7 +76,10 @@ final class GrowAndShrinkScenario {
      * failure, or "" if there was none.
      */
     private static String load(
-            ScenarioDriver run, List<String> nodes, AtomicInteger requests, AtomicBoolean going) {
+            ScenarioOperations run,
+            List<String> nodes,
+            AtomicInteger requests,
+            AtomicBoolean going) {
         while (going.get()) {
             int i = requests.getAndAdd(2) / 2;
             String key = run.key("load" + i);

@@ -14,6 +14,6 @@ record Scenario(String name, String title, String proves, List<String> promises,
     /** The steps of a scenario. The cluster is healed afterwards, even if a step fails. */
     interface Script {
 
-        void run(ScenarioDriver cluster) throws InterruptedException;
+        void run(ScenarioOperations cluster) throws InterruptedException;
     }
 }

@@ -7,8 +7,8 @@ import dev.minidynamo.client.NodeClient.Response;
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.client.SiblingValue;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.dashboard.console.ConsoleValueFormat;
 import dev.minidynamo.dashboard.console.EncodedKey;
-import dev.minidynamo.dashboard.console.ValueDisplayFormat;
 import dev.minidynamo.dashboard.process.NodeProcessControl;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;
@@ -100,7 +100,7 @@ class ScenarioClient {
                         ? Stream.ofNullable(response.valueBase64())
                         : response.siblings().stream().map(SiblingValue::bytes);
         return new Read(
-                values.map(value -> ValueDisplayFormat.TEXT.show(value, null)).sorted().toList(),
+                values.map(value -> ConsoleValueFormat.TEXT.show(value, null)).sorted().toList(),
                 Objects.requireNonNullElse(response.context(), ""));
     }
 

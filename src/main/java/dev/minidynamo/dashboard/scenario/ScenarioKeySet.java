@@ -26,22 +26,22 @@ final class ScenarioKeySet {
 
     private static final int TRIES = 1000 * OF_ONE_NODE;
 
-    private final ScenarioDriver run;
+    private final ScenarioOperations run;
     private final List<String> all;
     private final Map<String, String> versions = new LinkedHashMap<>();
 
-    private ScenarioKeySet(ScenarioDriver run, List<String> all) {
+    private ScenarioKeySet(ScenarioOperations run, List<String> all) {
         this.run = run;
         this.all = all;
     }
 
     /** Chooses any keys, without writing them. */
-    static ScenarioKeySet anywhere(ScenarioDriver run, int count) {
+    static ScenarioKeySet anywhere(ScenarioOperations run, int count) {
         return new ScenarioKeySet(run, IntStream.range(0, count).mapToObj(run::key).toList());
     }
 
     /** Chooses keys that a node owns and that have the same fallback, without writing them. */
-    static ScenarioKeySet of(ScenarioDriver run, String owner) {
+    static ScenarioKeySet of(ScenarioOperations run, String owner) {
         Map<List<NodeId>, List<String>> byFallback = new HashMap<>();
         for (int i = 0; i < TRIES; i++) {
             String key = run.key(i);
@@ -60,7 +60,7 @@ final class ScenarioKeySet {
     }
 
     /** Returns a key with this prefix whose replicas include the first two nodes. */
-    static String ofTwoNodes(ScenarioDriver run, String beginning) {
+    static String ofTwoNodes(ScenarioOperations run, String beginning) {
         List<NodeId> two = run.ring().nodes().stream().limit(2).toList();
         return IntStream.range(0, TRIES)
                 .mapToObj(i -> beginning + run.key("cart" + i))
@@ -71,7 +71,7 @@ final class ScenarioKeySet {
                                 "This scenario needs keys with at least two replicas."));
     }
 
-    private static PreferenceList places(ScenarioDriver run, String key) {
+    private static PreferenceList places(ScenarioOperations run, String key) {
         return run.ring().preferenceList(Key.utf8(key));
     }
 

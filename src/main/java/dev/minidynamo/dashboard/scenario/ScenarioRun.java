@@ -15,7 +15,7 @@ import java.util.function.Function;
  * One run of a scenario: its steps, the evidence, and the verdict, as shown on the page and in
  * JSON. The thread of the run writes it while other threads read it.
  */
-public final class ScenarioRun implements ScenarioDriver.Log {
+public final class ScenarioRun implements ScenarioOperations.Log {
 
     private static final Logger LOG = LoggerFactory.getLogger(ScenarioRun.class);
 
@@ -64,7 +64,7 @@ public final class ScenarioRun implements ScenarioDriver.Log {
     private final Scenario.Script script;
     private final boolean waits;
     private final Runnable changed;
-    private final ScenarioDriver cluster;
+    private final ScenarioOperations cluster;
     private final Semaphore next = new Semaphore(0);
     private final Thread thread = Thread.ofPlatform().daemon().name("scenario").unstarted(this::go);
     private volatile boolean aborted;
@@ -74,7 +74,7 @@ public final class ScenarioRun implements ScenarioDriver.Log {
             Scenario scenario,
             boolean waits,
             Runnable changed,
-            Function<ScenarioDriver.Log, ScenarioDriver> drivers) {
+            Function<ScenarioOperations.Log, ScenarioOperations> drivers) {
         this.scenario = scenario.name();
         this.title = scenario.title();
         this.proves = scenario.proves();

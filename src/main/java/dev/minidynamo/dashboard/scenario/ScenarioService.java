@@ -26,7 +26,7 @@ public class ScenarioService {
     public record Entry(@JsonUnwrapped Scenario scenario, @Nullable ScenarioRun last) {}
 
     private final List<Scenario> scenarios;
-    private final Function<ScenarioDriver.Log, ScenarioDriver> drivers;
+    private final Function<ScenarioOperations.Log, ScenarioOperations> drivers;
     private final Consumer<String> changed;
     private final Map<String, ScenarioRun> runs = new HashMap<>();
     private @Nullable ScenarioRun current;
@@ -40,14 +40,14 @@ public class ScenarioService {
             EventStreamHub hub) {
         this(
                 ScenarioCatalog.ALL,
-                log -> new ScenarioDriver(poller, supervisor, http, control, log),
+                log -> new ScenarioOperations(poller, supervisor, http, control, log),
                 name -> hub.changed("scenario/" + name));
     }
 
     /** {@code changed} receives the name of a scenario whenever its run has changed. */
     ScenarioService(
             List<Scenario> scenarios,
-            Function<ScenarioDriver.Log, ScenarioDriver> drivers,
+            Function<ScenarioOperations.Log, ScenarioOperations> drivers,
             Consumer<String> changed) {
         this.scenarios = scenarios;
         this.drivers = drivers;

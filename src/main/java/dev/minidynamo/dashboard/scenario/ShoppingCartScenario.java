@@ -12,7 +12,7 @@ final class ShoppingCartScenario {
 
     private ShoppingCartScenario() {}
 
-    static void run(ScenarioDriver run) throws InterruptedException {
+    static void run(ScenarioOperations run) throws InterruptedException {
         List<String> prefixes = run.config().siblings();
         run.check(
                 !prefixes.isEmpty(),
@@ -41,7 +41,7 @@ final class ShoppingCartScenario {
     }
 
     /** Adds milk through the first node, which is cut off, and then bread through the second. */
-    private static void split(ScenarioDriver run, String key) throws InterruptedException {
+    private static void split(ScenarioOperations run, String key) throws InterruptedException {
         List<String> nodes = run.nodes();
         String alone = nodes.getFirst();
         List<String> others = nodes.subList(1, nodes.size());
@@ -58,14 +58,14 @@ final class ShoppingCartScenario {
         run.mendLinks();
     }
 
-    private static void add(ScenarioDriver run, String through, String key, String thing)
+    private static void add(ScenarioOperations run, String through, String key, String thing)
             throws InterruptedException {
         Write write = run.write(through, key, thing, "", 1);
         run.check(write.acknowledged(), thing + " was answered with " + write.status() + ".");
         run.evidence(thing + " was added through " + through + ", with w=1");
     }
 
-    private static void await(ScenarioDriver run, String key, List<String> values)
+    private static void await(ScenarioOperations run, String key, List<String> values)
             throws InterruptedException {
         String words =
                 values.stream().map("\"%s\""::formatted).collect(Collectors.joining(" and "));

@@ -5,15 +5,15 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.minidynamo.client.JsonMapping;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.EventLoopCaller;
+import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.server.http.ServedNodeProvider;
 import dev.minidynamo.server.kv.UriKeyParser;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.store.protocol.BatchHeaderSource;
+import dev.minidynamo.store.protocol.BatchHeaderExchange;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.RequestHandler;
@@ -39,8 +39,8 @@ import java.util.List;
 public record LegacyReplicaController(
         EventLoopCaller loop,
         RequestHandler replica,
-        BatchHeaderSource identity,
-        ServedNodeProvider node,
+        BatchHeaderExchange identity,
+        LocalNodeRingView node,
         ApiOptions options) {
 
     private static final int MAX_KEYS = 1000;

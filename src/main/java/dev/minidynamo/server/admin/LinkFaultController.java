@@ -1,8 +1,8 @@
 package dev.minidynamo.server.admin;
 
 import dev.minidynamo.client.NodeReport;
+import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.server.http.ServedNodeProvider;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.LinkFaults;
 
@@ -22,7 +22,7 @@ import java.util.Map;
 /** {@code /admin/links}: cuts or slows this node's links for some time, and heals them. */
 @RestController
 @RequestMapping("/admin/links")
-public record LinkFaultController(LinkFaults faults, ServedNodeProvider node) {
+public record LinkFaultController(LinkFaults faults, LocalNodeRingView node) {
 
     /**
      * A requested fault. A missing field means no fault of that kind. If {@code seconds} is

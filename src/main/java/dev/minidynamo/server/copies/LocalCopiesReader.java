@@ -1,10 +1,10 @@
 package dev.minidynamo.server.copies;
 
 import dev.minidynamo.client.CellPreview;
-import dev.minidynamo.client.CopiesReport;
-import dev.minidynamo.client.CopiesReport.Hint;
-import dev.minidynamo.client.CopiesReport.KeyState;
 import dev.minidynamo.client.HintPage;
+import dev.minidynamo.client.LocalCopiesReport;
+import dev.minidynamo.client.LocalCopiesReport.Hint;
+import dev.minidynamo.client.LocalCopiesReport.KeyState;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
@@ -53,7 +53,7 @@ final class LocalCopiesReader {
     }
 
     /** Reports the given keys and those that changed last, all as they are at this moment. */
-    void report(List<Key> wanted, Consumer<CopiesReport> done) {
+    void report(List<Key> wanted, Consumer<LocalCopiesReport> done) {
         IndexedCellLog store = node.store().cells();
         Set<Key> keys = recentKeys();
         keys.addAll(wanted);
@@ -66,7 +66,7 @@ final class LocalCopiesReader {
                 keys,
                 states ->
                         done.accept(
-                                new CopiesReport(
+                                new LocalCopiesReport(
                                         node.startedMillis(),
                                         states,
                                         complete,
@@ -136,7 +136,7 @@ final class LocalCopiesReader {
     }
 
     /** A copy or a hint, and the change that made it. */
-    private record Held(CellPreview cell, CopiesReport.@Nullable Change change) {}
+    private record Held(CellPreview cell, LocalCopiesReport.@Nullable Change change) {}
 
     private static KeyState state(
             Key key, @Nullable Held copy, Map<NodeId, Map<Key, Held>> hintsByTarget) {

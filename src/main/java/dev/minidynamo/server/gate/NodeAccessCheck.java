@@ -3,8 +3,8 @@ package dev.minidynamo.server.gate;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.AuthorizationHeader;
 import dev.minidynamo.server.http.HostAndOriginCheck;
+import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.server.http.ServedNodeProvider;
 import dev.minidynamo.server.kv.KeyController;
 import dev.minidynamo.server.kv.UriKeyParser;
 
@@ -31,7 +31,7 @@ final class NodeAccessCheck {
     private final List<String> apiTokens;
     private final HostAndOriginCheck hosts;
 
-    NodeAccessCheck(ApiOptions.Access access, ServedNodeProvider node) {
+    NodeAccessCheck(ApiOptions.Access access, LocalNodeRingView node) {
         String apiToken = access.apiToken();
         Set<String> names = new TreeSet<>(access.hosts());
         node.config().nodes().forEach(member -> names.add(member.host()));

@@ -2,8 +2,8 @@ package dev.minidynamo.server.gate;
 
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.HttpBodyMemoryBudget;
+import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.server.http.ServedNodeProvider;
 import dev.minidynamo.server.kv.KeyService;
 
 import org.eclipse.jetty.http.HttpField;
@@ -48,7 +48,7 @@ public final class NodeRequestGate extends RequestGate {
     private final KeyService keys;
     private final Map<NodeRoute, RouteLimits> limits = new EnumMap<>(NodeRoute.class);
 
-    public NodeRequestGate(ApiOptions options, ServedNodeProvider node, KeyService keys) {
+    public NodeRequestGate(ApiOptions options, LocalNodeRingView node, KeyService keys) {
         this.access = new NodeAccessCheck(options.access(), node);
         this.keys = keys;
         for (NodeRoute route : NodeRoute.values()) {

@@ -23,12 +23,12 @@ public final class ShutdownDrain implements SmartLifecycle {
     private static final long LOOK_MILLIS = 500;
 
     private final Scheduler loop;
-    private final ServedNodeProvider node;
+    private final LocalNodeRingView node;
     private final long drainMillis;
     private HttpConfiguration http = new HttpConfiguration();
     private volatile boolean running;
 
-    ShutdownDrain(Scheduler loop, ServedNodeProvider node, ApiOptions options) {
+    ShutdownDrain(Scheduler loop, LocalNodeRingView node, ApiOptions options) {
         this.loop = loop;
         this.node = node;
         this.drainMillis = options.times().drainMillis();

@@ -1,9 +1,9 @@
 package dev.minidynamo.server.kv;
 
 import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.server.http.ServedNodeProvider;
 import dev.minidynamo.store.coordinator.QuorumMode;
 
 import jakarta.servlet.http.HttpServletRequest;
@@ -18,7 +18,7 @@ import org.springframework.web.method.support.ModelAndViewContainer;
 import java.io.IOException;
 
 /** Creates the arguments {@link KeyRequest} and {@link RawRequest}; refuses invalid requests. */
-public record KeyArgumentResolver(ServedNodeProvider node, ApiOptions options)
+public record KeyArgumentResolver(LocalNodeRingView node, ApiOptions options)
         implements HandlerMethodArgumentResolver {
 
     @Override

@@ -1,9 +1,9 @@
 package dev.minidynamo.server.kv;
 
 import dev.minidynamo.server.http.ApiOptions;
+import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.server.http.ServedNodeProvider;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ValueToWrite;
@@ -49,7 +49,7 @@ public record KeyRequest(
     private static final List<String> PARAMETERS =
             List.of("key", "r", "w", "mode", "timeout", "explain");
 
-    static KeyRequest of(RawRequest request, ServedNodeProvider node, ApiOptions api) {
+    static KeyRequest of(RawRequest request, LocalNodeRingView node, ApiOptions api) {
         HttpFields headers = request.headers();
         Kind what = what(request.method());
         QueryParameters query =

@@ -2,8 +2,8 @@ package dev.minidynamo.server.kv;
 
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.BufferedResponse;
+import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.http.ProblemException;
-import dev.minidynamo.server.http.ServedNodeProvider;
 import dev.minidynamo.store.coordinator.ListOutcome;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
@@ -40,7 +40,7 @@ public class KeyService {
     private final QuorumCoordinator coordinator;
     private final Scheduler loop;
     private final Clock clock;
-    private final ServedNodeProvider node;
+    private final LocalNodeRingView node;
     private final QuorumMode defaultMode;
     private final KeyResponses answers;
     private final Semaphore permits;
@@ -49,7 +49,7 @@ public class KeyService {
             QuorumCoordinator coordinator,
             Scheduler loop,
             Clock clock,
-            ServedNodeProvider node,
+            LocalNodeRingView node,
             ApiOptions options) {
         this.coordinator = coordinator;
         this.loop = loop;

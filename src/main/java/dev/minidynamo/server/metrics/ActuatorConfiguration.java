@@ -1,6 +1,6 @@
 package dev.minidynamo.server.metrics;
 
-import dev.minidynamo.server.http.ServedNodeProvider;
+import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.replication.HttpTransport;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Membership;
@@ -125,7 +125,7 @@ class ActuatorConfiguration {
 
     @Bean
     NodeStatusSampler samples(
-            Scheduler loop, Node node, HttpTransport transport, ServedNodeProvider context) {
+            Scheduler loop, Node node, HttpTransport transport, LocalNodeRingView context) {
         return new NodeStatusSampler(
                 loop,
                 () ->

@@ -1,6 +1,6 @@
 package dev.minidynamo.server.metrics;
 
-import dev.minidynamo.server.http.ServedNodeProvider;
+import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetectorStatus;
@@ -48,7 +48,7 @@ record NodeHealthIndicators(NodeStatusSampler samples) {
      */
     @Bean
     HealthIndicator readinessStateHealthIndicator(
-            ApplicationAvailability application, ServedNodeProvider node) {
+            ApplicationAvailability application, LocalNodeRingView node) {
         return new ReadinessTracker(samples, application, node);
     }
 

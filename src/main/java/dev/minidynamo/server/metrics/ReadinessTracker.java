@@ -1,6 +1,6 @@
 package dev.minidynamo.server.metrics;
 
-import dev.minidynamo.server.http.ServedNodeProvider;
+import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.heartbeat.FailureDetectorStatus.Peer;
 
@@ -26,13 +26,13 @@ final class ReadinessTracker implements HealthIndicator {
 
     private final NodeStatusSampler samples;
     private final ApplicationAvailability application;
-    private final ServedNodeProvider node;
+    private final LocalNodeRingView node;
     private volatile boolean caughtUp;
 
     ReadinessTracker(
             NodeStatusSampler samples,
             ApplicationAvailability application,
-            ServedNodeProvider node) {
+            LocalNodeRingView node) {
         this.samples = samples;
         this.application = application;
         this.node = node;

@@ -4,7 +4,7 @@ import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Scheduler;
-import dev.minidynamo.store.protocol.BatchHeaderSource;
+import dev.minidynamo.store.protocol.BatchHeaderExchange;
 import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
@@ -73,7 +73,7 @@ public final class HttpTransport implements Transport, AutoCloseable {
     }
 
     /** Creates the queues to all other nodes; called before the first {@link #send}. */
-    public void connect(ClusterConfig config, BatchHeaderSource identity, LinkFaults faults) {
+    public void connect(ClusterConfig config, BatchHeaderExchange identity, LinkFaults faults) {
         context = new PeerQueue.Context(loop, identity, faults, otherRings, secret, tls);
         reach(config);
     }

@@ -2,14 +2,14 @@ package dev.minidynamo.server.replication;
 
 import dev.minidynamo.server.replication.PeerConnection.Result.Answered;
 import dev.minidynamo.server.replication.PeerConnection.Result.Unanswered;
+import dev.minidynamo.server.runtime.DiskWorkerThread;
 import dev.minidynamo.server.runtime.EventLoop;
-import dev.minidynamo.server.runtime.WorkerThread;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.BatchAnswer;
 import dev.minidynamo.store.protocol.BatchHeader;
-import dev.minidynamo.store.protocol.BatchHeaderSource;
+import dev.minidynamo.store.protocol.BatchHeaderExchange;
 import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Failure;
@@ -67,7 +67,7 @@ final class PeerQueue {
     /** The objects that all queues of a node share. */
     record Context(
             EventLoop loop,
-            BatchHeaderSource identity,
+            BatchHeaderExchange identity,
             LinkFaults faults,
             RingMismatchTracker otherRings,
             @Nullable String secret,
@@ -77,7 +77,7 @@ final class PeerQueue {
         this.peer = peer.id();
         this.context = context;
         this.connection = new PeerConnection(peer, context.secret, context.tls);
-        this.thread = WorkerThread.thread("to-" + peer.id() + "-" + name);
+        this.thread = DiskWorkerThread.thread("to-" + peer.id() + "-" + name);
         for (int i = 0; i < Priority.values().length; i++) {
             queues.add(new ArrayDeque<>());
         }

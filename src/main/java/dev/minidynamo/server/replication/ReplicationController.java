@@ -9,7 +9,7 @@ import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.BatchAdmissionCheck;
 import dev.minidynamo.store.protocol.BatchAnswer;
 import dev.minidynamo.store.protocol.BatchCodec;
-import dev.minidynamo.store.protocol.BatchHeaderSource;
+import dev.minidynamo.store.protocol.BatchHeaderExchange;
 import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.store.protocol.MalformedMessageException;
 import dev.minidynamo.store.protocol.Reply;
@@ -38,7 +38,7 @@ import java.util.function.Consumer;
 public record ReplicationController(
         Scheduler loop,
         Clock clock,
-        BatchHeaderSource identity,
+        BatchHeaderExchange identity,
         RequestHandler handler,
         LinkFaults faults,
         BatchAdmissionCheck admission) {

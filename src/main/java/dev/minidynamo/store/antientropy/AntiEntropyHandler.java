@@ -1,12 +1,12 @@
 package dev.minidynamo.store.antientropy;
 
 import dev.minidynamo.store.catchup.CatchUpManager;
-import dev.minidynamo.store.catchup.StartupDataCheck;
+import dev.minidynamo.store.catchup.StartupReadEligibility;
 import dev.minidynamo.store.merkle.DiskReadPacer;
 import dev.minidynamo.store.merkle.MerkleSync;
 import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.merkle.MerkleWalk;
-import dev.minidynamo.store.merkle.ReplicaAccess;
+import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
@@ -29,9 +29,9 @@ import java.util.function.Consumer;
  * @param given the number of cells that each peer has fetched from this node
  */
 public record AntiEntropyHandler(
-        ReplicaAccess node,
+        RepairStoreAndPeerAccess node,
         MerkleTree tree,
-        StartupDataCheck start,
+        StartupReadEligibility start,
         CatchUpManager catchUp,
         Map<NodeId, Long> given) {
 

@@ -3,13 +3,13 @@ package dev.minidynamo.store.antientropy;
 import dev.minidynamo.store.catchup.CatchUpManager;
 import dev.minidynamo.store.catchup.OwnershipHandoff;
 import dev.minidynamo.store.catchup.ResurrectionGuard;
-import dev.minidynamo.store.catchup.StartupDataCheck;
+import dev.minidynamo.store.catchup.StartupReadEligibility;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.hints.HandoffCellSource;
 import dev.minidynamo.store.merkle.MerkleSync;
 import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.merkle.MerkleWalk;
-import dev.minidynamo.store.merkle.ReplicaAccess;
+import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
@@ -44,9 +44,9 @@ public class AntiEntropyScheduler {
     /** The minimum pause after a round that has reached its limit of keys. */
     private static final long PAUSE_MILLIS = 10;
 
-    private final ReplicaAccess node;
+    private final RepairStoreAndPeerAccess node;
     private final MerkleTree tree;
-    private final StartupDataCheck start;
+    private final StartupReadEligibility start;
     private final CatchUpManager catchUp;
     private final AntiEntropyHandler answers;
     private final OwnershipHandoff handoff;
@@ -82,11 +82,11 @@ public class AntiEntropyScheduler {
     /** Creates the scheduler; {@code hints} supplies the hints of this node, by target. */
     @SuppressWarnings("this-escape")
     public AntiEntropyScheduler(
-            ReplicaAccess node, Supplier<List<? extends HandoffCellSource>> hints) {
+            RepairStoreAndPeerAccess node, Supplier<List<? extends HandoffCellSource>> hints) {
         this.node = node;
         tree = new MerkleTree(node.self(), node.ring());
         node.store().onChange(tree);
-        start = new StartupDataCheck(node);
+        start = new StartupReadEligibility(node);
         deleted = new ResurrectionGuard(node, tree, hints);
         catchUp = new CatchUpManager(node, tree, start, deleted);
         answers = new AntiEntropyHandler(node, tree, start, catchUp, new TreeMap<>());

@@ -4,7 +4,7 @@ import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.merkle.MerkleSync;
 import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.merkle.PartitionSync;
-import dev.minidynamo.store.merkle.ReplicaAccess;
+import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.replica.ReadEligibility;
@@ -45,13 +45,13 @@ public final class CatchUpManager {
     private final PartitionTransfer transfer;
     private final OnDemandPartitionCopier copyOnRead;
     private final ResurrectionGuard deleted;
-    private final ReplicaAccess node;
+    private final RepairStoreAndPeerAccess node;
     private final MerkleTree tree;
-    private final StartupDataCheck start;
+    private final StartupReadEligibility start;
     private final FailureDetector peers;
-    public final OwnedPartitionTracker partitions;
+    public final PartitionCatchUpTracker partitions;
     private final SyncSourceSelector otherOwners;
-    private final RingChangeProgress otherMembers;
+    private final PeerRingChangePoller otherMembers;
 
     /**
      * The partitions for which a comparison has shown that fewer than N-W+1 of the other owners may
@@ -70,18 +70,18 @@ public final class CatchUpManager {
     private boolean forgetful;
 
     public CatchUpManager(
-            ReplicaAccess node,
+            RepairStoreAndPeerAccess node,
             MerkleTree tree,
-            StartupDataCheck start,
+            StartupReadEligibility start,
             ResurrectionGuard deleted) {
         this.node = node;
         this.tree = tree;
         this.start = start;
         this.deleted = deleted;
         this.peers = node.failureDetector();
-        this.partitions = new OwnedPartitionTracker(node, tree);
+        this.partitions = new PartitionCatchUpTracker(node, tree);
         this.otherOwners = new SyncSourceSelector(node, start);
-        this.otherMembers = new RingChangeProgress(node);
+        this.otherMembers = new PeerRingChangePoller(node);
         this.comparison = new PartitionSync(node, tree, Map.of());
         this.transfer = new PartitionTransfer(node, tree, partitions, this::proceed);
         this.copyOnRead = new OnDemandPartitionCopier(node, tree, partitions);

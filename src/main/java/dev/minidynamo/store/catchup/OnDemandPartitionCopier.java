@@ -2,7 +2,7 @@ package dev.minidynamo.store.catchup;
 
 import dev.minidynamo.store.merkle.MerkleSync;
 import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.ReplicaAccess;
+import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.ring.PartitionSets;
 
 import java.util.ArrayList;
@@ -24,14 +24,15 @@ final class OnDemandPartitionCopier {
     /** The maximum number of partitions that are copied at the same time. */
     private static final int AT_ONCE = 256;
 
-    private final ReplicaAccess node;
+    private final RepairStoreAndPeerAccess node;
     private final MerkleTree tree;
-    private final OwnedPartitionTracker partitions;
+    private final PartitionCatchUpTracker partitions;
 
     /** The actions that wait for a partition that is being copied, by partition. */
     private final Map<Integer, List<Runnable>> waiting = new TreeMap<>();
 
-    OnDemandPartitionCopier(ReplicaAccess node, MerkleTree tree, OwnedPartitionTracker partitions) {
+    OnDemandPartitionCopier(
+            RepairStoreAndPeerAccess node, MerkleTree tree, PartitionCatchUpTracker partitions) {
         this.node = node;
         this.tree = tree;
         this.partitions = partitions;

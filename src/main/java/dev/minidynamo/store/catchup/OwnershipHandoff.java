@@ -2,7 +2,7 @@ package dev.minidynamo.store.catchup;
 
 import dev.minidynamo.store.merkle.DiskReadPacer;
 import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.ReplicaAccess;
+import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.storage.MerkleLeafEntry;
@@ -20,7 +20,7 @@ public final class OwnershipHandoff {
     private static final int AT_ONCE = 256;
     private static final long PAUSE_MILLIS = 20;
 
-    private final ReplicaAccess node;
+    private final RepairStoreAndPeerAccess node;
     private final MerkleTree tree;
     private final Deque<Long> tokens = new ArrayDeque<>();
     private int cursor;
@@ -32,7 +32,7 @@ public final class OwnershipHandoff {
     /** The number of copies that this node has handed over and deleted since it started. */
     public long handedOver;
 
-    public OwnershipHandoff(ReplicaAccess node, MerkleTree tree) {
+    public OwnershipHandoff(RepairStoreAndPeerAccess node, MerkleTree tree) {
         this.node = node;
         this.tree = tree;
     }
@@ -77,7 +77,7 @@ public final class OwnershipHandoff {
             underWay++;
             node.askAll(
                     node.owners(stored.key()),
-                    _ -> ReplicaAccess.write(stored),
+                    _ -> RepairStoreAndPeerAccess.write(stored),
                     replies -> dropIf(replies.values().stream().allMatch(Reply::isStored), stored));
         }
         pacer.next(() -> next(pacer));

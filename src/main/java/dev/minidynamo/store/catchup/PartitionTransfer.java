@@ -2,7 +2,7 @@ package dev.minidynamo.store.catchup;
 
 import dev.minidynamo.store.merkle.MerkleSync;
 import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.ReplicaAccess;
+import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.PartitionSets;
 
@@ -29,9 +29,9 @@ final class PartitionTransfer {
 
     private static final long RETRY_MILLIS = 1_000;
 
-    private final ReplicaAccess node;
+    private final RepairStoreAndPeerAccess node;
     private final MerkleTree tree;
-    private final OwnedPartitionTracker partitions;
+    private final PartitionCatchUpTracker partitions;
     private final Runnable roundEnded;
 
     /** The earlier owners; the one whose last turn is longest ago comes first. */
@@ -56,9 +56,9 @@ final class PartitionTransfer {
      * @param roundEnded runs when {@link #proceed} should be called again
      */
     PartitionTransfer(
-            ReplicaAccess node,
+            RepairStoreAndPeerAccess node,
             MerkleTree tree,
-            OwnedPartitionTracker partitions,
+            PartitionCatchUpTracker partitions,
             Runnable roundEnded) {
         this.node = node;
         this.tree = tree;

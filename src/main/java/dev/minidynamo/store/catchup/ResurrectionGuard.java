@@ -4,7 +4,7 @@ import dev.minidynamo.store.hints.HandoffCellSource;
 import dev.minidynamo.store.merkle.KeyCopySearch;
 import dev.minidynamo.store.merkle.MerkleSync;
 import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.ReplicaAccess;
+import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
@@ -62,7 +62,7 @@ public final class ResurrectionGuard {
         UNKNOWN
     }
 
-    private final ReplicaAccess node;
+    private final RepairStoreAndPeerAccess node;
     private final MerkleTree tree;
     private final Supplier<List<? extends HandoffCellSource>> hints;
     private long firstMillis = -1;
@@ -77,7 +77,7 @@ public final class ResurrectionGuard {
     public long dropped;
 
     public ResurrectionGuard(
-            ReplicaAccess node,
+            RepairStoreAndPeerAccess node,
             MerkleTree tree,
             Supplier<List<? extends HandoffCellSource>> hints) {
         this.node = node;

@@ -2,7 +2,7 @@ package dev.minidynamo.store.catchup;
 
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
-import dev.minidynamo.store.merkle.ReplicaAccess;
+import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.RecordCountWatermark;
 
@@ -25,7 +25,7 @@ import java.util.function.Predicate;
  *
  * <p>If fewer than N-W+1 can answer, this node has to compare itself with all other owners. Nodes
  * that are not owners have no copies of the partition, unless the ring has changed ({@link
- * PendingRingChanges}).
+ * UnfinishedRingChanges}).
  */
 final class SyncSourceSelector {
 
@@ -35,17 +35,17 @@ final class SyncSourceSelector {
      */
     private static final long ALONE_MILLIS = 10_000;
 
-    private final ReplicaAccess node;
-    private final StartupDataCheck start;
+    private final RepairStoreAndPeerAccess node;
+    private final StartupReadEligibility start;
     private final FailureDetector peers;
 
     /**
-     * The peers that could not answer reads {@link StartupDataCheck#ASKING_MILLIS} after they came
-     * up, because they have to catch up themselves.
+     * The peers that could not answer reads {@link StartupReadEligibility#ASKING_MILLIS} after they
+     * came up, because they have to catch up themselves.
      */
     private final Set<NodeId> wereBehind = new TreeSet<>();
 
-    SyncSourceSelector(ReplicaAccess node, StartupDataCheck start) {
+    SyncSourceSelector(RepairStoreAndPeerAccess node, StartupReadEligibility start) {
         this.node = node;
         this.start = start;
         this.peers = node.failureDetector();
@@ -54,7 +54,7 @@ final class SyncSourceSelector {
     void noteWhoIsBehind() {
         node.peers().stream()
                 .filter(o -> !peers.mayAnswer(o))
-                .filter(o -> peers.upMillis(o) > StartupDataCheck.ASKING_MILLIS)
+                .filter(o -> peers.upMillis(o) > StartupReadEligibility.ASKING_MILLIS)
                 .forEach(wereBehind::add);
     }
 
@@ -127,7 +127,7 @@ final class SyncSourceSelector {
                                                     || peers.peer(o).neverAnswered());
             case AWAY -> areEnough(up, compared, ALONE_MILLIS) && wereBehind.containsAll(up);
             case CUT_OFF ->
-                    areEnough(up, compared, StartupDataCheck.ASKING_MILLIS)
+                    areEnough(up, compared, StartupReadEligibility.ASKING_MILLIS)
                             && up.stream().noneMatch(this::remembersThisNode);
             default -> false;
         };

@@ -7,7 +7,7 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.SiblingLimits;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.Clock;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.storage.IndexedCellLog;
@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 /** The parts and functions of a node that hinted handoff uses. */
 public interface HintPorts {
 
-    NodePorts ports();
+    NodeEnvironment ports();
 
     Transport transport();
 

@@ -1,8 +1,8 @@
 package dev.minidynamo.store.hints;
 
 /**
- * The number of hints that are sent to a target at once (the window), and the pause before the next
- * ones.
+ * Decides the number of hints that are sent to a target at once (the window), and the pause before
+ * the next ones.
  *
  * <p>The window grows slowly and shrinks fast, depending on how long the target takes to answer
  * (Chiu and Jain, 1989). So a node that has just returned, or is busy with clients, is not flooded.

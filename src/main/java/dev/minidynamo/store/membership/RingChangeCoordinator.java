@@ -291,7 +291,7 @@ public final class RingChangeCoordinator {
      * is part of the ring, so the members that the file lacks are then removed first.
      */
     private void followFiles(Membership now) {
-        NodesFileChange file = gossip.nodesFile;
+        NodesFileRingChange file = gossip.nodesFile;
         Membership next = file.next(now);
         if (next == null || !mayOrder(next)) {
             return;
@@ -304,7 +304,7 @@ public final class RingChangeCoordinator {
                     if (replies.values().stream().allMatch(sameFile) && members().equals(now)) {
                         Membership step =
                                 gossip.isChanging()
-                                        ? NodesFileChange.removalFirst(now, next)
+                                        ? NodesFileRingChange.removalFirst(now, next)
                                         : next;
                         order(step, lacksAMember(step), _ -> {});
                     }

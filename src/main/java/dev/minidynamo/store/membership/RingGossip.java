@@ -4,7 +4,7 @@ import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.hints.HintManager;
-import dev.minidynamo.store.merkle.ReplicaAccess;
+import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
@@ -42,11 +42,11 @@ public final class RingGossip {
     private static final long TIMEOUT_MILLIS = 1_000;
 
     private final NodeId self;
-    public final NodesFileChange nodesFile;
+    public final NodesFileRingChange nodesFile;
     private final RingFile file;
     private final Function<Membership, Ring> maker;
     final Ring ring;
-    final ReplicaAccess own;
+    final RepairStoreAndPeerAccess own;
     final HintManager hints;
     private final AntiEntropyScheduler antiEntropy;
     private final RingChangeCoordinator changes;
@@ -78,7 +78,7 @@ public final class RingGossip {
     public RingGossip(
             ClusterConfig config,
             Function<Membership, Ring> maker,
-            ReplicaAccess own,
+            RepairStoreAndPeerAccess own,
             HintManager hints,
             AntiEntropyScheduler antiEntropy) {
         this.self = own.self();
@@ -86,7 +86,7 @@ public final class RingGossip {
         this.own = own;
         this.hints = hints;
         this.antiEntropy = antiEntropy;
-        this.nodesFile = new NodesFileChange(config);
+        this.nodesFile = new NodesFileRingChange(config);
         this.maker = maker;
         this.file = new RingFile(own.ports().disk());
         this.changes = new RingChangeCoordinator(self, this);

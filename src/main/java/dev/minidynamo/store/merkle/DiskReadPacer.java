@@ -10,11 +10,11 @@ public final class DiskReadPacer {
     private static final int MAX_READS_PER_TASK = 64;
     private static final long MAX_NANOS_PER_TASK = 1_000_000;
 
-    private final ReplicaAccess node;
+    private final RepairStoreAndPeerAccess node;
     private long startedNanos;
     private int reads;
 
-    public DiskReadPacer(ReplicaAccess node) {
+    public DiskReadPacer(RepairStoreAndPeerAccess node) {
         this.node = node;
         this.startedNanos = node.clock().monotonicNanos();
     }

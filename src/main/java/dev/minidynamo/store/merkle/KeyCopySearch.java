@@ -20,7 +20,7 @@ import java.util.function.BiPredicate;
  * @param mayGoOn tests each reply; the survey ends after a round with a reply that fails the test
  */
 public record KeyCopySearch(
-        ReplicaAccess node,
+        RepairStoreAndPeerAccess node,
         List<NodeId> nodes,
         Request request,
         BiPredicate<NodeId, Reply> mayGoOn) {

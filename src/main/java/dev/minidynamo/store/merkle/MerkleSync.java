@@ -36,7 +36,7 @@ public final class MerkleSync {
     /** The time within which a healthy peer answers a request. */
     private static final long SLOW_MILLIS = 100;
 
-    private final ReplicaAccess node;
+    private final RepairStoreAndPeerAccess node;
     private final Predicate<LeafEntry> wanted;
 
     private final MerkleWalk walk;
@@ -85,7 +85,10 @@ public final class MerkleSync {
      * @param wanted decides which of the peer's newer entries are fetched
      */
     public MerkleSync(
-            ReplicaAccess node, NodeId peer, MerkleWalk walk, Predicate<LeafEntry> wanted) {
+            RepairStoreAndPeerAccess node,
+            NodeId peer,
+            MerkleWalk walk,
+            Predicate<LeafEntry> wanted) {
         this.node = node;
         this.peer = peer;
         this.walk = walk;
@@ -100,7 +103,7 @@ public final class MerkleSync {
 
     /** Prepares a round that fetches everything that is newer on the peer, however young it is. */
     public static MerkleSync ofAllEntries(
-            ReplicaAccess node, MerkleTree tree, NodeId peer, BitSet partitions) {
+            RepairStoreAndPeerAccess node, MerkleTree tree, NodeId peer, BitSet partitions) {
         return new MerkleSync(
                 node, peer, new MerkleWalk(tree, peer, node.store()::leaf, partitions), _ -> true);
     }
@@ -238,7 +241,7 @@ public final class MerkleSync {
                     }
                     end.run();
                 };
-        node.send(node.self(), ReplicaAccess.write(cell), heard);
+        node.send(node.self(), RepairStoreAndPeerAccess.write(cell), heard);
     }
 
     private void note(Differences found) {

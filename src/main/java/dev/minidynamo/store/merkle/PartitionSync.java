@@ -16,7 +16,8 @@ public final class PartitionSync {
     public final List<MerkleSync> rounds = new ArrayList<>();
 
     /** Prepares one round with each peer, about the given partitions. */
-    public PartitionSync(ReplicaAccess node, MerkleTree tree, Map<NodeId, BitSet> partitions) {
+    public PartitionSync(
+            RepairStoreAndPeerAccess node, MerkleTree tree, Map<NodeId, BitSet> partitions) {
         partitions.forEach(
                 (peer, these) -> rounds.add(MerkleSync.ofAllEntries(node, tree, peer, these)));
     }

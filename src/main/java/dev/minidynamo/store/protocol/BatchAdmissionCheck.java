@@ -20,7 +20,7 @@ import java.util.function.Predicate;
  *     sender's estimates of the majority's time
  */
 public record BatchAdmissionCheck(
-        BatchHeaderSource identity, Predicate<NodeId> members, long maxAgeMillis) {
+        BatchHeaderExchange identity, Predicate<NodeId> members, long maxAgeMillis) {
 
     /** The maximum age of a message between nodes; tests can set another one. */
     public static final long MAX_AGE_MILLIS = 60_000;

@@ -1,9 +1,9 @@
 package dev.minidynamo.store.protocol;
 
 /**
- * How much data a node has. Peers remember the latest mark of each node. If a node restarts with
- * less data, for example from an old backup, the marks that its peers remember show that it has
- * lost some.
+ * How much data a node has. Peers remember the latest watermark of each node. If a node restarts
+ * with less data, for example from an old backup, the marks that its peers remember show that it
+ * has lost some.
  *
  * @param incarnation identifies the data directory
  * @param records the number of records that were ever written to the log and synced to disk

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
+/** Carries requests to other nodes, and their replies back. */
 public interface Transport {
 
     /** The priorities of the requests that wait to be sent to a peer, the highest first. */

@@ -2,7 +2,7 @@ package dev.minidynamo.store.storage;
 
 import dev.minidynamo.store.ports.DiskFile;
 import dev.minidynamo.store.ports.DiskWorker;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.storage.wal.LogPosition;
 import dev.minidynamo.store.storage.wal.SegmentedLog;
 
@@ -26,7 +26,7 @@ final class IndexSnapshotWriter {
     private static final int LEAVES_PER_STEP = 4096;
     private static final int SYNC_EVERY_BLOCKS = 32;
 
-    private final NodePorts ports;
+    private final NodeEnvironment ports;
     private final DiskWorker worker;
     private final StoreOptions options;
     private final IndexedCellLog cells;

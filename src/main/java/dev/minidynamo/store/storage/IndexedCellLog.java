@@ -5,7 +5,7 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.DiskWorker;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.storage.IndexBucket.Slot;
@@ -64,7 +64,7 @@ public final class IndexedCellLog {
      * records that the event loop should not read itself, for example those that compaction copies.
      */
     public record Ports(
-            NodePorts node,
+            NodeEnvironment node,
             DiskWorker writer,
             DiskWorker reader,
             IndexMemoryBudget memory,

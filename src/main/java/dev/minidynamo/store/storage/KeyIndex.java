@@ -39,7 +39,7 @@ final class KeyIndex {
     final WriterIdTable writers = new WriterIdTable();
     private final List<IndexChangeListener> listeners = new ArrayList<>();
     private final Map<Long, Integer> recordsBySegment = new HashMap<>();
-    private final ExpiryCounts expiries = new ExpiryCounts();
+    private final ExpiriesPerSecond expiries = new ExpiriesPerSecond();
     private long entryBytes;
     long entries;
     long tombstones;

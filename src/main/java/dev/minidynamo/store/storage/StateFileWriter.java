@@ -1,6 +1,6 @@
 package dev.minidynamo.store.storage;
 
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.storage.wal.DiskSpaceReserve;
 
 import java.io.IOException;
@@ -17,7 +17,7 @@ final class StateFileWriter {
 
     private static final long SOON_MILLIS = 1000;
 
-    private final NodePorts ports;
+    private final NodeEnvironment ports;
     private final DiskSpaceReserve space;
     private final Writing file;
 

@@ -2,7 +2,7 @@ package dev.minidynamo.store.storage;
 
 import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.DiskFullException;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.storage.IndexBucket.Slot;
 import dev.minidynamo.store.storage.wal.ChecksummedFile;
 import dev.minidynamo.store.storage.wal.DamageQuarantine;
@@ -27,7 +27,7 @@ import java.util.function.Function;
 final class StoreOpener {
 
     private final IndexedCellLog.Ports cells;
-    private final NodePorts ports;
+    private final NodeEnvironment ports;
     private final StoreOptions options;
     private final Disk disk;
     private final String directory;

@@ -4,7 +4,7 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.DiskWorker;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.protocol.Request;
@@ -35,7 +35,7 @@ public final class WalStore {
     private static final Reply DAMAGED =
             new Reply.Refused(Reply.Reason.UNREADABLE, "the record is damaged");
 
-    private final NodePorts ports;
+    private final NodeEnvironment ports;
     private final StoreOptions options;
     private final StoreOpener.Found found;
     private final IndexedCellLog cells;
@@ -48,14 +48,14 @@ public final class WalStore {
     private final StateFileWriter clockFile;
     private ClockFileContent clock;
     private LongSupplier expiryMillis;
-    final SlowDiskGuard patientReads;
+    final StalledDiskReadGuard patientReads;
     private final IndexSnapshotWriter snapshotter;
     private long reads;
     private long damagedReads;
 
     /** Opens the store. If this fails, {@code failed} gets an exception whose message says why. */
     public static void open(
-            NodePorts ports,
+            NodeEnvironment ports,
             StoreOptions options,
             Consumer<WalStore> opened,
             Consumer<IOException> failed) {
@@ -97,7 +97,7 @@ public final class WalStore {
                         cells.ports,
                         record -> ClockFileContent.write(ports.disk(), record),
                         () -> clock.withDurable(log.durable()).encode());
-        this.patientReads = new SlowDiskGuard(cells, clockFile);
+        this.patientReads = new StalledDiskReadGuard(cells, clockFile);
         this.snapshotter = new IndexSnapshotWriter(cells, options, found.snapshotMark());
         ports.scheduler().after(options.upkeep().everyMillis(), this::maintain);
     }
@@ -191,7 +191,7 @@ public final class WalStore {
 
     /**
      * Runs {@code read} once the records of a token can be read without waiting for the disk, or
-     * {@code givenUp} if the disk hangs; see {@link SlowDiskGuard}.
+     * {@code givenUp} if the disk hangs; see {@link StalledDiskReadGuard}.
      */
     public void onceReadable(long token, Runnable read, Runnable givenUp) {
         patientReads.once(token, read, givenUp);

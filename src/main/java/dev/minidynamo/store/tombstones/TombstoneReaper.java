@@ -2,7 +2,7 @@ package dev.minidynamo.store.tombstones;
 
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.ReplicaAccess;
+import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
@@ -51,7 +51,7 @@ public final class TombstoneReaper {
     private static final int MAX_PARTITIONS_SHOWN = 100;
     private static final int MAX_TOMBSTONES_SHOWN = 10_000;
 
-    private final ReplicaAccess node;
+    private final RepairStoreAndPeerAccess node;
     private final WalStore store;
     private final BiPredicate<Key, Version> holdsOlderHint;
 
@@ -69,7 +69,8 @@ public final class TombstoneReaper {
      * @param holdsOlderHint whether a hint of this node may still deliver a value of the key that
      *     is older than a delete with this version
      */
-    public TombstoneReaper(ReplicaAccess node, BiPredicate<Key, Version> holdsOlderHint) {
+    public TombstoneReaper(
+            RepairStoreAndPeerAccess node, BiPredicate<Key, Version> holdsOlderHint) {
         this.node = node;
         this.store = node.store();
         this.holdsOlderHint = holdsOlderHint;

@@ -1,7 +1,7 @@
 package dev.minidynamo.store.tombstones;
 
 import dev.minidynamo.store.merkle.KeyCopySearch;
-import dev.minidynamo.store.merkle.ReplicaAccess;
+import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
@@ -25,7 +25,7 @@ import java.util.List;
  *
  * @param beforeMillis the time before which entries are replaced
  */
-record VectorPruner(ReplicaAccess node, long beforeMillis) {
+record VectorPruner(RepairStoreAndPeerAccess node, long beforeMillis) {
 
     /** Longer than a write can be under way, and than clocks can differ. */
     static final long MIN_AGE_MILLIS = 600_000;
@@ -79,7 +79,7 @@ record VectorPruner(ReplicaAccess node, long beforeMillis) {
     private void store(Key key, Siblings pruned, Runnable done) {
         node.askAll(
                 node.owners(key),
-                _ -> ReplicaAccess.write(new KeyCell(key, pruned)),
+                _ -> RepairStoreAndPeerAccess.write(new KeyCell(key, pruned)),
                 _ -> done.run());
     }
 }

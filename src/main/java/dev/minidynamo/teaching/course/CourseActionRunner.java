@@ -21,7 +21,7 @@ final class CourseActionRunner {
         this.randomDelays = randomDelays;
     }
 
-    void perform(CourseAction action) {
+    void perform(CourseRequestOrFault action) {
         cluster.advance(action.pauseMillis());
         if (randomDelays) {
             cluster.network.useRandomDelays(action.seed());
@@ -35,7 +35,7 @@ final class CourseActionRunner {
         }
     }
 
-    private void request(CourseAction action, CourseMachine machine) {
+    private void request(CourseRequestOrFault action, CourseMachine machine) {
         if (!machine.isUp()) {
             return;
         }
@@ -43,10 +43,10 @@ final class CourseActionRunner {
             cluster.advance(1); // time and writer must tell all writes apart
         }
         lastRequestMillis.put(machine, cluster.loop.nowMillis());
-        String value = action.kind() == CourseAction.Kind.PUT ? nextValue() : null;
-        boolean isWrite = action.kind() != CourseAction.Kind.GET;
-        CourseClientRequest request =
-                new CourseClientRequest(machine, action.key(), isWrite, value);
+        String value = action.kind() == CourseRequestOrFault.Kind.PUT ? nextValue() : null;
+        boolean isWrite = action.kind() != CourseRequestOrFault.Kind.GET;
+        CheckedCourseRequest request =
+                new CheckedCourseRequest(machine, action.key(), isWrite, value);
         request.send();
         cluster.observer.acted("A client asks " + machine + " to " + request.command() + ".");
     }
@@ -56,7 +56,8 @@ final class CourseActionRunner {
         return puts <= VALUES.size() ? VALUES.get(puts - 1) : "dish" + puts;
     }
 
-    private void applyFault(CourseAction.Kind kind, CourseMachine one, CourseMachine other) {
+    private void applyFault(
+            CourseRequestOrFault.Kind kind, CourseMachine one, CourseMachine other) {
         CourseNetwork network = cluster.network;
         String link = "The link between " + one + " and " + other;
         String sentence =
@@ -72,7 +73,7 @@ final class CourseActionRunner {
                             throw new IllegalArgumentException("no fault: " + kind);
                 };
         if (sentence != null) {
-            cluster.history.requests.forEach(CourseClientRequest::allowFailure);
+            cluster.history.requests.forEach(CheckedCourseRequest::allowFailure);
             cluster.observer.acted(sentence);
         }
     }
@@ -95,7 +96,7 @@ final class CourseActionRunner {
 
     private String loseDisk(CourseMachine machine) {
         cluster.disks.erase(machine);
-        cluster.history.requests.forEach(CourseClientRequest::allowLostDisk);
+        cluster.history.requests.forEach(CheckedCourseRequest::allowLostDisk);
         machine.start();
         return machine + " restarts with an empty disk.";
     }

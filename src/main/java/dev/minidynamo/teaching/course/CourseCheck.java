@@ -5,7 +5,7 @@ import java.util.Optional;
 /** One repeatable test of a student's class. */
 interface CourseCheck {
 
-    /** Throws a {@link BrokenPromiseError} if the class fails. */
+    /** Throws a {@link CourseCheckFailedError} if the class fails. */
     void run(StudentCodeInvoker code, CourseRunObserver observer);
 
     /** Returns the number of actions. A check without a story to watch counts as the longest. */
@@ -18,12 +18,12 @@ interface CourseCheck {
         return this;
     }
 
-    default Optional<BrokenPromiseError> failure(
+    default Optional<CourseCheckFailedError> failure(
             StudentCodeInvoker code, CourseRunObserver observer) {
         try {
             run(code, observer);
             return Optional.empty();
-        } catch (BrokenPromiseError broken) {
+        } catch (CourseCheckFailedError broken) {
             return Optional.of(broken);
         }
     }

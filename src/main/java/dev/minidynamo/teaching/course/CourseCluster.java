@@ -18,7 +18,7 @@ final class CourseCluster {
     final SimLoop loop = new SimLoop();
     final CourseNetwork network = new CourseNetwork(this);
     final CourseRequestHistory history = new CourseRequestHistory();
-    final DiskPromiseChecker disks = new DiskPromiseChecker(this);
+    final CourseStoredDataChecker disks = new CourseStoredDataChecker(this);
     final CourseStep step;
     final StudentCodeInvoker code;
     final List<String> names;

@@ -128,9 +128,9 @@ final class CourseGrader {
         Optional<CourseCheck> failed;
         try {
             failed = code.supervise(() -> shortestFailure(step));
-        } catch (BrokenPromiseError stuck) { // it cannot be repeated, because it does not end
+        } catch (CourseCheckFailedError stuck) { // it cannot be repeated, because it does not end
             out.println("FAIL  " + step.title);
-            new FailedRunPrinter(out).finish(stuck);
+            new FailedCourseRunPrinter(out).finish(stuck);
             return false;
         }
         out.println((failed.isEmpty() ? "ok    " : "FAIL  ") + step.title);
@@ -154,23 +154,24 @@ final class CourseGrader {
     }
 
     private void explain(CourseCheck check) throws InterruptedException {
-        FailedRunPrinter printer = new FailedRunPrinter(out);
+        FailedCourseRunPrinter printer = new FailedCourseRunPrinter(out);
         try {
-            Optional<BrokenPromiseError> broken = code.supervise(() -> showRun(check, printer));
+            Optional<CourseCheckFailedError> broken = code.supervise(() -> showRun(check, printer));
             printer.finish(broken.orElseGet(CourseGrader::notRepeatable));
-            if (broken.isPresent() && check instanceof CourseClusterCheck run) {
-                code.supervise(() -> FailedRunRecorder.replayOf(run, code))
+            if (broken.isPresent() && check instanceof CourseConvergenceCheck run) {
+                code.supervise(() -> FailedCourseRunRecorder.replayOf(run, code))
                         .map(JavaRecordFieldReader::json)
                         .filter(json -> json.length() <= MAX_REPLAY_CHARACTERS)
                         .ifPresent(this::save);
             }
-        } catch (BrokenPromiseError stuck) {
+        } catch (CourseCheckFailedError stuck) {
             printer.finish(stuck);
         }
     }
 
     /** Repeats the run that is shown. docs/course.md names this method for a breakpoint. */
-    private Optional<BrokenPromiseError> showRun(CourseCheck check, FailedRunPrinter printer) {
+    private Optional<CourseCheckFailedError> showRun(
+            CourseCheck check, FailedCourseRunPrinter printer) {
         showsStudentOutput = true;
         try {
             return check.failure(code, printer);
@@ -179,7 +180,7 @@ final class CourseGrader {
         }
     }
 
-    private static BrokenPromiseError notRepeatable() {
+    private static CourseCheckFailedError notRepeatable() {
         return REPEATABILITY.broken(
                 "This run has failed once, but passes when it is repeated. Use no static fields"
                         + " that change, no random numbers and no real clocks.");

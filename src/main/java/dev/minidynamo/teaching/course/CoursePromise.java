@@ -34,8 +34,9 @@ enum CoursePromise {
      * @param sentence what went wrong, with {@code %s} for each of the values
      */
     @SuppressWarnings("AnnotateFormatMethod") // the annotation is in a library
-    BrokenPromiseError broken(String sentence, Object... values) {
-        BrokenPromiseError broken = new BrokenPromiseError(title, sentence.formatted(values));
+    CourseCheckFailedError broken(String sentence, Object... values) {
+        CourseCheckFailedError broken =
+                new CourseCheckFailedError(title, sentence.formatted(values));
         broken.needsMessages = this == CONVERGENCE || this == HANDOFF || this == RIGHT_PLACES;
         return broken;
     }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 final class CourseRequestHistory {
 
-    final List<CourseClientRequest> requests = new ArrayList<>();
+    final List<CheckedCourseRequest> requests = new ArrayList<>();
     private long moment;
 
     /** Returns a number that is higher than all earlier ones, even within one millisecond. */
@@ -35,28 +35,28 @@ final class CourseRequestHistory {
         return value == null || writesOf(key, value).findAny().isPresent();
     }
 
-    boolean isOlder(@Nullable String value, CourseClientRequest write) {
+    boolean isOlder(@Nullable String value, CheckedCourseRequest write) {
         return writesOf(write.key, value).allMatch(own -> own.succeededBefore(write));
     }
 
     boolean isOlder(String key, @Nullable String value, @Nullable String other) {
-        List<CourseClientRequest> others = writesOf(key, other).toList();
+        List<CheckedCourseRequest> others = writesOf(key, other).toList();
         return !others.isEmpty() && others.stream().allMatch(write -> isOlder(value, write));
     }
 
     /** Returns the last of the chosen writes that should have replaced a value. */
-    Optional<CourseClientRequest> missedWrite(
-            String key, @Nullable String value, Predicate<CourseClientRequest> chosen) {
+    Optional<CheckedCourseRequest> missedWrite(
+            String key, @Nullable String value, Predicate<CheckedCourseRequest> chosen) {
         return writes().filter(write -> write.key.equals(key) && chosen.test(write))
                 .filter(write -> isOlder(value, write))
                 .reduce((_, later) -> later);
     }
 
-    private Stream<CourseClientRequest> writesOf(String key, @Nullable String value) {
+    private Stream<CheckedCourseRequest> writesOf(String key, @Nullable String value) {
         return writes().filter(one -> one.key.equals(key) && Objects.equals(one.value, value));
     }
 
-    private Stream<CourseClientRequest> writes() {
+    private Stream<CheckedCourseRequest> writes() {
         return requests.stream().filter(request -> request.isWrite);
     }
 }

@@ -11,9 +11,9 @@ interface CourseRunObserver {
     /** Is called after an action has had its effect, with a sentence about it. */
     default void acted(String sentence) {}
 
-    default void requested(CourseClientRequest request) {}
+    default void requested(CheckedCourseRequest request) {}
 
-    default void answered(CourseClientRequest request, boolean success, String text) {}
+    default void answered(CheckedCourseRequest request, boolean success, String text) {}
 
     /** Returns what is to be run if the message arrives. */
     default Runnable sent(CourseNetwork.Transfer transfer) {

@@ -1,17 +1,17 @@
 package dev.minidynamo.teaching.course;
 
-import static dev.minidynamo.teaching.course.CourseAction.Kind.CRASH;
-import static dev.minidynamo.teaching.course.CourseAction.Kind.CUT;
-import static dev.minidynamo.teaching.course.CourseAction.Kind.DELETE;
-import static dev.minidynamo.teaching.course.CourseAction.Kind.GET;
-import static dev.minidynamo.teaching.course.CourseAction.Kind.HEAL;
-import static dev.minidynamo.teaching.course.CourseAction.Kind.ISOLATE;
-import static dev.minidynamo.teaching.course.CourseAction.Kind.LOSE_DISK;
-import static dev.minidynamo.teaching.course.CourseAction.Kind.PUT;
-import static dev.minidynamo.teaching.course.CourseAction.Kind.SLOW_DOWN;
-import static dev.minidynamo.teaching.course.CourseAction.Kind.START;
+import static dev.minidynamo.teaching.course.CourseRequestOrFault.Kind.CRASH;
+import static dev.minidynamo.teaching.course.CourseRequestOrFault.Kind.CUT;
+import static dev.minidynamo.teaching.course.CourseRequestOrFault.Kind.DELETE;
+import static dev.minidynamo.teaching.course.CourseRequestOrFault.Kind.GET;
+import static dev.minidynamo.teaching.course.CourseRequestOrFault.Kind.HEAL;
+import static dev.minidynamo.teaching.course.CourseRequestOrFault.Kind.ISOLATE;
+import static dev.minidynamo.teaching.course.CourseRequestOrFault.Kind.LOSE_DISK;
+import static dev.minidynamo.teaching.course.CourseRequestOrFault.Kind.PUT;
+import static dev.minidynamo.teaching.course.CourseRequestOrFault.Kind.SLOW_DOWN;
+import static dev.minidynamo.teaching.course.CourseRequestOrFault.Kind.START;
 
-import dev.minidynamo.teaching.course.CourseAction.Kind;
+import dev.minidynamo.teaching.course.CourseRequestOrFault.Kind;
 import dev.minidynamo.teaching.simulator.SimRandom;
 
 import java.util.ArrayList;
@@ -118,27 +118,28 @@ enum CourseStep {
                 PUT.at(1).after(95));
     }
 
-    private CourseCheck script(CourseAction... actions) {
-        return new CourseClusterCheck(this, List.of(actions), false);
+    private CourseCheck script(CourseRequestOrFault... actions) {
+        return new CourseConvergenceCheck(this, List.of(actions), false);
     }
 
     /** Returns runs of random actions, one for each seed from 0 on. */
     Stream<CourseCheck> randomChecks(int seeds) {
         return IntStream.range(0, this == RING ? 0 : seeds)
-                .mapToObj(seed -> new CourseClusterCheck(this, randomActions(seed), true));
+                .mapToObj(seed -> new CourseConvergenceCheck(this, randomActions(seed), true));
     }
 
-    private List<CourseAction> randomActions(long seed) {
+    private List<CourseRequestOrFault> randomActions(long seed) {
         SimRandom random = new SimRandom(seed);
         List<Kind> kinds = randomKinds();
-        List<CourseAction> actions = new ArrayList<>();
+        List<CourseRequestOrFault> actions = new ArrayList<>();
         while (actions.size() < ACTIONS_PER_RUN) {
             Kind kind = kinds.get(random.nextInt(kinds.size()));
             String key = CourseCluster.KEYS.get(random.nextInt(CourseCluster.KEYS.size()));
             int node = random.nextInt(nodes());
             int other = (node + 1 + random.nextInt(nodes() - 1)) % nodes();
             int pause = random.nextInt(List.of(2, 30, 600, 600).get(random.nextInt(4)));
-            CourseAction next = new CourseAction(pause, kind, node, other, key, random.nextLong());
+            CourseRequestOrFault next =
+                    new CourseRequestOrFault(pause, kind, node, other, key, random.nextLong());
             if (actions.stream().noneMatch(earlier -> excludes(earlier, next))) {
                 actions.add(next);
             }
@@ -159,7 +160,7 @@ enum CourseStep {
     }
 
     /** With W = 2, only one disk may be lost. Without versions, a key is written only once. */
-    private boolean excludes(CourseAction earlier, CourseAction next) {
+    private boolean excludes(CourseRequestOrFault earlier, CourseRequestOrFault next) {
         return earlier.kind() == next.kind()
                 && (next.kind() == LOSE_DISK
                         || (this == QUORUM

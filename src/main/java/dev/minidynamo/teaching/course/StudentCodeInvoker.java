@@ -51,7 +51,7 @@ final class StudentCodeInvoker {
         try {
             return code.get();
         } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError e) {
-            BrokenPromiseError broken = explain(e);
+            CourseCheckFailedError broken = explain(e);
             broken.situation = situation.get();
             throw broken;
         } finally {
@@ -59,15 +59,15 @@ final class StudentCodeInvoker {
         }
     }
 
-    private BrokenPromiseError explain(Throwable thrown) {
-        if (thrown instanceof BrokenPromiseError broken) {
+    private CourseCheckFailedError explain(Throwable thrown) {
+        if (thrown instanceof CourseCheckFailedError broken) {
             return broken;
         }
         if (thrown.getStackTrace().length > 0) {
             lastWithStack.put(thrown.getClass(), thrown);
         }
         Throwable known = lastWithStack.getOrDefault(thrown.getClass(), thrown);
-        BrokenPromiseError broken =
+        CourseCheckFailedError broken =
                 known instanceof StackOverflowError
                         ? NO_ENDLESS_LOOPS.broken("A method calls itself without end.")
                         : NO_EXCEPTIONS.broken("Your code throws %s", describe(known));
@@ -87,7 +87,7 @@ final class StudentCodeInvoker {
     /**
      * Runs a task on a thread of its own, and returns its result.
      *
-     * @throws BrokenPromiseError if one call of the student's code waits or does not end. Java
+     * @throws CourseCheckFailedError if one call of the student's code waits or does not end. Java
      *     cannot stop the thread then, so the program should end.
      */
     <T> T supervise(Supplier<T> task) throws InterruptedException {
@@ -123,7 +123,7 @@ final class StudentCodeInvoker {
             waitsInARow = parked ? waitsInARow + 1 : 0;
             boolean waits = waitsInARow > 1; // a single one can be a lock within Java
             if (call != null && (waits || nanos - beganNanos > MAX_CALL_TIME.toNanos())) {
-                BrokenPromiseError broken =
+                CourseCheckFailedError broken =
                         waits
                                 ? NO_WAITING.broken("Your code sleeps or waits. %s", CALLBACKS)
                                 : NO_ENDLESS_LOOPS.broken("A loop does not end. %s", CALLBACKS);

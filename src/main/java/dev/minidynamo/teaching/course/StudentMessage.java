@@ -78,7 +78,7 @@ final class StudentMessage {
                     throw PLAIN_MESSAGES.broken(
                             "A message contains %s, but a network carries only data: strings,"
                                     + " numbers, and records, collections and maps of these.",
-                            part instanceof CourseClientRequest
+                            part instanceof CheckedCourseRequest
                                     ? "the client"
                                     : nameOf(part.getClass()));
         }

@@ -3,9 +3,10 @@
  * is the only public class here and is released.
  *
  * <p>{@code CourseGrader} looks for the shortest {@code CourseCheck} of each {@code CourseStep}
- * that fails. Most checks run actions on a {@code CourseCluster}, while {@code CourseClientRequest}
- * and {@code DiskPromiseChecker} watch the promises. {@code FailedRunPrinter} describes a failed
- * run in the terminal, and {@code FailedRunRecorder} for the player of the lessons.
+ * that fails. Most checks run actions on a {@code CourseCluster}, while {@code
+ * CheckedCourseRequest} and {@code CourseStoredDataChecker} watch the promises. {@code
+ * FailedCourseRunPrinter} describes a failed run in the terminal, and {@code
+ * FailedCourseRunRecorder} for the player of the lessons.
  *
  * <p>This package uses no library, so that {@code target/classes} is its whole class path.
  */

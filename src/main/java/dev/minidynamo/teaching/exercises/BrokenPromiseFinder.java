@@ -1,7 +1,7 @@
 package dev.minidynamo.teaching.exercises;
 
 import dev.minidynamo.teaching.exercises.RecordedRunQueries.Write;
-import dev.minidynamo.teaching.recording.ExerciseVerdict;
+import dev.minidynamo.teaching.recording.PuzzleOrRuleVerdict;
 import dev.minidynamo.teaching.recording.Recording;
 
 import java.util.List;
@@ -15,9 +15,9 @@ final class BrokenPromiseFinder {
      * Checks that all nodes hold the same value in the end, and that this value is not older than
      * an acknowledged write.
      */
-    static ExerciseVerdict latestWriteIsKept(RecordedRunQueries run) {
-        ExerciseVerdict difference = copiesBecomeEqual(run);
-        if (!difference.equals(ExerciseVerdict.NONE)) {
+    static PuzzleOrRuleVerdict latestWriteIsKept(RecordedRunQueries run) {
+        PuzzleOrRuleVerdict difference = copiesBecomeEqual(run);
+        if (!difference.equals(PuzzleOrRuleVerdict.NONE)) {
             return difference;
         }
         String kept = run.valueOf(run.lastEvent(), 0);
@@ -25,20 +25,20 @@ final class BrokenPromiseFinder {
                 .filter(write -> write.done() && !write.leaves(kept) && run.isOlder(kept, write))
                 .findFirst()
                 .map(write -> lost(run, write, kept))
-                .orElse(ExerciseVerdict.NONE);
+                .orElse(PuzzleOrRuleVerdict.NONE);
     }
 
     /**
      * Finds the event at which a node first replaces an acknowledged write with an older value. If
      * there is none, returns the event at which the client received its answer.
      */
-    private static ExerciseVerdict lost(RecordedRunQueries run, Write write, String kept) {
+    private static PuzzleOrRuleVerdict lost(RecordedRunQueries run, Write write, String kept) {
         String lost = write.inWords() + " is lost: ";
         String older = run.inWords(kept) + ", which is older.";
         int event = run.first(write.asked(), at -> run.whoReplaces(write, at, kept) >= 0);
         if (event == Recording.NEVER) {
             String text = "the client is told that it is written, but all nodes keep ";
-            return new ExerciseVerdict(write.event(), capitalised(lost + text + older));
+            return new PuzzleOrRuleVerdict(write.event(), capitalised(lost + text + older));
         }
         int node = run.whoReplaces(write, event, kept);
         String who = run.name(node);
@@ -46,7 +46,7 @@ final class BrokenPromiseFinder {
                 run.valueOf(event - 1, node).isEmpty()
                         ? "the nodes have forgotten it, and here " + who + " takes back "
                         : "here " + who + " replaces it with ";
-        return new ExerciseVerdict(event, capitalised(lost + manner + older));
+        return new PuzzleOrRuleVerdict(event, capitalised(lost + manner + older));
     }
 
     private static String capitalised(String sentence) {
@@ -54,19 +54,20 @@ final class BrokenPromiseFinder {
     }
 
     /** Checks that a delete is not lost, and that its tombstone is removed in the end. */
-    static ExerciseVerdict deleteIsForgotten(RecordedRunQueries run) {
-        ExerciseVerdict lost = latestWriteIsKept(run);
+    static PuzzleOrRuleVerdict deleteIsForgotten(RecordedRunQueries run) {
+        PuzzleOrRuleVerdict lost = latestWriteIsKept(run);
         int end = run.lastEvent();
-        return lost.equals(ExerciseVerdict.NONE) && run.holds(end, 0, "deleted")
-                ? new ExerciseVerdict(end, "All nodes have the delete, but they never forget it.")
+        return lost.equals(PuzzleOrRuleVerdict.NONE) && run.holds(end, 0, "deleted")
+                ? new PuzzleOrRuleVerdict(
+                        end, "All nodes have the delete, but they never forget it.")
                 : lost;
     }
 
-    private static ExerciseVerdict copiesBecomeEqual(RecordedRunQueries run) {
+    private static PuzzleOrRuleVerdict copiesBecomeEqual(RecordedRunQueries run) {
         int end = run.lastEvent();
         for (int node : run.nodes()) {
             if (!run.holds(end, node, run.valueOf(end, 0))) {
-                return new ExerciseVerdict(
+                return new PuzzleOrRuleVerdict(
                         Math.max(run.since(0), run.since(node)),
                         "All copies must become equal, but in the end "
                                 + keeps(run, 0)
@@ -78,7 +79,7 @@ final class BrokenPromiseFinder {
                                         : "."));
             }
         }
-        return ExerciseVerdict.NONE;
+        return PuzzleOrRuleVerdict.NONE;
     }
 
     private static String keeps(RecordedRunQueries run, int node) {
@@ -89,11 +90,11 @@ final class BrokenPromiseFinder {
      * Checks the answers to writes. After a success, at least W nodes must have the write on disk
      * and keep it. After a failure, the coordinator must not know of W such nodes.
      */
-    static ExerciseVerdict copiesAreOnDisk(RecordedRunQueries run) {
+    static PuzzleOrRuleVerdict copiesAreOnDisk(RecordedRunQueries run) {
         for (Write write : run.writes()) {
             if (!write.done() && run.knownKeepersOf(write) >= run.w()) {
                 String text = " failed, although W = " + run.w() + " nodes keep it.";
-                return new ExerciseVerdict(
+                return new PuzzleOrRuleVerdict(
                         write.sent(),
                         run.name(write.node()) + " says that " + write.inWords() + text);
             }
@@ -103,21 +104,21 @@ final class BrokenPromiseFinder {
                 List<String> keepers = run.keepersOf(write);
                 String who =
                         keepers.isEmpty() ? "no node" : "only " + String.join(" and ", keepers);
-                return new ExerciseVerdict(
+                return new PuzzleOrRuleVerdict(
                         write.sent(),
                         sentence + ". W = " + run.w() + ", but " + who + " will keep it.");
             }
         }
-        return ExerciseVerdict.NONE;
+        return PuzzleOrRuleVerdict.NONE;
     }
 
     /**
      * Checks that in the end all nodes hold the same cart. It must contain every acknowledged value
      * that no client has replaced, and no value that an acknowledged write has replaced.
      */
-    static ExerciseVerdict cartIsRight(RecordedRunQueries run) {
-        ExerciseVerdict difference = copiesBecomeEqual(run);
-        if (!difference.equals(ExerciseVerdict.NONE)) {
+    static PuzzleOrRuleVerdict cartIsRight(RecordedRunQueries run) {
+        PuzzleOrRuleVerdict difference = copiesBecomeEqual(run);
+        if (!difference.equals(PuzzleOrRuleVerdict.NONE)) {
             return difference;
         }
         for (Write write : run.writes()) {
@@ -125,7 +126,7 @@ final class BrokenPromiseFinder {
             List<Write> after = run.replacing(write);
             if (write.done() && after.isEmpty() && !left) {
                 String text = write.value() + " is lost, although no client has replaced it.";
-                return new ExerciseVerdict(run.lost(write), text);
+                return new PuzzleOrRuleVerdict(run.lost(write), text);
             }
             for (Write later : after) {
                 if (later.done() && left) {
@@ -134,11 +135,11 @@ final class BrokenPromiseFinder {
                                     + later.value()
                                     + " had replaced it.";
                     int event = run.comesBack(later.event(), write.value());
-                    return new ExerciseVerdict(
+                    return new PuzzleOrRuleVerdict(
                             Math.max(event, later.event()), write.value() + text);
                 }
             }
         }
-        return ExerciseVerdict.NONE;
+        return PuzzleOrRuleVerdict.NONE;
     }
 }

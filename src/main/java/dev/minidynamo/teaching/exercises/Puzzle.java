@@ -1,11 +1,11 @@
 package dev.minidynamo.teaching.exercises;
 
 import dev.minidynamo.teaching.lessons.Lesson;
+import dev.minidynamo.teaching.lessons.LessonRunOverrides;
 import dev.minidynamo.teaching.lessons.LessonScript;
 import dev.minidynamo.teaching.lessons.LessonSetup;
 import dev.minidynamo.teaching.lessons.VisitorAction;
-import dev.minidynamo.teaching.lessons.VisitorChanges;
-import dev.minidynamo.teaching.recording.ExerciseVerdict;
+import dev.minidynamo.teaching.recording.PuzzleOrRuleVerdict;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.simulator.OptionalStoreFeature;
 
@@ -30,7 +30,7 @@ public record Puzzle(
         String moral,
         String lesson,
         Setup scene,
-        Function<RecordedRunQueries, ExerciseVerdict> judge) {
+        Function<RecordedRunQueries, PuzzleOrRuleVerdict> judge) {
 
     /**
      * The state of the cluster when the visitor takes over.
@@ -49,7 +49,7 @@ public record Puzzle(
         }
         Lesson life = Lesson.of(name, "", scene.stage, scene.before);
         Recording played =
-                LessonScript.tellOpen(life, new VisitorChanges(deeds, scene.without), goal);
+                LessonScript.tellOpen(life, new LessonRunOverrides(deeds, scene.without), goal);
         return played.with(judge.apply(new RecordedRunQueries(played)));
     }
 }

@@ -1,7 +1,7 @@
 package dev.minidynamo.teaching.exercises;
 
 import dev.minidynamo.teaching.exercises.RecordedRunQueries.Write;
-import dev.minidynamo.teaching.recording.ExerciseVerdict;
+import dev.minidynamo.teaching.recording.PuzzleOrRuleVerdict;
 import dev.minidynamo.teaching.recording.Recording;
 
 /** Checks whether a recorded run reaches the goal of a puzzle, and at which event. */
@@ -16,30 +16,30 @@ final class PuzzleGoals {
     private PuzzleGoals() {}
 
     /** Finds a write that fails on a running node while exactly two nodes are up. */
-    static ExerciseVerdict refused(RecordedRunQueries run) {
+    static PuzzleOrRuleVerdict refused(RecordedRunQueries run) {
         for (Write write : run.writes()) {
             long up = run.nodes().stream().filter(n -> run.isUp(write.event(), n)).count();
             if (!write.done() && run.isUp(write.event(), write.node()) && up == 2) {
                 String node = run.name(write.node());
-                return new ExerciseVerdict(
+                return new PuzzleOrRuleVerdict(
                         write.event(), node + " refuses the write: " + write.answer() + ".");
             }
         }
-        return ExerciseVerdict.NONE;
+        return PuzzleOrRuleVerdict.NONE;
     }
 
-    static ExerciseVerdict both(RecordedRunQueries run) {
+    static PuzzleOrRuleVerdict both(RecordedRunQueries run) {
         for (int node : run.nodes()) {
             int event = run.first(0, at -> run.valueOf(at, node).contains(" + "));
             if (event != Recording.NEVER) {
                 String both = run.valueOf(event, node);
-                return new ExerciseVerdict(event, run.name(node) + " holds " + both + ".");
+                return new PuzzleOrRuleVerdict(event, run.name(node) + " holds " + both + ".");
             }
         }
-        return ExerciseVerdict.NONE;
+        return PuzzleOrRuleVerdict.NONE;
     }
 
-    static ExerciseVerdict caughtUp(RecordedRunQueries run) {
+    static PuzzleOrRuleVerdict caughtUp(RecordedRunQueries run) {
         for (Write write : run.writes()) {
             for (int node : run.nodes()) {
                 int event = run.first(write.event(), at -> run.holds(at, node, write.value()));
@@ -47,15 +47,15 @@ final class PuzzleGoals {
                         && event != Recording.NEVER
                         && run.millisBetween(write.event(), event) > MISSED_MILLIS) {
                     String who = run.name(node);
-                    return new ExerciseVerdict(
+                    return new PuzzleOrRuleVerdict(
                             event, who + " missed " + write.value() + ", and has it now.");
                 }
             }
         }
-        return ExerciseVerdict.NONE;
+        return PuzzleOrRuleVerdict.NONE;
     }
 
-    static ExerciseVerdict back(RecordedRunQueries run) {
+    static PuzzleOrRuleVerdict back(RecordedRunQueries run) {
         for (Write write : run.writes()) {
             if (!write.done() || !write.value().equals("delete") || run.isReplaced(write)) {
                 continue;
@@ -64,14 +64,15 @@ final class PuzzleGoals {
                 int event = run.first(write.event(), at -> run.gets(at, node, "soup"));
                 if (event != Recording.NEVER) {
                     String who = run.name(node);
-                    return new ExerciseVerdict(event, who + " had deleted soup, and has it again.");
+                    return new PuzzleOrRuleVerdict(
+                            event, who + " had deleted soup, and has it again.");
                 }
             }
         }
-        return ExerciseVerdict.NONE;
+        return PuzzleOrRuleVerdict.NONE;
     }
 
-    static ExerciseVerdict lost(RecordedRunQueries run) {
+    static PuzzleOrRuleVerdict lost(RecordedRunQueries run) {
         for (Write write : run.writes()) {
             int event = run.first(write.event(), at -> !run.isAnywhere(at, write.value()));
             if (write.done()
@@ -79,17 +80,17 @@ final class PuzzleGoals {
                     && !run.isReplaced(write)
                     && event != Recording.NEVER) {
                 String what = "The client was told that " + write.value() + " is written.";
-                return new ExerciseVerdict(event, what + " No node has it any more.");
+                return new PuzzleOrRuleVerdict(event, what + " No node has it any more.");
             }
         }
-        return ExerciseVerdict.NONE;
+        return PuzzleOrRuleVerdict.NONE;
     }
 
     /**
      * Finds two successful writes of which the nodes hold only one value in the end. Neither
      * coordinator had the other value when its client sent the write.
      */
-    static ExerciseVerdict oneLeft(RecordedRunQueries run) {
+    static PuzzleOrRuleVerdict oneLeft(RecordedRunQueries run) {
         int end = run.lastEvent();
         for (Write kept : run.writes()) {
             for (Write gone : run.writes()) {
@@ -113,7 +114,7 @@ final class PuzzleGoals {
                             run.isAnywhere(end, gone.value())
                                     ? " The hint with " + gone.value() + " is older and loses."
                                     : "";
-                    return new ExerciseVerdict(
+                    return new PuzzleOrRuleVerdict(
                             event,
                             both
                                     + "The copies of "
@@ -125,6 +126,6 @@ final class PuzzleGoals {
                 }
             }
         }
-        return ExerciseVerdict.NONE;
+        return PuzzleOrRuleVerdict.NONE;
     }
 }

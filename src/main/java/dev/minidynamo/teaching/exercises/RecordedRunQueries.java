@@ -2,8 +2,8 @@ package dev.minidynamo.teaching.exercises;
 
 import dev.minidynamo.teaching.lessons.VisitorAction;
 import dev.minidynamo.teaching.recording.ClientObservations;
-import dev.minidynamo.teaching.recording.ExerciseVerdict;
 import dev.minidynamo.teaching.recording.MessageLabel;
+import dev.minidynamo.teaching.recording.PuzzleOrRuleVerdict;
 import dev.minidynamo.teaching.recording.RecordedNodeState;
 import dev.minidynamo.teaching.recording.Recording;
 
@@ -147,11 +147,11 @@ record RecordedRunQueries(Recording life) {
     }
 
     /** Finds the first answer to a client that contradicts an earlier answer. */
-    ExerciseVerdict oldRead() {
+    PuzzleOrRuleVerdict oldRead() {
         return life.told().contradictions().stream()
                 .findFirst()
-                .map(found -> new ExerciseVerdict(heard(found.answered()), found.text()))
-                .orElse(ExerciseVerdict.NONE);
+                .map(found -> new PuzzleOrRuleVerdict(heard(found.answered()), found.text()))
+                .orElse(PuzzleOrRuleVerdict.NONE);
     }
 
     private int heard(int request) {

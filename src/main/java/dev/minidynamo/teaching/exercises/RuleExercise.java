@@ -1,10 +1,10 @@
 package dev.minidynamo.teaching.exercises;
 
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.teaching.lessons.LessonRunOverrides;
 import dev.minidynamo.teaching.lessons.LessonScript;
 import dev.minidynamo.teaching.lessons.PlanRecorder;
-import dev.minidynamo.teaching.lessons.VisitorChanges;
-import dev.minidynamo.teaching.recording.ExerciseVerdict;
+import dev.minidynamo.teaching.recording.PuzzleOrRuleVerdict;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
@@ -25,28 +25,28 @@ public enum RuleExercise {
             "Which version stays?",
             "Nodes hold different versions of a key. In the end, all must hold the same one.",
             List.of(7L, 28L, 50L),
-            RulePlanGenerator::writes,
+            RuleExercisePlanGenerator::writes,
             BrokenPromiseFinder::latestWriteIsKept),
     COPIES(
             "copies",
             "Who counts toward W?",
             "A write succeeds once W copies are on disk. Some nodes keep a copy for another one.",
             List.of(1L, 2L, 4L),
-            RulePlanGenerator::slowOwners,
+            RuleExercisePlanGenerator::slowOwners,
             BrokenPromiseFinder::copiesAreOnDisk),
     FORGET(
             "forget",
             "When may a delete be forgotten?",
             "A deleted key still takes space. If it is freed too early, the old value comes back.",
             List.of(3L, 2L, 4L),
-            RulePlanGenerator::longAbsence,
+            RuleExercisePlanGenerator::longAbsence,
             BrokenPromiseFinder::deleteIsForgotten),
     MERGE(
             "merge",
             "What remains of two carts?",
             "Two clients changed a shopping cart at the same time. Which values stay?",
             List.of(2L, 3L, 4L),
-            RulePlanGenerator::carts,
+            RuleExercisePlanGenerator::carts,
             BrokenPromiseFinder::cartIsRight);
 
     private final String address;
@@ -57,7 +57,7 @@ public enum RuleExercise {
     private final List<Long> telling;
 
     private final LongFunction<SimulationPlan> scenario;
-    private final Function<RecordedRunQueries, ExerciseVerdict> judge;
+    private final Function<RecordedRunQueries, PuzzleOrRuleVerdict> judge;
 
     RuleExercise(
             String address,
@@ -65,7 +65,7 @@ public enum RuleExercise {
             String about,
             List<Long> telling,
             LongFunction<SimulationPlan> scenario,
-            Function<RecordedRunQueries, ExerciseVerdict> judge) {
+            Function<RecordedRunQueries, PuzzleOrRuleVerdict> judge) {
         this.address = address;
         this.title = title;
         this.about = about;
@@ -99,7 +99,7 @@ public enum RuleExercise {
      * Records the run with this number, which starts at 1. If the run breaks a promise of the
      * store, the recording says how.
      */
-    public Recording run(int number, VisitorChanges overrides) {
+    public Recording run(int number, LessonRunOverrides overrides) {
         long seed = number <= telling.size() ? telling.get(number - 1) : number;
         Key key = Key.utf8(this == MERGE ? SimClusterSpec.SIBLINGS + "ann" : LessonScript.KEY);
         Recording played = new PlanRecorder(scenario.apply(seed), key, overrides).record();

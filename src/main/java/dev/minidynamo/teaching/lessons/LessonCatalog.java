@@ -1,6 +1,6 @@
 package dev.minidynamo.teaching.lessons;
 
-import dev.minidynamo.teaching.recording.MessageCategory;
+import dev.minidynamo.teaching.recording.LessonMessageTopic;
 import dev.minidynamo.teaching.simulator.OptionalStoreFeature;
 
 import java.util.List;
@@ -158,7 +158,7 @@ public final class LessonCatalog {
             Lesson.of(
                             "failure-detection",
                             "4.8.3",
-                            LessonSetup.of(3).showing(MessageCategory.HEARTBEATS),
+                            LessonSetup.of(3).showing(LessonMessageTopic.HEARTBEATS),
                             LessonCatalog::failureDetection)
                     .about(
                             "Who is down?",

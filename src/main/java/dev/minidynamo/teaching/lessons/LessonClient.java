@@ -9,11 +9,11 @@ import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
-import dev.minidynamo.teaching.recording.ClusterRecorder;
 import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.recording.RecordedClientHistory;
 import dev.minidynamo.teaching.recording.RecordedClientResult;
 import dev.minidynamo.teaching.recording.RecordedVersionTable;
+import dev.minidynamo.teaching.recording.SimClusterRecorder;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
 
@@ -30,11 +30,11 @@ final class LessonClient {
     private static final long MAX_WAIT_MILLIS = 2_500;
 
     private final SimCluster cluster;
-    private final ClusterRecorder recorder;
+    private final SimClusterRecorder recorder;
     private final Key key;
     private @Nullable Siblings seen;
 
-    LessonClient(SimCluster cluster, ClusterRecorder recorder, Key key) {
+    LessonClient(SimCluster cluster, SimClusterRecorder recorder, Key key) {
         this.cluster = cluster;
         this.recorder = recorder;
         this.key = key;

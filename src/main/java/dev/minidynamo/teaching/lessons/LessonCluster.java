@@ -6,10 +6,10 @@ import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.teaching.recording.ClusterRecorder;
 import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.recording.RecordedNodeState;
 import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.recording.SimClusterRecorder;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
@@ -48,7 +48,7 @@ public class LessonCluster {
 
     final SimCluster cluster;
     final List<Integer> order;
-    final ClusterRecorder recorder;
+    final SimClusterRecorder recorder;
     private final LessonClient client;
     private final QuorumMode mode;
     private final long beganNanos;
@@ -64,7 +64,7 @@ public class LessonCluster {
      * Starts the nodes, waits until they have exchanged heartbeats, and writes some keys besides
      * the lesson's key.
      */
-    LessonCluster(LessonSetup setup, VisitorChanges overrides) {
+    LessonCluster(LessonSetup setup, LessonRunOverrides overrides) {
         SimClusterSpec spec = setup.spec();
         Key key = Key.utf8(setup.key());
         cluster =
@@ -87,9 +87,9 @@ public class LessonCluster {
             cluster.loop.runFor(SHORT_PAUSE_MILLIS);
         }
         recorder =
-                new ClusterRecorder(
+                new SimClusterRecorder(
                         cluster,
-                        VisitorActionRunner.keys(List.of(key), overrides.interventions()),
+                        VisitorActionRunner.keys(List.of(key), overrides.actions()),
                         setup.topics());
         mode = overrides.mode(true, true);
         client = new LessonClient(cluster, recorder, key);

@@ -1,9 +1,9 @@
 package dev.minidynamo.teaching.lessons;
 
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.teaching.recording.ClusterRecorder;
-import dev.minidynamo.teaching.recording.MessageCategory;
+import dev.minidynamo.teaching.recording.LessonMessageTopic;
 import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.recording.SimClusterRecorder;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 
@@ -23,9 +23,9 @@ import java.util.stream.Stream;
  * Runs the script of a lesson and records it as steps. Each step has a text, and shows the events
  * that happen during the step.
  *
- * <p>With {@link VisitorChanges}, the events can differ from those that the texts describe. So the
- * lesson is also run without the change. If something that happens there is missing in a step of
- * the changed run, the text of the step is replaced by a description of the difference.
+ * <p>With {@link LessonRunOverrides}, the events can differ from those that the texts describe. So
+ * the lesson is also run without the change. If something that happens there is missing in a step
+ * of the changed run, the text of the step is replaced by a description of the difference.
  */
 public final class LessonScript extends LessonCluster {
 
@@ -38,7 +38,7 @@ public final class LessonScript extends LessonCluster {
 
     private static final String OVER = "The lesson is over, and the nodes continue on their own. ";
 
-    /** The verbs in the sentences of {@link ClusterRecorder#picture}, and their negations. */
+    /** The verbs in the sentences of {@link SimClusterRecorder#picture}, and their negations. */
     private static final Map<String, String> NEGATED =
             Map.of(
                     " is ", " is not ",
@@ -63,11 +63,11 @@ public final class LessonScript extends LessonCluster {
     private LessonScript(
             Lesson lesson,
             LessonSetup setup,
-            VisitorChanges overrides,
+            LessonRunOverrides overrides,
             @Nullable LessonScript usual) {
         super(setup, overrides);
         this.usual = usual;
-        allMarks = setup.topics().contains(MessageCategory.DATA) ? Recording.Step.ALL_MARKS : 0;
+        allMarks = setup.topics().contains(LessonMessageTopic.DATA) ? Recording.Step.ALL_MARKS : 0;
         lesson.script().accept(this);
         end();
         if (lesson.equals(LessonCatalog.OWN)) {
@@ -80,10 +80,10 @@ public final class LessonScript extends LessonCluster {
         }
     }
 
-    public static Recording tell(Lesson lesson, LessonSetup setup, VisitorChanges overrides) {
+    public static Recording tell(Lesson lesson, LessonSetup setup, LessonRunOverrides overrides) {
         boolean asUsual = overrides.isNothing() || lesson.equals(LessonCatalog.OWN);
         LessonScript usual =
-                asUsual ? null : new LessonScript(lesson, setup, VisitorChanges.NOTHING, null);
+                asUsual ? null : new LessonScript(lesson, setup, LessonRunOverrides.NOTHING, null);
         LessonScript script = new LessonScript(lesson, setup, overrides, usual);
         return script.recorder.recording(script.steps);
     }
@@ -92,16 +92,17 @@ public final class LessonScript extends LessonCluster {
      * Records a run that a visitor continues after the end of the script. The recording has one
      * step, and one more for each act.
      */
-    public static Recording tellOpen(Lesson lesson, VisitorChanges overrides, String text) {
+    public static Recording tellOpen(Lesson lesson, LessonRunOverrides overrides, String text) {
         LessonScript script = new LessonScript(lesson, lesson.stage(), overrides, null);
-        ClusterRecorder recorder = script.recorder;
+        SimClusterRecorder recorder = script.recorder;
         List<Integer> ends = new ArrayList<>(List.of(recorder.lastEvent()));
-        if (!overrides.interventions().isEmpty()) {
+        if (!overrides.actions().isEmpty()) {
             script.leaveAlone(overrides.endMillis());
             ends.clear();
             overrides
-                    .interventions()
-                    .forEach(intervention -> ends.add(recorder.eventBefore(intervention.micros())));
+                    .actions()
+                    .forEach(visitorAction ->
+                            ends.add(recorder.eventBefore(visitorAction.micros())));
             ends.add(recorder.lastEvent());
         }
         int from = 0;
@@ -314,7 +315,7 @@ public final class LessonScript extends LessonCluster {
      * Adds a step after the end of the lesson. If a visitor has changed something, the nodes
      * continue in this step, and hint delivery and anti-entropy are enabled again.
      */
-    private void goOn(VisitorChanges overrides, String text) {
+    private void goOn(LessonRunOverrides overrides, String text) {
         maxWaitMillis = null;
         int from = beginEvent();
         if (!overrides.isNothing()) {

@@ -1,7 +1,7 @@
 package dev.minidynamo.teaching.lessons;
 
 import dev.minidynamo.store.storage.wal.SyncMode;
-import dev.minidynamo.teaching.recording.MessageCategory;
+import dev.minidynamo.teaching.recording.LessonMessageTopic;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNetwork;
 
@@ -20,7 +20,7 @@ public record LessonSetup(
         int n,
         int r,
         int w,
-        Set<MessageCategory> topics,
+        Set<LessonMessageTopic> topics,
         String key) {
 
     private static final int MAX_VNODES = 32;
@@ -29,7 +29,7 @@ public record LessonSetup(
     /** Returns a cluster with N = 3, R = 2 and W = 2. */
     public static LessonSetup of(int nodes) {
         return new LessonSetup(
-                nodes, 0, 3, 3, 2, 2, Set.of(MessageCategory.DATA), LessonScript.KEY);
+                nodes, 0, 3, 3, 2, 2, Set.of(LessonMessageTopic.DATA), LessonScript.KEY);
     }
 
     public LessonSetup withSpares(int more) {
@@ -45,7 +45,7 @@ public record LessonSetup(
                 nodes, spares, vnodes, n, r, w, topics, SimClusterSpec.SIBLINGS + "ann");
     }
 
-    LessonSetup showing(MessageCategory... some) {
+    LessonSetup showing(LessonMessageTopic... some) {
         return new LessonSetup(nodes, spares, vnodes, n, r, w, Set.of(some), key);
     }
 

@@ -4,7 +4,7 @@ import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.hints.HintOptions;
 import dev.minidynamo.store.merkle.AntiEntropyOptions;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
 
 /**
@@ -16,7 +16,7 @@ record LongRetentionNodeFactory(SimNodeFactory usual) implements SimNodeFactory 
     private static final int FACTOR = 3;
 
     @Override
-    public NodeAssembly assembly(NodeOptions options, NodePorts ports) {
+    public NodeAssembly assembly(NodeOptions options, NodeEnvironment ports) {
         HintOptions hints = options.hints();
         AntiEntropyOptions repair = options.antiEntropy();
         NodeOptions longer =

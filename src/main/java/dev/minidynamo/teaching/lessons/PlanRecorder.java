@@ -10,13 +10,13 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
-import dev.minidynamo.teaching.recording.ClusterRecorder;
-import dev.minidynamo.teaching.recording.MessageCategory;
+import dev.minidynamo.teaching.recording.LessonMessageTopic;
 import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.recording.RecordedClientHistory;
 import dev.minidynamo.teaching.recording.RecordedClientResult;
 import dev.minidynamo.teaching.recording.RecordedVersionTable;
 import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.recording.SimClusterRecorder;
 import dev.minidynamo.teaching.simulator.FaultInjector;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimClients;
@@ -50,7 +50,7 @@ public final class PlanRecorder implements SimClients.Invoker {
 
     private final SimulationPlan plan;
     private final SimCluster cluster;
-    private final ClusterRecorder recorder;
+    private final SimClusterRecorder recorder;
     private final SimClients clients;
     private final FaultInjector injector;
     private final Set<Integer> unanswered = new HashSet<>();
@@ -65,22 +65,22 @@ public final class PlanRecorder implements SimClients.Invoker {
 
     private @Nullable String chapter;
 
-    public PlanRecorder(SimulationPlan plan, VisitorChanges overrides) {
+    public PlanRecorder(SimulationPlan plan, LessonRunOverrides overrides) {
         this(plan, SimClusterSpec.key(0), overrides);
     }
 
     /**
      * @param first the plan's first key
      */
-    public PlanRecorder(SimulationPlan plan, Key first, VisitorChanges overrides) {
+    public PlanRecorder(SimulationPlan plan, Key first, LessonRunOverrides overrides) {
         this.plan = plan;
         cluster = new SimCluster(plan, overrides.nodeFactory());
         cluster.keys.set(0, first);
         recorder =
-                new ClusterRecorder(
+                new SimClusterRecorder(
                         cluster,
-                        VisitorActionRunner.keys(cluster.keys, overrides.interventions()),
-                        Set.of(MessageCategory.DATA)) {
+                        VisitorActionRunner.keys(cluster.keys, overrides.actions()),
+                        Set.of(LessonMessageTopic.DATA)) {
                     @Override
                     public void ready(SimNode node) {
                         clients.nodeReady(node);

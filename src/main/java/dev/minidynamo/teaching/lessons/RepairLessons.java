@@ -1,6 +1,6 @@
 package dev.minidynamo.teaching.lessons;
 
-import dev.minidynamo.teaching.recording.MessageCategory;
+import dev.minidynamo.teaching.recording.LessonMessageTopic;
 import dev.minidynamo.teaching.simulator.OptionalStoreFeature;
 
 import java.util.List;
@@ -50,7 +50,8 @@ final class RepairLessons {
             Lesson.of(
                             "merkle-trees",
                             "4.7",
-                            LessonSetup.of(3).showing(MessageCategory.DATA, MessageCategory.TREES),
+                            LessonSetup.of(3)
+                                    .showing(LessonMessageTopic.DATA, LessonMessageTopic.TREES),
                             RepairLessons::merkleTrees)
                     .about(
                             "Two Merkle trees",
@@ -99,7 +100,9 @@ final class RepairLessons {
                             "delete",
                             "4.6, and what it leaves open",
                             LessonSetup.of(3)
-                                    .showing(MessageCategory.DATA, MessageCategory.HOUSEKEEPING),
+                                    .showing(
+                                            LessonMessageTopic.DATA,
+                                            LessonMessageTopic.HOUSEKEEPING),
                             RepairLessons::delete)
                     .about(
                             "A delete that stays deleted",

@@ -21,13 +21,13 @@ public record VisitorAction(String text, long micros, List<String> words) {
 
     /** Parses the acts in a URL, which are separated by commas. */
     public static List<VisitorAction> all(List<String> texts) {
-        List<VisitorAction> interventions =
+        List<VisitorAction> actions =
                 split(String.join(",", texts), ",").stream().map(VisitorAction::of).toList();
-        if (interventions.size() > MAX_PER_RUN) {
+        if (actions.size() > MAX_PER_RUN) {
             throw new IllegalArgumentException(
                     "A run can have at most " + MAX_PER_RUN + " changes.");
         }
-        return interventions;
+        return actions;
     }
 
     /** Splits a text at each character that occurs in {@code between}, and omits empty parts. */

@@ -2,7 +2,7 @@ package dev.minidynamo.teaching.lessons;
 
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.teaching.recording.ClusterRecorder;
+import dev.minidynamo.teaching.recording.SimClusterRecorder;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNetwork.Links;
 import dev.minidynamo.teaching.simulator.SimNode;
@@ -23,22 +23,23 @@ final class VisitorActionRunner {
     private static final Set<String> REQUESTS = Set.of("put", "get", "delete");
 
     private final SimCluster cluster;
-    private final ClusterRecorder recorder;
-    private final VisitorChanges overrides;
+    private final SimClusterRecorder recorder;
+    private final LessonRunOverrides overrides;
 
-    VisitorActionRunner(SimCluster cluster, ClusterRecorder recorder, VisitorChanges overrides) {
+    VisitorActionRunner(
+            SimCluster cluster, SimClusterRecorder recorder, LessonRunOverrides overrides) {
         this.cluster = cluster;
         this.recorder = recorder;
         this.overrides = overrides;
     }
 
     /** Returns the keys that the page shows: the given ones, and those in the acts. */
-    static List<Key> keys(List<Key> first, List<VisitorAction> interventions) {
+    static List<Key> keys(List<Key> first, List<VisitorAction> actions) {
         List<Key> keys = new ArrayList<>(first);
-        for (VisitorAction intervention : interventions) {
-            String verb = intervention.word(0);
+        for (VisitorAction visitorAction : actions) {
+            String verb = visitorAction.word(0);
             if (verb.equals("key") || REQUESTS.contains(verb)) {
-                Key key = Key.utf8(intervention.word(verb.equals("key") ? 1 : 2));
+                Key key = Key.utf8(visitorAction.word(verb.equals("key") ? 1 : 2));
                 if (!keys.contains(key)) {
                     keys.add(key);
                 }
@@ -50,37 +51,39 @@ final class VisitorActionRunner {
     /** Schedules all acts. Each one runs after all other tasks of the same microsecond. */
     void plan() {
         long began = cluster.loop.nowNanos();
-        for (VisitorAction intervention : overrides.interventions()) {
-            cluster.loop.at(began + intervention.micros() * 1_000 + 999, deed(intervention));
+        for (VisitorAction visitorAction : overrides.actions()) {
+            cluster.loop.at(began + visitorAction.micros() * 1_000 + 999, deed(visitorAction));
         }
     }
 
-    private Runnable deed(VisitorAction intervention) {
-        return switch (intervention.word(0)) {
-            case "kill" -> to(intervention, "is killed", n -> n.endFor(SimNode.End.KILL, FOR_EVER));
-            case "start" -> to(intervention, "is restarted", SimNode::boot);
-            case "pause" -> to(intervention, "is paused", node -> node.pause(FOR_EVER));
-            case "resume" -> to(intervention, "is resumed", SimNode::resume);
-            case "wipe" -> to(intervention, "gets a new, empty disk", VisitorActionRunner::wipe);
+    private Runnable deed(VisitorAction visitorAction) {
+        return switch (visitorAction.word(0)) {
+            case "kill" ->
+                    to(visitorAction, "is killed", n -> n.endFor(SimNode.End.KILL, FOR_EVER));
+            case "start" -> to(visitorAction, "is restarted", SimNode::boot);
+            case "pause" -> to(visitorAction, "is paused", node -> node.pause(FOR_EVER));
+            case "resume" -> to(visitorAction, "is resumed", SimNode::resume);
+            case "wipe" -> to(visitorAction, "gets a new, empty disk", VisitorActionRunner::wipe);
             case "ahead" ->
-                    to(intervention, "has a wrong clock", node -> node.clock.jump(HOUR_MILLIS));
-            case "behind" -> to(intervention, "has a wrong clock", node -> node.clock.jump(-1_000));
+                    to(visitorAction, "has a wrong clock", node -> node.clock.jump(HOUR_MILLIS));
+            case "behind" ->
+                    to(visitorAction, "has a wrong clock", node -> node.clock.jump(-1_000));
             case "correct" ->
-                    to(intervention, "gets the correct time", node -> node.clock.correct());
-            case "leave" -> leave(intervention);
+                    to(visitorAction, "gets the correct time", node -> node.clock.correct());
+            case "leave" -> leave(visitorAction);
             case "join" -> this::join;
-            case "cut" -> between(intervention, "is cut", (a, b) -> links().cut(a, b, 1));
+            case "cut" -> between(visitorAction, "is cut", (a, b) -> links().cut(a, b, 1));
             case "slow" ->
-                    between(intervention, "is slow", (a, b) -> links().slow(a, b, SLOW_MILLIS));
-            case "mend" -> between(intervention, "is healed", (a, b) -> links().mend(a, b));
-            case "put", "get", "delete" -> request(intervention);
+                    between(visitorAction, "is slow", (a, b) -> links().slow(a, b, SLOW_MILLIS));
+            case "mend" -> between(visitorAction, "is healed", (a, b) -> links().mend(a, b));
+            case "put", "get", "delete" -> request(visitorAction);
             case "key" -> () -> {};
-            default -> throw intervention.wrong("there is no such change");
+            default -> throw visitorAction.wrong("there is no such change");
         };
     }
 
-    private Runnable to(VisitorAction intervention, String what, Consumer<SimNode> deed) {
-        SimNode node = node(intervention, 1);
+    private Runnable to(VisitorAction visitorAction, String what, Consumer<SimNode> deed) {
+        SimNode node = node(visitorAction, 1);
         return () -> {
             recorder.tell(node.id + " " + what);
             deed.accept(node);
@@ -93,9 +96,9 @@ final class VisitorActionRunner {
     }
 
     private Runnable between(
-            VisitorAction intervention, String what, BiConsumer<Integer, Integer> deed) {
-        SimNode a = node(intervention, 1);
-        SimNode b = node(intervention, 2);
+            VisitorAction visitorAction, String what, BiConsumer<Integer, Integer> deed) {
+        SimNode a = node(visitorAction, 1);
+        SimNode b = node(visitorAction, 2);
         return () -> {
             recorder.tell("the link between " + a.id + " and " + b.id + " " + what);
             deed.accept(a.index, b.index);
@@ -107,17 +110,17 @@ final class VisitorActionRunner {
         return cluster.network.links();
     }
 
-    private SimNode node(VisitorAction intervention, int place) {
+    private SimNode node(VisitorAction visitorAction, int place) {
         return cluster.nodes.stream()
-                .filter(node -> node.id.value().equals(intervention.word(place)))
+                .filter(node -> node.id.value().equals(visitorAction.word(place)))
                 .findFirst()
                 .orElseThrow(
-                        () -> intervention.wrong("there is no node " + intervention.word(place)));
+                        () -> visitorAction.wrong("there is no node " + visitorAction.word(place)));
     }
 
-    private Runnable leave(VisitorAction intervention) {
+    private Runnable leave(VisitorAction visitorAction) {
         return to(
-                intervention,
+                visitorAction,
                 "is asked to leave the ring",
                 node -> {
                     if (cluster.members().size() > cluster.spec.n()) {
@@ -139,17 +142,17 @@ final class VisitorActionRunner {
         recorder.tell("there is no other node to join");
     }
 
-    private Runnable request(VisitorAction intervention) {
-        SimNode node = node(intervention, 1);
-        LessonClient client = new LessonClient(cluster, recorder, Key.utf8(intervention.word(2)));
-        boolean puts = intervention.word(0).equals("put");
-        String value = puts ? intervention.word(3) : "";
+    private Runnable request(VisitorAction visitorAction) {
+        SimNode node = node(visitorAction, 1);
+        LessonClient client = new LessonClient(cluster, recorder, Key.utf8(visitorAction.word(2)));
+        boolean puts = visitorAction.word(0).equals("put");
+        String value = puts ? visitorAction.word(3) : "";
         boolean strict =
-                intervention.words().getLast().equals("strict")
-                        && intervention.words().size() > (puts ? 4 : 3);
-        QuorumMode mode = overrides.mode(strict, !intervention.word(0).equals("get"));
+                visitorAction.words().getLast().equals("strict")
+                        && visitorAction.words().size() > (puts ? 4 : 3);
+        QuorumMode mode = overrides.mode(strict, !visitorAction.word(0).equals("get"));
         return () -> {
-            switch (intervention.word(0)) {
+            switch (visitorAction.word(0)) {
                 case "put" -> client.put(node, value, mode, _ -> {});
                 case "delete" -> client.delete(node, mode, _ -> {});
                 default -> client.get(node, mode, _ -> {});

@@ -3,7 +3,7 @@ package dev.minidynamo.teaching.node;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.ports.Clock;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.teaching.replay.capture.Note;
 import dev.minidynamo.teaching.replay.capture.NoteTakingAssembly;
@@ -32,7 +32,7 @@ public final class NodeNotes {
     }
 
     /** Returns the assembly of a node that takes notes or, if they are off, of an ordinary one. */
-    public NodeAssembly assembly(NodeOptions options, NodePorts ports) {
+    public NodeAssembly assembly(NodeOptions options, NodeEnvironment ports) {
         return buffer == null
                 ? new NodeAssembly(options, ports)
                 : new NoteTakingAssembly(options, ports, buffer, this::linkFaults);

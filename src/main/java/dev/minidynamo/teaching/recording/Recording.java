@@ -20,7 +20,7 @@ public record Recording(
         List<Comparison> comparisons,
         List<Step> steps,
         ClientObservations told,
-        ExerciseVerdict finding) {
+        PuzzleOrRuleVerdict finding) {
 
     /** The number that stands for the client where a node is expected. */
     public static final int CLIENT = -1;
@@ -39,7 +39,7 @@ public record Recording(
         return Math.round(degrees * 100) / 100.0;
     }
 
-    public Recording with(ExerciseVerdict found) {
+    public Recording with(PuzzleOrRuleVerdict found) {
         return new Recording(
                 nodes,
                 quorums,

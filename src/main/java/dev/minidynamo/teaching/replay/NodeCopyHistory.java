@@ -10,7 +10,7 @@ import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.version.CellMerge;
 import dev.minidynamo.teaching.replay.capture.Note;
 import dev.minidynamo.teaching.replay.merge.MergedReplayNotes;
-import dev.minidynamo.teaching.replay.merge.MessageExchange;
+import dev.minidynamo.teaching.replay.merge.RecordedRequestAndReply;
 
 import org.jspecify.annotations.Nullable;
 
@@ -63,11 +63,11 @@ final class NodeCopyHistory {
             }
         }
         history.exchanges().stream()
-                .sorted(Comparator.comparingLong(MessageExchange::replied))
+                .sorted(Comparator.comparingLong(RecordedRequestAndReply::replied))
                 .forEach(this::addUnlessNoted);
     }
 
-    private void learn(MessageExchange one) {
+    private void learn(RecordedRequestAndReply one) {
         if (one.request() instanceof Request.Write write) {
             learn(one.key(), write.cell());
             if (write.cause() == Request.Cause.CLIENT) {
@@ -101,7 +101,7 @@ final class NodeCopyHistory {
     }
 
     /** Adds a write that a node has acknowledged, for the case that its own notes are lost. */
-    private void addUnlessNoted(MessageExchange one) {
+    private void addUnlessNoted(RecordedRequestAndReply one) {
         if (one.request() instanceof Request.Write(var key, var cell, _, var hintFor)
                 && hintFor == null
                 && one.reply() instanceof Reply.Written) {
@@ -147,14 +147,14 @@ final class NodeCopyHistory {
 
     /**
      * Returns the first time from {@code micros} on at which a node gets a copy that passes a test,
-     * or {@link MessageExchange#NEVER}.
+     * or {@link RecordedRequestAndReply#NEVER}.
      */
     long gets(NodeId node, Key key, long micros, Predicate<Cell> isWanted) {
         return timeline(node, key).tailMap(micros).values().stream()
                 .filter(change -> change.copy != null && isWanted.test(change.copy))
                 .mapToLong(Change::micros)
                 .findFirst()
-                .orElse(MessageExchange.NEVER);
+                .orElse(RecordedRequestAndReply.NEVER);
     }
 
     /** Returns all known cells. */

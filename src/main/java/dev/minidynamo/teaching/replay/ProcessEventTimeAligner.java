@@ -1,13 +1,13 @@
 package dev.minidynamo.teaching.replay;
 
-import static dev.minidynamo.teaching.replay.merge.MessageExchange.NEVER;
+import static dev.minidynamo.teaching.replay.merge.RecordedRequestAndReply.NEVER;
 
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.teaching.replay.capture.Note;
 import dev.minidynamo.teaching.replay.merge.CollectedReplayNotes;
 import dev.minidynamo.teaching.replay.merge.CollectedReplayNotes.Event;
 import dev.minidynamo.teaching.replay.merge.MergedReplayNotes;
-import dev.minidynamo.teaching.replay.merge.MessageExchange;
+import dev.minidynamo.teaching.replay.merge.RecordedRequestAndReply;
 
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +42,7 @@ final class ProcessEventTimeAligner {
 
     private ProcessEventTimeAligner(MergedReplayNotes history) {
         this.history = history;
-        for (MessageExchange one : history.exchanges()) {
+        for (RecordedRequestAndReply one : history.exchanges()) {
             sign(one.from(), one.sent());
             sign(one.to(), one.received());
             sign(one.to(), one.replied());

@@ -9,7 +9,7 @@ import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.replay.ReplayEvent.DeliveryPath;
 import dev.minidynamo.teaching.replay.capture.Note;
 import dev.minidynamo.teaching.replay.merge.MergedReplayNotes;
-import dev.minidynamo.teaching.replay.merge.MessageExchange;
+import dev.minidynamo.teaching.replay.merge.RecordedRequestAndReply;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -90,7 +90,7 @@ final class RepairMessageFinder {
     /** Returns the transfers that a node has stored, in the order of their arrival. */
     private static List<Transfer> transfers(MergedReplayNotes history, NodeCopyHistory copies) {
         List<Transfer> all = new ArrayList<>();
-        for (MessageExchange one : history.exchanges()) {
+        for (RecordedRequestAndReply one : history.exchanges()) {
             if (one.request() instanceof Request.Write(var key, var cell, var cause, var hintFor)
                     && hintFor == null
                     && (one.reply() instanceof Reply.Written

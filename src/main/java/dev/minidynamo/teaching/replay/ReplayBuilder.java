@@ -1,6 +1,6 @@
 package dev.minidynamo.teaching.replay;
 
-import static dev.minidynamo.teaching.replay.merge.MessageExchange.NEVER;
+import static dev.minidynamo.teaching.replay.merge.RecordedRequestAndReply.NEVER;
 
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
@@ -10,15 +10,15 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.ring.PreferenceList;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.teaching.recording.ExerciseVerdict;
 import dev.minidynamo.teaching.recording.MessageLabel;
+import dev.minidynamo.teaching.recording.PuzzleOrRuleVerdict;
 import dev.minidynamo.teaching.recording.RecordedVersionTable;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.recording.StateChangeText;
 import dev.minidynamo.teaching.replay.capture.Note;
 import dev.minidynamo.teaching.replay.merge.CollectedReplayNotes;
 import dev.minidynamo.teaching.replay.merge.MergedReplayNotes;
-import dev.minidynamo.teaching.replay.merge.MessageExchange;
+import dev.minidynamo.teaching.replay.merge.RecordedRequestAndReply;
 
 import org.jspecify.annotations.Nullable;
 
@@ -183,7 +183,7 @@ public final class ReplayBuilder {
         }
     }
 
-    private void plan(MessageExchange one) {
+    private void plan(RecordedRequestAndReply one) {
         int from = nodes.indexOf(one.from());
         int to = nodes.indexOf(one.to());
         fly(from, to, MessageLabel.of(one.request()), one.sent(), one.received());
@@ -278,7 +278,7 @@ public final class ReplayBuilder {
                 List.of(),
                 List.copyOf(builder.steps),
                 clients.clientView(),
-                ExerciseVerdict.NONE);
+                PuzzleOrRuleVerdict.NONE);
     }
 
     private Recording.Ring picture(Ring ring, List<Key> places) {

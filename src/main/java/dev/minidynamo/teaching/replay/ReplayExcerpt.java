@@ -27,20 +27,20 @@ record ReplayExcerpt(
      */
     static ReplayExcerpt of(
             List<ReplayChapter> chapters, long fromMicros, long toMicros, long requestMicros) {
-        boolean calm = RelevantFaultFinder.of(chapters, fromMicros).isEmpty();
+        boolean calm = ReplayFaultCauseFinder.of(chapters, fromMicros).isEmpty();
         List<ReplayChapter> within =
                 RepeatedStepCollapser.fold(
                         chapters.stream()
                                 .filter(one ->
                                         one.micros() >= fromMicros && one.micros() <= toMicros)
-                                .dropWhile(one -> calm && RelevantFaultFinder.isOpening(one))
+                                .dropWhile(one -> calm && ReplayFaultCauseFinder.isOpening(one))
                                 .toList(),
                         requestMicros);
         int omitted = Math.max(0, within.size() - MAX_CHAPTERS);
         List<ReplayChapter> shown = within.subList(omitted, within.size());
         long limit = omitted == 0 ? fromMicros : shown.getFirst().micros();
         List<ReplayChapter> background =
-                shown.isEmpty() ? List.of() : RelevantFaultFinder.of(chapters, limit);
+                shown.isEmpty() ? List.of() : ReplayFaultCauseFinder.of(chapters, limit);
         long first = shown.isEmpty() ? toMicros : shown.getFirst().micros();
         return new ReplayExcerpt(background, shown, Math.max(first - LEAD_IN_MICROS, limit));
     }

@@ -9,7 +9,7 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.teaching.replay.capture.Note;
 import dev.minidynamo.teaching.replay.merge.MergedReplayNotes;
-import dev.minidynamo.teaching.replay.merge.MessageExchange;
+import dev.minidynamo.teaching.replay.merge.RecordedRequestAndReply;
 
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +57,7 @@ final class WriteHolderFinder {
                 holds.hints().forEach(hint -> add(dated, holds.key(), hint));
             }
         }
-        for (MessageExchange one : history.exchanges()) {
+        for (RecordedRequestAndReply one : history.exchanges()) {
             if (one.request() instanceof Request.Write write
                     && write.cause() == Request.Cause.CLIENT
                     && one.reply() instanceof Reply.Written) {
@@ -79,7 +79,7 @@ final class WriteHolderFinder {
     }
 
     /** Returns the times to which an acknowledged write belongs. */
-    private FirstTimes timesOf(MessageExchange one, Request.Write write) {
+    private FirstTimes timesOf(RecordedRequestAndReply one, Request.Write write) {
         if (write.hintFor() == null) {
             return acknowledged;
         }

@@ -5,7 +5,7 @@ import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.RecordCountWatermark;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
@@ -30,8 +30,8 @@ public record FeatureDisablingNodeFactory(Set<OptionalStoreFeature> parts)
     private static final Reply OFF = new Reply.Refused(Reason.UNSUPPORTED, "this part is disabled");
 
     @Override
-    public NodeAssembly assembly(NodeOptions options, NodePorts ports) {
-        NodePorts lacking = SimNodeFactory.withRemote(ports, sendingThrough(ports));
+    public NodeAssembly assembly(NodeOptions options, NodeEnvironment ports) {
+        NodeEnvironment lacking = SimNodeFactory.withRemote(ports, sendingThrough(ports));
         if (!parts.contains(OptionalStoreFeature.SIBLINGS)) {
             return new PartialNode(options, lacking);
         }
@@ -55,7 +55,7 @@ public record FeatureDisablingNodeFactory(Set<OptionalStoreFeature> parts)
      * they get a fake success. The replies are delayed, because some callers repeat a request as
      * soon as it has been answered.
      */
-    private Transport sendingThrough(NodePorts ports) {
+    private Transport sendingThrough(NodeEnvironment ports) {
         return (to, request, priority, timeout, onReply) -> {
             Reply instead = instead(request);
             if (request instanceof Request.Ping
@@ -103,7 +103,7 @@ public record FeatureDisablingNodeFactory(Set<OptionalStoreFeature> parts)
 
     private final class PartialNode extends Production {
 
-        PartialNode(NodeOptions options, NodePorts ports) {
+        PartialNode(NodeOptions options, NodeEnvironment ports) {
             super(options, ports);
         }
 

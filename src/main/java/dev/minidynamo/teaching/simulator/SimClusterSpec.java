@@ -79,7 +79,9 @@ public record SimClusterSpec(
         MIXED
     }
 
-    /** How much data the nodes seem to have, compared to their limits; see {@link SimOptions}. */
+    /**
+     * How much data the nodes seem to have, compared to their limits; see {@link SimNodeOptions}.
+     */
     public enum Sizes {
         USUAL,
 

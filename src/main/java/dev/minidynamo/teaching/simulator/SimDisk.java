@@ -62,7 +62,7 @@ public final class SimDisk implements Disk {
     private static final long OTHER_NANOS = 2_000;
 
     private final SimRandom random;
-    final SimDirectory directory = new SimDirectory();
+    final SimFileNameTable directory = new SimFileNameTable();
     private Faults faults = NONE;
     private long capacityBytes = Long.MAX_VALUE;
     private Full full = Full.GROWTH;
@@ -193,7 +193,7 @@ public final class SimDisk implements Disk {
     public DiskFile open(String path) throws IOException {
         SimFile file = directory.get(path);
         enter(file == null ? Operation.CREATE : Operation.OPEN, path);
-        String parent = SimDirectory.parent(path);
+        String parent = SimFileNameTable.parent(path);
         if (!parent.isEmpty() && !directory.isDirectory(parent)) {
             throw new IOException("no directory " + parent);
         }

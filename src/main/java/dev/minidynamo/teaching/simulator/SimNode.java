@@ -4,7 +4,7 @@ import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 
 import org.jspecify.annotations.Nullable;
 
@@ -131,8 +131,8 @@ public final class SimNode {
         disk.setFaults(faults);
         startWorkers();
         ClusterConfig config = nodesFile();
-        NodePorts ports =
-                new NodePorts(
+        NodeEnvironment ports =
+                new NodeEnvironment(
                         clock,
                         cluster.loop.scheduler(process),
                         disk,
@@ -148,8 +148,8 @@ public final class SimNode {
         cluster.loop.at(cluster.loop.nowNanos(), process, () -> assemble(config, ports));
     }
 
-    private void assemble(ClusterConfig config, NodePorts ports) {
-        NodeOptions options = SimOptions.node(id, config, comparison(), cluster.spec);
+    private void assemble(ClusterConfig config, NodeEnvironment ports) {
+        NodeOptions options = SimNodeOptions.node(id, config, comparison(), cluster.spec);
         cluster.nodeFactory
                 .assembly(options, ports)
                 .assemble(assembled -> run(assembled, config), this::notStarted);

@@ -5,7 +5,7 @@ import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Membership;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.BatchAdmissionCheck;
 import dev.minidynamo.store.protocol.BatchAnswer;
 import dev.minidynamo.store.protocol.RequestBatch;
@@ -22,19 +22,19 @@ public interface SimNodeFactory {
 
     SimNodeFactory PRODUCTION = Production::new;
 
-    NodeAssembly assembly(NodeOptions options, NodePorts ports);
+    NodeAssembly assembly(NodeOptions options, NodeEnvironment ports);
 
     /** Returns the check that decides which batches of requests a node accepts. */
     default Admission admission(Node node, ClusterConfig config) {
         return new BatchAdmissionCheck(
                         node,
                         sender -> node.ring().members().contains(sender),
-                        SimOptions.MESSAGE_AGE_MILLIS)
+                        SimNodeOptions.MESSAGE_AGE_MILLIS)
                 ::refusal;
     }
 
     /** Returns a copy of the ports with another transport to the peers. */
-    static NodePorts withRemote(NodePorts p, Transport remote) {
+    static NodeEnvironment withRemote(NodeEnvironment p, Transport remote) {
         return p.withRemote(remote);
     }
 
@@ -46,7 +46,7 @@ public interface SimNodeFactory {
     /** Assembles nodes as in production, except that all simulations share the computed rings. */
     class Production extends NodeAssembly {
 
-        public Production(NodeOptions options, NodePorts ports) {
+        public Production(NodeOptions options, NodeEnvironment ports) {
             super(options, ports);
         }
 

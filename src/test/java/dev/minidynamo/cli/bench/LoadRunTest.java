@@ -34,7 +34,7 @@ class LoadRunTest {
         options.timeout = Duration.ofSeconds(30);
     }
 
-    private BenchResult run(Workload workload, boolean load, URI... targets)
+    private BenchResult run(YcsbWorkload workload, boolean load, URI... targets)
             throws InterruptedException {
         options.workload = workload;
         return new LoadRun(options, List.of(targets), (text, done) -> {}).run(load);
@@ -43,7 +43,7 @@ class LoadRunTest {
     @Test
     void everyKeyIsStoredBeforeItIsReadAndNothingFails() throws Exception {
         try (KeyValueStub one = new KeyValueStub(n -> 0)) {
-            BenchResult result = run(Workload.C, true, one.uri());
+            BenchResult result = run(YcsbWorkload.C, true, one.uri());
 
             assertThat(one.values()).hasSize(KEYS);
             assertThat(one.values().values()).allMatch(value -> value.length == 50);
@@ -58,7 +58,7 @@ class LoadRunTest {
         try (KeyValueStub one = new KeyValueStub(n -> 0)) {
             URI nowhere = URI.create("http://nowhere.invalid:9001");
 
-            assertThatThrownBy(() -> run(Workload.W, true, one.uri(), nowhere))
+            assertThatThrownBy(() -> run(YcsbWorkload.W, true, one.uri(), nowhere))
                     .isInstanceOf(CommandException.class)
                     .hasMessage("the host of http://nowhere.invalid:9001 is unknown.");
         }
@@ -68,7 +68,7 @@ class LoadRunTest {
     void allTargetsAreAskedInTurn() throws Exception {
         try (KeyValueStub one = new KeyValueStub(n -> 0);
                 KeyValueStub two = new KeyValueStub(n -> 0)) {
-            BenchResult result = run(Workload.W, true, one.uri(), two.uri());
+            BenchResult result = run(YcsbWorkload.W, true, one.uri(), two.uri());
 
             assertThat(result.errors()).isEmpty();
             assertThat(one.requests()).isCloseTo(two.requests(), Percentage.withPercentage(20));
@@ -78,7 +78,7 @@ class LoadRunTest {
     @Test
     void eachRefusedRequestIsAnErrorAndNoOperation() throws Exception {
         try (KeyValueStub failing = new KeyValueStub(n -> n > KEYS && n % 10 == 0 ? 503 : 0)) {
-            BenchResult result = run(Workload.W, true, failing.uri());
+            BenchResult result = run(YcsbWorkload.W, true, failing.uri());
 
             assertThat(result.errors()).hasSize(1);
             assertThat(result.errors().keySet().iterator().next())
@@ -91,7 +91,7 @@ class LoadRunTest {
     void aTargetThatIsNotThereIsAnErrorForEachOfItsRequests() throws Exception {
         try (KeyValueStub one = new KeyValueStub(n -> 0)) {
             URI nobody = URI.create("http://127.0.0.1:1");
-            BenchResult result = run(Workload.W, false, one.uri(), nobody);
+            BenchResult result = run(YcsbWorkload.W, false, one.uri(), nobody);
 
             assertThat(result.errorCount()).isPositive();
             assertThat(result.errors().keySet()).allMatch(reason -> reason.endsWith("127.0.0.1:1"));
@@ -106,7 +106,7 @@ class LoadRunTest {
             URI nobody = URI.create("http://127.0.0.1:" + silent.getLocalPort());
             long from = System.nanoTime();
 
-            BenchResult result = run(Workload.W, false, one.uri(), nobody);
+            BenchResult result = run(YcsbWorkload.W, false, one.uri(), nobody);
 
             assertThat(Duration.ofNanos(System.nanoTime() - from)).isLessThan(options.timeout);
             assertThat(result.operations()).isPositive();
@@ -123,7 +123,7 @@ class LoadRunTest {
             options.duration = Duration.ofMillis(2_500);
             options.rate = 1;
 
-            BenchResult result = run(Workload.W, false, uri);
+            BenchResult result = run(YcsbWorkload.W, false, uri);
 
             assertThat(result.errors()).isEmpty();
             assertThat(result.operations()).isGreaterThan(1);
@@ -147,7 +147,7 @@ class LoadRunTest {
     void anOpenLoopKeepsItsRate() throws Exception {
         options.rate = 100;
         try (KeyValueStub one = new KeyValueStub(n -> 0)) {
-            BenchResult result = run(Workload.A, true, one.uri());
+            BenchResult result = run(YcsbWorkload.A, true, one.uri());
 
             assertThat(result.throughput()).isBetween(50.0, 115.0);
             assertThat(result.corrected()).isTrue();
@@ -157,7 +157,7 @@ class LoadRunTest {
     @Test
     void readModifyWriteCountsAsOneWrite() throws Exception {
         try (KeyValueStub one = new KeyValueStub(n -> 0)) {
-            BenchResult result = run(Workload.F, true, one.uri());
+            BenchResult result = run(YcsbWorkload.F, true, one.uri());
 
             assertThat(result.errors()).isEmpty();
             assertThat((long) one.requests())

@@ -113,7 +113,7 @@ class ConsoleFormTest {
             strings = {"1.10", "12345678901234567890123.5", "1e2", "", "{\"half\":", "no json"})
     void whatAParserWouldChangeIsShownAsItIsStored(String stored) {
         byte[] bytes = stored.getBytes(StandardCharsets.UTF_8);
-        assertThat(ValueDisplayFormat.JSON.show(bytes, null)).isEqualTo(stored);
+        assertThat(ConsoleValueFormat.JSON.show(bytes, null)).isEqualTo(stored);
     }
 
     @Test
@@ -121,7 +121,7 @@ class ConsoleFormTest {
         byte[] bytes =
                 "{\"a\":[1, 2.50],\"b c\":\"\\\"d e\\\"\",\"a\":{}}"
                         .getBytes(StandardCharsets.UTF_8);
-        assertThat(ValueDisplayFormat.JSON.show(bytes, null).lines().map(String::strip))
+        assertThat(ConsoleValueFormat.JSON.show(bytes, null).lines().map(String::strip))
                 .startsWith("{")
                 .anyMatch(line -> line.contains("2.50"))
                 .anyMatch(line -> line.startsWith("\"b c\""))
@@ -131,7 +131,7 @@ class ConsoleFormTest {
     @Test
     void noTextIsNoJson() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> ValueDisplayFormat.JSON.parse(" "))
+                .isThrownBy(() -> ConsoleValueFormat.JSON.parse(" "))
                 .withMessage("The value is not valid JSON: it is empty.");
     }
 }

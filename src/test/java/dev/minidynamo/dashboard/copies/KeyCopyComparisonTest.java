@@ -3,9 +3,9 @@ package dev.minidynamo.dashboard.copies;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.client.CellPreview;
-import dev.minidynamo.client.CopiesReport;
-import dev.minidynamo.client.CopiesReport.Hint;
-import dev.minidynamo.client.CopiesReport.KeyState;
+import dev.minidynamo.client.LocalCopiesReport;
+import dev.minidynamo.client.LocalCopiesReport.Hint;
+import dev.minidynamo.client.LocalCopiesReport.KeyState;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison.Holding;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
@@ -52,7 +52,7 @@ class KeyCopyComparisonTest {
     }
 
     /** "-" is no copy, "?" a node that has not reported the key, and "+fish" a hint. */
-    private static LastCopiesReport node(String has) {
+    private static LatestNodeCopiesReport node(String has) {
         Cell cell = CELLS.get(has.replace("+", ""));
         CellPreview preview = cell == null ? null : CellPreview.of(cell, 1_000);
         KeyState state =
@@ -64,7 +64,8 @@ class KeyCopyComparisonTest {
                                 List.of(new Hint(OWNERS.get(1), preview, null)))
                         : new KeyState(KEY.bytes(), preview, null, List.of());
         List<KeyState> keys = has.equals("?") ? List.of() : List.of(state);
-        return LastCopiesReport.NONE.after(new CopiesReport(1, keys, false, 0, null, null), 0);
+        return LatestNodeCopiesReport.NONE.after(
+                new LocalCopiesReport(1, keys, false, 0, null, null), 0);
     }
 
     @ParameterizedTest
@@ -82,7 +83,7 @@ class KeyCopyComparisonTest {
         "emptied both - -, CURRENT OLD ABSENT ABSENT, true"
     })
     void eachCopyIsComparedWithAllCopiesAndHints(String held, String states, boolean differs) {
-        Map<NodeId, LastCopiesReport> nodes = new LinkedHashMap<>();
+        Map<NodeId, LatestNodeCopiesReport> nodes = new LinkedHashMap<>();
         Stream.of(held.split(" "))
                 .forEach(has -> nodes.put(new NodeId("n" + (nodes.size() + 1)), node(has)));
 

@@ -2,7 +2,7 @@ package dev.minidynamo.dashboard.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.client.CopiesReport;
+import dev.minidynamo.client.LocalCopiesReport;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.cluster.SampleSnapshots;
 import dev.minidynamo.store.storage.StoreStatus;
@@ -39,7 +39,8 @@ class LogUsageChartTest {
     private static LogUsageChart strip(
             NodeSnapshot node, LogSpaceMap log, RecoveryResult found, long slice) {
         StoreStatus.Start start = new StoreStatus.Start(9, 5L, found, List.of());
-        return LogUsageChart.of(node, new CopiesReport(1, List.of(), true, 0, log, start), slice);
+        return LogUsageChart.of(
+                node, new LocalCopiesReport(1, List.of(), true, 0, log, start), slice);
     }
 
     @Test

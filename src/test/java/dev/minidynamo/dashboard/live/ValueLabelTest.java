@@ -7,7 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.minidynamo.client.CellPreview;
-import dev.minidynamo.dashboard.console.ValueDisplayFormat;
+import dev.minidynamo.dashboard.console.ConsoleValueFormat;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
@@ -42,7 +42,7 @@ class ValueLabelTest {
         assertThat(label("café".getBytes(UTF_16), "text/plain;Charset=\"UTF-16\"")).isEqualTo(cafe);
         byte[] latin = "café".getBytes(ISO_8859_1);
         assertThat(label(latin, "text/plain; charset=iso-8859-1")).isEqualTo(cafe);
-        assertThat(ValueDisplayFormat.TEXT.show(latin, "text/plain; charset=iso-8859-1"))
+        assertThat(ConsoleValueFormat.TEXT.show(latin, "text/plain; charset=iso-8859-1"))
                 .isEqualTo("café");
         assertThat(label(latin, "text/plain")).isEqualTo(new ValueLabel("4 B", false));
         assertThat(label("café".getBytes(UTF_8), "text/plain; charset=no such").literal())

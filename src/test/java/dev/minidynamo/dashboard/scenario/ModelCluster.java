@@ -26,7 +26,7 @@ import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 
 /** A model of a cluster of three nodes, in which all but a write happens at once. */
-final class ModelCluster extends ScenarioDriver {
+final class ModelCluster extends ScenarioOperations {
 
     /** What a store may do wrong; each must make one scenario fail. */
     enum Bug {

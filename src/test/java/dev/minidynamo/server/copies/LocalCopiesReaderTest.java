@@ -7,10 +7,10 @@ import static org.mockito.Mockito.CALLS_REAL_METHODS;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
 
-import dev.minidynamo.client.CopiesReport;
-import dev.minidynamo.client.CopiesReport.KeyState;
 import dev.minidynamo.client.HintPage;
 import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.client.LocalCopiesReport;
+import dev.minidynamo.client.LocalCopiesReport.KeyState;
 import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.Node;
@@ -81,11 +81,11 @@ class LocalCopiesReaderTest {
     }
 
     /** Returns the report as the dashboard gets it. */
-    private CopiesReport report(String... keys) {
-        CopiesReport report =
+    private LocalCopiesReport report(String... keys) {
+        LocalCopiesReport report =
                 await(done -> reader.report(Stream.of(keys).map(Key::utf8).toList(), done));
         return JsonMapping.MAPPER.readValue(
-                JsonMapping.MAPPER.writeValueAsString(report), CopiesReport.class);
+                JsonMapping.MAPPER.writeValueAsString(report), LocalCopiesReport.class);
     }
 
     private static String name(byte[] key) {
@@ -113,7 +113,7 @@ class LocalCopiesReaderTest {
             put("k" + i, "value");
         }
 
-        CopiesReport report = report("first", "nowhere");
+        LocalCopiesReport report = report("first", "nowhere");
 
         assertThat(report.keys()).hasSize(LocalCopiesReader.RECENT_KEYS + 2);
         assertThat(name(report.keys().getFirst().key())).isEqualTo("k255");
@@ -204,10 +204,11 @@ class LocalCopiesReaderTest {
     void onlyAFewReadsWaitForADiskThatHangs() {
         Scheduler atOnce = mock(Scheduler.class, CALLS_REAL_METHODS);
         doAnswer(call -> atOnce.attempt(call.getArgument(0))).when(atOnce).execute(any());
-        CopiesController controller = new CopiesController(new EventLoopCaller(atOnce, 1), node());
-        CopiesReport.Query query = new CopiesReport.Query(List.of());
+        LocalCopiesController controller =
+                new LocalCopiesController(new EventLoopCaller(atOnce, 1), node());
+        LocalCopiesReport.Query query = new LocalCopiesReport.Query(List.of());
 
-        for (int i = 0; i < CopiesController.MAX_READS; i++) {
+        for (int i = 0; i < LocalCopiesController.MAX_READS; i++) {
             assertThatThrownBy(() -> controller.copies(query)).hasMessageContaining("not finish");
         }
         assertThatThrownBy(() -> controller.copies(query)).hasMessageContaining("too many reads");

@@ -3,8 +3,8 @@ package dev.minidynamo.server.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import dev.minidynamo.server.runtime.DiskWorkerThread;
 import dev.minidynamo.server.runtime.EventLoop;
-import dev.minidynamo.server.runtime.WorkerThread;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.protocol.BatchHeader;
 
@@ -73,7 +73,7 @@ class HandOffTest {
     void resultsOfAWorkerComeBackToTheLoopInTheOrderOfTheJobs() {
         List<Integer> reported = new ArrayList<>();
         try (EventLoop loop = new EventLoop("loop", bugs::add);
-                WorkerThread worker = new WorkerThread("worker", loop, bugs::add)) {
+                DiskWorkerThread worker = new DiskWorkerThread("worker", loop, bugs::add)) {
             loop.start();
             assertTimeoutPreemptively(
                     TIMEOUT,

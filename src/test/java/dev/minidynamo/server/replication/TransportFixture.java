@@ -4,7 +4,7 @@ import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.BatchHeader;
-import dev.minidynamo.store.protocol.BatchHeaderSource;
+import dev.minidynamo.store.protocol.BatchHeaderExchange;
 import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.store.protocol.RecordCountWatermark;
 import dev.minidynamo.store.protocol.Reply;
@@ -45,8 +45,8 @@ final class TransportFixture implements AutoCloseable {
         transport.connect(new ClusterConfig("test", members, 8, 1, 1, 1), identity(N1), faults);
     }
 
-    static BatchHeaderSource identity(NodeId self) {
-        return new BatchHeaderSource() {
+    static BatchHeaderExchange identity(NodeId self) {
+        return new BatchHeaderExchange() {
             @Override
             public BatchHeader header() {
                 return new BatchHeader(

@@ -236,7 +236,7 @@ class EventLoopTest {
     @Test
     void aWorkerRunsJobsInOrderAndAnswersOnTheLoop() {
         List<String> seen = new CopyOnWriteArrayList<>();
-        try (WorkerThread worker = new WorkerThread("worker", loop, fatal::add)) {
+        try (DiskWorkerThread worker = new DiskWorkerThread("worker", loop, fatal::add)) {
             loop.execute(() -> {
                 worker.submit(
                         () -> 1,
@@ -256,7 +256,7 @@ class EventLoopTest {
 
     @Test
     void aBugOfAJobIsReported() {
-        try (WorkerThread worker = new WorkerThread("worker", loop, fatal::add)) {
+        try (DiskWorkerThread worker = new DiskWorkerThread("worker", loop, fatal::add)) {
             worker.submit(
                     () -> {
                         throw new IllegalStateException("planted");

@@ -10,7 +10,7 @@ import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.teaching.simulator.SimClusterListener;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.teaching.simulator.SimOptions;
+import dev.minidynamo.teaching.simulator.SimNodeOptions;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -47,7 +47,7 @@ class HintDuringASurveyTest {
         script.node(owner)
                 .endFor(
                         SimNode.End.KILL,
-                        SimOptions.graceMillis(SimClusterSpec.Comparison.NEVER) + 5_000);
+                        SimNodeOptions.graceMillis(SimClusterSpec.Comparison.NEVER) + 5_000);
         script.node(fallback).node().hints().setPaused(true);
         script.cluster.network.links().heal();
 

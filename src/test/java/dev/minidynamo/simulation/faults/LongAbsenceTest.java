@@ -9,7 +9,7 @@ import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.teaching.simulator.SimOptions;
+import dev.minidynamo.teaching.simulator.SimNodeOptions;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +33,7 @@ class LongAbsenceTest {
         script.run(3_000);
         assertThat(script.put(holders.getFirst(), key, 2, QuorumMode.SLOPPY))
                 .isInstanceOf(WriteOutcome.Written.class);
-        long away = SimOptions.GRACE_MILLIS + 3_000;
+        long away = SimNodeOptions.GRACE_MILLIS + 3_000;
         script.node(holders.getFirst()).endFor(SimNode.End.KILL, away);
         script.node(holders.getLast()).endFor(SimNode.End.KILL, away + later);
         holders.forEach(holder -> others.forEach(other -> script.join(holder, other)));

@@ -6,7 +6,7 @@ import dev.minidynamo.simulation.support.FailingCluster;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.teaching.simulator.SimOptions;
+import dev.minidynamo.teaching.simulator.SimNodeOptions;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -208,7 +208,7 @@ class NodeFailuresTest extends FailingCluster {
         start(3);
         write(0, "soup", mode);
         cluster.run(100);
-        kill(2, SimOptions.HINT_AGE_MILLIS + 3_000);
+        kill(2, SimNodeOptions.HINT_AGE_MILLIS + 3_000);
         cluster.run(100);
         assertThat(write(0, "fish", mode)).isEqualTo("fish");
         assertThat(cluster.runUntil(() -> cluster.node(nodes.get(2)).node() != null, 15_000))
@@ -220,7 +220,7 @@ class NodeFailuresTest extends FailingCluster {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {SimOptions.HINT_AGE_MILLIS, SimOptions.GRACE_MILLIS})
+    @ValueSource(longs = {SimNodeOptions.HINT_AGE_MILLIS, SimNodeOptions.GRACE_MILLIS})
     @DisplayName("A node stays away for a week or a month: what was deleted stays deleted")
     void aDeleteOutlivesALongAbsence(long away) {
         start(3);

@@ -7,7 +7,7 @@ import dev.minidynamo.simulation.support.SiblingSimulation;
 import dev.minidynamo.simulation.support.Simulation;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
@@ -40,7 +40,7 @@ class RefusalsTest {
             Collections.synchronizedSet(EnumSet.complementOf(EnumSet.copyOf(UNUSED)));
 
     /** Builds nodes as in production, and notes why other nodes refuse their requests. */
-    private NodeAssembly listening(NodeOptions options, NodePorts p) {
+    private NodeAssembly listening(NodeOptions options, NodeEnvironment p) {
         return new SimNodeFactory.Production(
                 options,
                 SimNodeFactory.withRemote(

@@ -17,8 +17,8 @@ import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimNodeOptions;
 import dev.minidynamo.teaching.simulator.SimNodeTools;
-import dev.minidynamo.teaching.simulator.SimOptions;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -46,7 +46,7 @@ class ScriptedFaultsTest {
         script.run(5_000);
         assertThat(script.put(left.getFirst(), key, 2, QuorumMode.SLOPPY))
                 .isInstanceOf(WriteOutcome.Written.class);
-        script.run(SimOptions.HINT_AGE_MILLIS + 1_000); // No age ends what may be a last copy.
+        script.run(SimNodeOptions.HINT_AGE_MILLIS + 1_000); // No age ends what may be a last copy.
         script.restartAlone(left, 3, 2, 2);
         script.run(15_000);
         assertThat(script.get(left.get(1), key, 2, QuorumMode.STRICT))
@@ -196,13 +196,13 @@ class ScriptedFaultsTest {
         script.beginPut(coordinator, key, 2, QuorumMode.SLOPPY, new byte[20]);
         script.run(20);
         if (asleep) {
-            SimNodeTools.sleep(script.node(coordinator), SimOptions.GRACE_MILLIS + 3_000);
+            SimNodeTools.sleep(script.node(coordinator), SimNodeOptions.GRACE_MILLIS + 3_000);
         } else {
-            script.node(coordinator).pause(SimOptions.GRACE_MILLIS + 3_000);
+            script.node(coordinator).pause(SimNodeOptions.GRACE_MILLIS + 3_000);
         }
         script.run(100);
         assertThat(script.delete(leader, key, 2)).isInstanceOf(WriteOutcome.Written.class);
-        script.run(SimOptions.GRACE_MILLIS + 500);
+        script.run(SimNodeOptions.GRACE_MILLIS + 500);
         script.cluster.network.links().slow(coordinator, fallback, 3_800);
         script.cluster.network.links().cut(coordinator, missing, -1);
         assertThat(script.runUntil(() -> isLiveAt(script, order.subList(0, 3), key), 12_000))
@@ -282,8 +282,8 @@ class ScriptedFaultsTest {
     @Test
     @DisplayName("P1: a new owner is no witness against what the last holder of a write has")
     void aNewOwnerIsNoWitnessAgainstTheLastHolder() {
-        SimScript script = writeOfWhichOneHolderIsLeft(SimOptions.GRACE_MILLIS + 3_000);
-        script.run(SimOptions.GRACE_MILLIS + 15_000);
+        SimScript script = writeOfWhichOneHolderIsLeft(SimNodeOptions.GRACE_MILLIS + 3_000);
+        script.run(SimNodeOptions.GRACE_MILLIS + 15_000);
         for (int i : script.order(0).subList(1, 4)) {
             assertThat(script.node(i).node().antiEntropy().status().partitionsToSynchronise())
                     .isZero();
@@ -390,6 +390,6 @@ class ScriptedFaultsTest {
         }
         assertThat(written).isGreaterThan(100);
         assertThat(script.node(0).node().store().status().log().waitingBytes())
-                .isBetween(48L << 10, (long) SimOptions.MAX_QUEUE_BYTES);
+                .isBetween(48L << 10, (long) SimNodeOptions.MAX_QUEUE_BYTES);
     }
 }

@@ -20,7 +20,7 @@ import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimClients;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.teaching.simulator.SimOptions;
+import dev.minidynamo.teaching.simulator.SimNodeOptions;
 
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -279,7 +279,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
     }
 
     private boolean mayBeReaped(Key key, Version version) {
-        return monitor.versions().isDeadSince(key, version, SimOptions.GRACE_MILLIS - 1_500);
+        return monitor.versions().isDeadSince(key, version, SimNodeOptions.GRACE_MILLIS - 1_500);
     }
 
     private void check(RecordedOperation operation, Cell cell, ReadOutcome outcome) {

@@ -11,7 +11,7 @@ import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.teaching.simulator.SimOptions;
+import dev.minidynamo.teaching.simulator.SimNodeOptions;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -154,7 +154,7 @@ public final class LostWriteChecker {
                 tombstone.timestamp() == before.timestamp() + 1
                         && tombstone.writer().equals(node.id)
                         && !PlanQueries.anyClockIsWrong(cluster.plan)
-                        && monitor.stamps().ageMillis(before) > SimOptions.GRACE_MILLIS / 2;
+                        && monitor.stamps().ageMillis(before) > SimNodeOptions.GRACE_MILLIS / 2;
         int w = PlanQueries.highestW(cluster.plan);
         Version everywhere = monitor.heldByAll().heldOnAnyRing(key);
         boolean replaced = everywhere != null && everywhere.isNewerThan(before);

@@ -4,8 +4,8 @@ import dev.minidynamo.store.Node;
 import dev.minidynamo.store.hints.HintStatus;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimNodeOptions;
 import dev.minidynamo.teaching.simulator.SimNodeTools;
-import dev.minidynamo.teaching.simulator.SimOptions;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.util.Set;
@@ -54,18 +54,18 @@ public final class ResourceBoundsChecker {
         check(
                 node,
                 running.coordinator().status().inFlightBytes(),
-                SimOptions.MAX_IN_FLIGHT_BYTES + cellBytes + readBytes,
+                SimNodeOptions.MAX_IN_FLIGHT_BYTES + cellBytes + readBytes,
                 "bytes in flight");
         check(
                 node,
                 running.store().status().log().waitingBytes(),
-                SimOptions.MAX_QUEUE_BYTES + cellBytes,
+                SimNodeOptions.MAX_QUEUE_BYTES + cellBytes,
                 "bytes waiting for its log");
         for (HintStatus.Target target : running.hints().status().targets()) {
             check(
                     node,
                     target.bytes(),
-                    SimOptions.mostHintBytes(cluster.spec.comparison()) + cellBytes,
+                    SimNodeOptions.mostHintBytes(cluster.spec.comparison()) + cellBytes,
                     "bytes of hints for " + target.target());
         }
     }

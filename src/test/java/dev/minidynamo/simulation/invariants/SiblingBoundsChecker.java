@@ -11,7 +11,7 @@ import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterListener;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.teaching.simulator.SimOptions;
+import dev.minidynamo.teaching.simulator.SimNodeOptions;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +35,7 @@ public final class SiblingBoundsChecker implements SimClusterListener {
     private final List<Stored> unchecked = new ArrayList<>();
 
     public SiblingBoundsChecker(SimCluster cluster, List<Key> keys) {
-        this.limits = SimOptions.siblingLimits(cluster.spec);
+        this.limits = SimNodeOptions.siblingLimits(cluster.spec);
         this.owners = PlanQueries.highestN(cluster.plan);
         this.nodes = cluster.spec.nodes();
         this.byLeaf =

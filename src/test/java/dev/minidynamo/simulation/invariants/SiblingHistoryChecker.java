@@ -17,7 +17,7 @@ import dev.minidynamo.teaching.simulator.SimClock;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.teaching.simulator.SimOptions;
+import dev.minidynamo.teaching.simulator.SimNodeOptions;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.nio.charset.StandardCharsets;
@@ -116,7 +116,7 @@ public final class SiblingHistoryChecker {
     public SiblingHistoryChecker(SimCluster cluster) {
         this.cluster = cluster;
         this.answers = new AnswerTimeChecker(cluster);
-        this.maxContextChars = SimOptions.siblingLimits(cluster.spec).maxContextChars();
+        this.maxContextChars = SimNodeOptions.siblingLimits(cluster.spec).maxContextChars();
     }
 
     public AnswerTimeChecker answers() {
@@ -218,7 +218,9 @@ public final class SiblingHistoryChecker {
         List<Cell.Live> replaced =
                 held.values().stream().filter(value -> context.hasSeen(value.version())).toList();
         int owed =
-                Math.min(held.values().size(), SimOptions.siblingLimits(cluster.spec).maxValues());
+                Math.min(
+                        held.values().size(),
+                        SimNodeOptions.siblingLimits(cluster.spec).maxValues());
         InvariantViolation.check(
                 replaced.size() >= owed, "S2", () -> context + " lacks values of " + held);
         return new Siblings(held.floor(), held.seen(), replaced);

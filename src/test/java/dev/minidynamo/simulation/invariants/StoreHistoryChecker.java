@@ -7,8 +7,8 @@ import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimNodeOptions;
 import dev.minidynamo.teaching.simulator.SimNodeTools;
-import dev.minidynamo.teaching.simulator.SimOptions;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -221,7 +221,7 @@ final class StoreHistoryChecker {
                                 + everywhere);
         long age = monitor.stamps().nowMillis() - before.deadSinceMillis;
         InvariantViolation.check(
-                age + REAP_SLACK_MILLIS >= SimOptions.GRACE_MILLIS
+                age + REAP_SLACK_MILLIS >= SimNodeOptions.GRACE_MILLIS
                         || PlanQueries.manyClocksAreWrong(cluster.plan),
                 "I7",
                 () -> node.id + " reaped " + before + " of " + key + " after " + age + " ms");

@@ -6,7 +6,7 @@ import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.teaching.simulator.LinearizabilityChecker;
 import dev.minidynamo.teaching.simulator.PlanStep;
-import dev.minidynamo.teaching.simulator.SimOptions;
+import dev.minidynamo.teaching.simulator.SimNodeOptions;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.Map;
  */
 public final class StrictHistoryChecker {
 
-    private static final long FORGOTTEN_MILLIS = SimOptions.GRACE_MILLIS - 1_500;
+    private static final long FORGOTTEN_MILLIS = SimNodeOptions.GRACE_MILLIS - 1_500;
 
     /**
      * An answer.

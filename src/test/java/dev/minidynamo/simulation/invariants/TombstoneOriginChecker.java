@@ -6,7 +6,7 @@ import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.teaching.simulator.SimOptions;
+import dev.minidynamo.teaching.simulator.SimNodeOptions;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +66,7 @@ final class TombstoneOriginChecker {
                                 held.timestamp() == timestamp && held.compareTo(highest) <= 0)
                         .anyMatch(held ->
                                 monitor.stamps().ageMillis(held) + AGE_SLACK_MILLIS
-                                                >= SimOptions.GRACE_MILLIS
+                                                >= SimNodeOptions.GRACE_MILLIS
                                         || PlanQueries.anyClockIsWrong(cluster.plan));
     }
 

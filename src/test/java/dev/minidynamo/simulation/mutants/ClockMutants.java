@@ -19,7 +19,7 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.BatchAnswer;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
@@ -104,9 +104,9 @@ final class ClockMutants {
 
     private static final class ForgetfulClock extends SimNodeFactory.Production {
 
-        private final NodePorts ports;
+        private final NodeEnvironment ports;
 
-        ForgetfulClock(NodeOptions options, NodePorts ports) {
+        ForgetfulClock(NodeOptions options, NodeEnvironment ports) {
             super(options, ports);
             this.ports = ports;
         }
@@ -150,7 +150,7 @@ final class ClockMutants {
         }
 
         @Override
-        public NodeAssembly assembly(NodeOptions options, NodePorts ports) {
+        public NodeAssembly assembly(NodeOptions options, NodeEnvironment ports) {
             return base.assembly(options, ports);
         }
 
@@ -164,7 +164,7 @@ final class ClockMutants {
     private static final class GrudgingBlueprint implements SimNodeFactory {
 
         @Override
-        public NodeAssembly assembly(NodeOptions options, NodePorts ports) {
+        public NodeAssembly assembly(NodeOptions options, NodeEnvironment ports) {
             Map<NodeId, Boolean> down = new TreeMap<>();
             return sending((real, to, request, priority, timeout, onReply) ->
                             real.send(

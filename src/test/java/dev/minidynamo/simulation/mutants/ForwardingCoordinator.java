@@ -7,7 +7,7 @@ import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.ring.Ring;
 
 import java.util.function.Consumer;
@@ -19,7 +19,7 @@ class ForwardingCoordinator extends QuorumCoordinator {
     final Parts parts;
 
     /** What it needs to send by itself. */
-    record Parts(NodeOptions options, NodePorts ports, Ring ring, CoordinatorPorts world) {}
+    record Parts(NodeOptions options, NodeEnvironment ports, Ring ring, CoordinatorPorts world) {}
 
     ForwardingCoordinator(QuorumCoordinator real, Parts parts) {
         super(parts.options.self(), parts.ring, parts.world, parts.options.coordinator());

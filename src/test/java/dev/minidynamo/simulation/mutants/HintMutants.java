@@ -12,11 +12,11 @@ import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.hints.HintManager;
-import dev.minidynamo.store.merkle.ReplicaAccess;
+import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.ForwardingDisk;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
@@ -151,12 +151,13 @@ final class HintMutants {
     /** A node that passes on what it holds for others, though it may have been deleted. */
     private static final class CheckingNoHints extends SimNodeFactory.Production {
 
-        CheckingNoHints(NodeOptions options, NodePorts ports) {
+        CheckingNoHints(NodeOptions options, NodeEnvironment ports) {
             super(options, ports);
         }
 
         @Override
-        protected AntiEntropyScheduler antiEntropy(ReplicaAccess own, HintManager hints) {
+        protected AntiEntropyScheduler antiEntropy(
+                RepairStoreAndPeerAccess own, HintManager hints) {
             return new AntiEntropyScheduler(own, List::of);
         }
     }

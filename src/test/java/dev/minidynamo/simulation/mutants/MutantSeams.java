@@ -11,7 +11,7 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.DiskFile;
 import dev.minidynamo.store.ports.ForwardingDisk;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.RecordCountWatermark;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
@@ -37,7 +37,7 @@ final class MutantSeams {
     private MutantSeams() {}
 
     /** A node whose ports are tampered with. */
-    static SimNodeFactory ports(UnaryOperator<NodePorts> change) {
+    static SimNodeFactory ports(UnaryOperator<NodeEnvironment> change) {
         return (options, ports) -> new SimNodeFactory.Production(options, change.apply(ports));
     }
 
@@ -111,8 +111,8 @@ final class MutantSeams {
     }
 
     /** The same ports with another disk. */
-    static NodePorts withDisk(NodePorts p, Disk disk) {
-        return new NodePorts(
+    static NodeEnvironment withDisk(NodeEnvironment p, Disk disk) {
+        return new NodeEnvironment(
                 p.clock(),
                 p.scheduler(),
                 disk,
@@ -160,7 +160,7 @@ final class MutantSeams {
         private final NodeOptions options;
         private final Replicating change;
 
-        TamperedReplica(NodeOptions options, NodePorts ports, Replicating change) {
+        TamperedReplica(NodeOptions options, NodeEnvironment ports, Replicating change) {
             super(options, ports);
             this.options = options;
             this.change = change;
@@ -215,7 +215,7 @@ final class MutantSeams {
 
     /** An assembly whose factory methods a mutant overrides. */
     interface Assembling {
-        NodeAssembly make(NodeOptions options, NodePorts ports);
+        NodeAssembly make(NodeOptions options, NodeEnvironment ports);
     }
 
     static SimNodeFactory assembly(Assembling make) {

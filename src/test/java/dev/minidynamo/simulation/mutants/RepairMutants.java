@@ -13,12 +13,12 @@ import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.merkle.AntiEntropyOptions;
-import dev.minidynamo.store.merkle.ReplicaAccess;
+import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
@@ -171,7 +171,7 @@ final class RepairMutants {
 
     private static final class ServingWhatItGained extends SimNodeFactory.Production {
 
-        ServingWhatItGained(NodeOptions options, NodePorts ports) {
+        ServingWhatItGained(NodeOptions options, NodeEnvironment ports) {
             super(options, ports);
         }
 
@@ -202,19 +202,20 @@ final class RepairMutants {
 
         private final NodeOptions options;
 
-        EveryoneOwnsAll(NodeOptions options, NodePorts ports) {
+        EveryoneOwnsAll(NodeOptions options, NodeEnvironment ports) {
             super(options, ports);
             this.options = options;
         }
 
         @Override
-        protected AntiEntropyScheduler antiEntropy(ReplicaAccess own, HintManager hints) {
+        protected AntiEntropyScheduler antiEntropy(
+                RepairStoreAndPeerAccess own, HintManager hints) {
             ClusterConfig c = options.cluster();
             ClusterConfig all =
                     new ClusterConfig(
                             c.cluster(), c.nodes(), c.vnodes(), c.nodes().size(), c.r(), c.w());
             return super.antiEntropy(
-                    new ReplicaAccess(
+                    new RepairStoreAndPeerAccess(
                             own.self(),
                             SimCluster.ring(all),
                             own.store(),
@@ -230,9 +231,9 @@ final class RepairMutants {
     /** Nor do its peers tell it that it once had more. */
     private static final class AlwaysSynchronised extends SimNodeFactory.Production {
 
-        private final NodePorts ports;
+        private final NodeEnvironment ports;
 
-        AlwaysSynchronised(NodeOptions options, NodePorts ports) {
+        AlwaysSynchronised(NodeOptions options, NodeEnvironment ports) {
             super(
                     options,
                     SimNodeFactory.withRemote(
@@ -252,7 +253,8 @@ final class RepairMutants {
         }
 
         @Override
-        protected AntiEntropyScheduler antiEntropy(ReplicaAccess own, HintManager hints) {
+        protected AntiEntropyScheduler antiEntropy(
+                RepairStoreAndPeerAccess own, HintManager hints) {
             own.store().setSynchronised(true, () -> {});
             ports.scheduler().execute(() -> {});
             return super.antiEntropy(own, hints);
@@ -266,7 +268,7 @@ final class RepairMutants {
         private static final int HALF = 2;
 
         @Override
-        public NodeAssembly assembly(NodeOptions options, NodePorts ports) {
+        public NodeAssembly assembly(NodeOptions options, NodeEnvironment ports) {
             RequestHandler[] own = {null};
             Transport real = ports.remote();
             Transport wrong =

@@ -11,7 +11,7 @@ import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
@@ -114,7 +114,7 @@ final class ReplicaMutants {
     private static final class CachingBlueprint implements SimNodeFactory {
 
         @Override
-        public NodeAssembly assembly(NodeOptions options, NodePorts ports) {
+        public NodeAssembly assembly(NodeOptions options, NodeEnvironment ports) {
             Map<Key, Reply> cache = new TreeMap<>();
             return replica(
                             (parts, from, request, onReply) -> {

@@ -17,7 +17,7 @@ import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.ports.DiskFile;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport.Priority;
@@ -90,7 +90,7 @@ final class RestartMutants {
     }
 
     /** A node that takes r and w from its file {@code ring}, if it has one. */
-    private static NodeAssembly withOldQuorums(NodeOptions o, NodePorts ports) {
+    private static NodeAssembly withOldQuorums(NodeOptions o, NodeEnvironment ports) {
         Membership known = ring(ports);
         ClusterConfig cluster =
                 known == null ? o.cluster() : o.cluster().withQuorumsOf(known.config());
@@ -100,7 +100,7 @@ final class RestartMutants {
                 ports);
     }
 
-    private static Membership ring(NodePorts ports) {
+    private static Membership ring(NodeEnvironment ports) {
         try (DiskFile file = ports.disk().open(RingFile.NAME)) {
             ByteBuffer bytes = ByteBuffer.allocate((int) file.size());
             file.read(0, bytes);
@@ -135,7 +135,7 @@ final class RestartMutants {
 
         private boolean counts;
 
-        CountingWhenCutOff(NodeOptions options, NodePorts ports) {
+        CountingWhenCutOff(NodeOptions options, NodeEnvironment ports) {
             super(options, ports);
         }
 

@@ -8,12 +8,12 @@ import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.coordinator.CoordinatorPorts;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.hints.HintManager;
-import dev.minidynamo.store.merkle.ReplicaAccess;
+import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.SiblingLimits;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
@@ -21,7 +21,7 @@ import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.protocol.Transport.Priority;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
-import dev.minidynamo.teaching.simulator.SimOptions;
+import dev.minidynamo.teaching.simulator.SimNodeOptions;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -70,10 +70,10 @@ public final class SizeMutants {
     }
 
     /** Has no limit for vectors. Pruning gets no answers while a key has been written lately. */
-    private static NodeAssembly neverShortening(NodeOptions options, NodePorts ports) {
+    private static NodeAssembly neverShortening(NodeOptions options, NodeEnvironment ports) {
         UnaryOperator<Reply> unlessBusy =
                 reply -> {
-                    long rested = ports.clock().wallMillis() - SimOptions.GRACE_MILLIS;
+                    long rested = ports.clock().wallMillis() - SimNodeOptions.GRACE_MILLIS;
                     boolean busy =
                             reply instanceof Reply.Found(Cell cell)
                                     && cell.version().wallMillis() > rested;
@@ -106,10 +106,10 @@ public final class SizeMutants {
         private static final long TIMEOUT_NANOS = 10_000_000_000L;
         private static final Reply NOTHING = new Reply.Inspected(null, false, List.of());
 
-        private final NodePorts ports;
+        private final NodeEnvironment ports;
         private Long firstNanos;
 
-        BelievingRefusals(NodePorts ports) {
+        BelievingRefusals(NodeEnvironment ports) {
             this.ports = ports;
         }
 
@@ -141,12 +141,13 @@ public final class SizeMutants {
 
     private static final class JoiningAtAnyTime extends SimNodeFactory.Production {
 
-        JoiningAtAnyTime(NodeOptions options, NodePorts ports) {
+        JoiningAtAnyTime(NodeOptions options, NodeEnvironment ports) {
             super(options, ports);
         }
 
         @Override
-        protected AntiEntropyScheduler antiEntropy(ReplicaAccess own, HintManager hints) {
+        protected AntiEntropyScheduler antiEntropy(
+                RepairStoreAndPeerAccess own, HintManager hints) {
             return new AntiEntropyScheduler(own, hints::all) {
                 @Override
                 public boolean isRingChanging() {
@@ -160,9 +161,9 @@ public final class SizeMutants {
     private static final class HintingAtOnce extends SimNodeFactory.Production {
 
         private final CoordinatorOptions unlimited;
-        private ReplicaAccess own;
+        private RepairStoreAndPeerAccess own;
 
-        HintingAtOnce(NodeOptions options, NodePorts ports) {
+        HintingAtOnce(NodeOptions options, NodeEnvironment ports) {
             super(options, ports);
             SiblingLimits none =
                     new SiblingLimits(UNLIMITED, UNLIMITED, UNLIMITED, UNLIMITED, UNLIMITED);
@@ -170,7 +171,8 @@ public final class SizeMutants {
         }
 
         @Override
-        protected AntiEntropyScheduler antiEntropy(ReplicaAccess node, HintManager hints) {
+        protected AntiEntropyScheduler antiEntropy(
+                RepairStoreAndPeerAccess node, HintManager hints) {
             own = node;
             return super.antiEntropy(node, hints);
         }

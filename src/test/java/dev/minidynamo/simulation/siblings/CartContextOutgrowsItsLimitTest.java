@@ -13,7 +13,7 @@ import dev.minidynamo.store.protocol.ContextCodec;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.teaching.simulator.SimClusterListener;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
-import dev.minidynamo.teaching.simulator.SimOptions;
+import dev.minidynamo.teaching.simulator.SimNodeOptions;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -60,6 +60,6 @@ class CartContextOutgrowsItsLimitTest {
 
         // The vector has the writes of one grace, and of the seconds until the next pruning.
         assertThat(longestVector)
-                .isBetween(200, (int) (SimOptions.GRACE_MILLIS + 4_000) / PERIOD_MILLIS);
+                .isBetween(200, (int) (SimNodeOptions.GRACE_MILLIS + 4_000) / PERIOD_MILLIS);
     }
 }

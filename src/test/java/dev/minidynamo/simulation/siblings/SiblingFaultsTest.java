@@ -12,7 +12,7 @@ import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.SimClusterListener;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.teaching.simulator.SimOptions;
+import dev.minidynamo.teaching.simulator.SimNodeOptions;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -202,7 +202,7 @@ class SiblingFaultsTest {
         script.run(10);
         isWritten(0, "bread", null);
         List.of(0, 1).forEach(other -> script.join(2, other));
-        script.run(3 * SimOptions.graceMillis(SimClusterSpec.Comparison.NEVER));
+        script.run(3 * SimNodeOptions.graceMillis(SimClusterSpec.Comparison.NEVER));
         assertThat(script.get(1, cart, 3, QuorumMode.SLOPPY))
                 .isInstanceOfSatisfying(
                         ReadOutcome.Several.class, found -> assertThat(found.alive()).hasSize(2));

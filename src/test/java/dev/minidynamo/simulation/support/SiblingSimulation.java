@@ -17,7 +17,7 @@ import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimCrashError;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
-import dev.minidynamo.teaching.simulator.SimOptions;
+import dev.minidynamo.teaching.simulator.SimNodeOptions;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.util.ArrayList;
@@ -103,7 +103,7 @@ public final class SiblingSimulation {
         upkeep.compactAll();
         check();
         if (plan.seed() % FORGETTING == 0) {
-            runFor(SimOptions.graceMillis(plan.spec().comparison()));
+            runFor(SimNodeOptions.graceMillis(plan.spec().comparison()));
             converge();
             check();
             forgets();

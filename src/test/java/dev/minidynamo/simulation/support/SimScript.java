@@ -19,7 +19,7 @@ import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.SiblingLimits;
 import dev.minidynamo.store.model.Siblings;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
@@ -55,7 +55,7 @@ public final class SimScript {
         private NodeId older;
         private SiblingLimits limits;
 
-        private NodePorts talkingToOlder(NodePorts ports) {
+        private NodeEnvironment talkingToOlder(NodeEnvironment ports) {
             Transport real = ports.remote();
             return SimNodeFactory.withRemote(
                     ports,
@@ -73,9 +73,9 @@ public final class SimScript {
         }
 
         @Override
-        public NodeAssembly assembly(NodeOptions given, NodePorts real) {
+        public NodeAssembly assembly(NodeOptions given, NodeEnvironment real) {
             NodeOptions o = limits == null ? given : PlanQueries.withLimits(given, limits);
-            NodePorts ports = talkingToOlder(real);
+            NodeEnvironment ports = talkingToOlder(real);
             if (config == null || (only != null && !only.equals(o.self()))) {
                 return new Production(o, ports);
             }

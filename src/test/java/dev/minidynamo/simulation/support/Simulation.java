@@ -15,7 +15,7 @@ import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimCrashError;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
-import dev.minidynamo.teaching.simulator.SimOptions;
+import dev.minidynamo.teaching.simulator.SimNodeOptions;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.util.List;
@@ -201,7 +201,7 @@ public final class Simulation {
     /** What the network held back arrives now, long after it was sent. */
     private void outlastHeldMessages() {
         if (PlanQueries.has(plan, FaultKind.HOLD)) {
-            runFor(SimOptions.GRACE_MILLIS + 12_000);
+            runFor(SimNodeOptions.GRACE_MILLIS + 12_000);
             converge();
         }
     }
@@ -211,7 +211,7 @@ public final class Simulation {
         long dead = SimClock.START_MILLIS + cluster.loop.nowMillis();
         long end =
                 cluster.loop.nowMillis()
-                        + SimOptions.graceMillis(plan.spec().comparison())
+                        + SimNodeOptions.graceMillis(plan.spec().comparison())
                         + REAPED_MILLIS;
         String left = finalCheck.unreaped(dead);
         while (!left.isEmpty()) {

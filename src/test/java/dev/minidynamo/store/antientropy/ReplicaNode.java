@@ -2,14 +2,14 @@ package dev.minidynamo.store.antientropy;
 
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.ReplicaAccess;
+import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.SiblingLimits;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.Clock;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.BatchAnswer;
 import dev.minidynamo.store.protocol.BatchCodec;
 import dev.minidynamo.store.protocol.BatchHeader;
@@ -72,7 +72,7 @@ public final class ReplicaNode implements Transport {
     /** Starts the process; it is there a moment later. */
     void start() {
         process = new SimProcess();
-        NodePorts ports =
+        NodeEnvironment ports =
                 SimPorts.of(
                         net.loop,
                         process,
@@ -117,11 +117,11 @@ public final class ReplicaNode implements Transport {
         };
     }
 
-    private void opened(WalStore opened, NodePorts ports) {
+    private void opened(WalStore opened, NodeEnvironment ports) {
         store = opened;
         failureDetector = new FailureDetector(id, net.ids, ports.clock(), ports.scheduler(), this);
-        ReplicaAccess node =
-                new ReplicaAccess(
+        RepairStoreAndPeerAccess node =
+                new RepairStoreAndPeerAccess(
                         id,
                         net.ring,
                         store,

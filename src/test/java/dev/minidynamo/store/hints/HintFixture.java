@@ -10,7 +10,7 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.SiblingLimits;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.Clock;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.RecordCountWatermark;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Failure;
@@ -57,7 +57,7 @@ final class HintFixture implements Clock, Transport {
     long counter;
     long syncs;
     SimProcess process = new SimProcess();
-    NodePorts ports;
+    NodeEnvironment ports;
     IndexMemoryBudget memory;
     DiskSpaceReserve space;
     @Nullable FailureDetector failureDetector;
@@ -119,7 +119,7 @@ final class HintFixture implements Clock, Transport {
         int takes;
 
         @Override
-        public NodePorts ports() {
+        public NodeEnvironment ports() {
             return ports;
         }
 

@@ -1,14 +1,14 @@
 package dev.minidynamo.store.storage;
 
+import dev.minidynamo.server.runtime.DiskWorkerThread;
 import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.server.runtime.FileDisk;
 import dev.minidynamo.server.runtime.SystemClock;
-import dev.minidynamo.server.runtime.WorkerThread;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
 
@@ -36,9 +36,9 @@ final class RealStoreFixture implements AutoCloseable {
     private final FileDisk files;
     final HangingDisk disk;
     private final EventLoop loop;
-    private final WorkerThread log;
-    private final WorkerThread background;
-    private final WorkerThread reads;
+    private final DiskWorkerThread log;
+    private final DiskWorkerThread background;
+    private final DiskWorkerThread reads;
 
     /** Opens the store of a directory; a bug or a failed sync goes to {@code fatal}. */
     RealStoreFixture(Path directory, StoreOptions options, Consumer<String> fatal)
@@ -47,9 +47,9 @@ final class RealStoreFixture implements AutoCloseable {
         disk = new HangingDisk(files);
         Consumer<Throwable> bug = thrown -> fatal.accept(String.valueOf(thrown));
         loop = new EventLoop("loop", bug).start();
-        log = new WorkerThread("log", loop, bug);
-        background = new WorkerThread("background", loop, bug);
-        reads = new WorkerThread("reads", loop, bug);
+        log = new DiskWorkerThread("log", loop, bug);
+        background = new DiskWorkerThread("background", loop, bug);
+        reads = new DiskWorkerThread("reads", loop, bug);
         CompletableFuture<WalStore> opened = new CompletableFuture<>();
         loop.execute(() ->
                 WalStore.open(
@@ -57,8 +57,8 @@ final class RealStoreFixture implements AutoCloseable {
         store = get(opened);
     }
 
-    private NodePorts ports(Consumer<String> fatal) {
-        return new NodePorts(
+    private NodeEnvironment ports(Consumer<String> fatal) {
+        return new NodeEnvironment(
                 new SystemClock(),
                 loop,
                 disk,

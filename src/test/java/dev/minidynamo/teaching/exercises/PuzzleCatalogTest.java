@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.minidynamo.teaching.SimulationRecordingFactory;
 import dev.minidynamo.teaching.lessons.Lesson;
 import dev.minidynamo.teaching.lessons.LessonCatalog;
-import dev.minidynamo.teaching.recording.ExerciseVerdict;
+import dev.minidynamo.teaching.recording.PuzzleOrRuleVerdict;
 import dev.minidynamo.teaching.recording.Recording;
 
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,7 @@ class PuzzleCatalogTest {
         String done = "";
         for (String act : acts.split(" ")) {
             Recording before = play(puzzle, done);
-            assertThat(before.finding()).isEqualTo(ExerciseVerdict.NONE);
+            assertThat(before.finding()).isEqualTo(PuzzleOrRuleVerdict.NONE);
             done += before.events().getLast().micros() / 1_000.0 + "ms:" + act + ",";
         }
         assertThat(play(puzzle, done).finding().text()).contains(found);
@@ -52,7 +52,7 @@ class PuzzleCatalogTest {
     @Test
     void twoWritesThroughOneNodeDoNotHideFromEachOther() {
         String atOnce = "3000ms:put:n1:lunch:fish,3000ms:put:n1:lunch:cake";
-        assertThat(play("one-left", atOnce).finding()).isEqualTo(ExerciseVerdict.NONE);
+        assertThat(play("one-left", atOnce).finding()).isEqualTo(PuzzleOrRuleVerdict.NONE);
     }
 
     @Test

@@ -2,8 +2,8 @@ package dev.minidynamo.teaching.exercises;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.teaching.lessons.VisitorChanges;
-import dev.minidynamo.teaching.recording.ExerciseVerdict;
+import dev.minidynamo.teaching.lessons.LessonRunOverrides;
+import dev.minidynamo.teaching.recording.PuzzleOrRuleVerdict;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
@@ -34,7 +34,8 @@ class RuleExerciseTest {
         IntStream.rangeClosed(first, last)
                 .parallel()
                 .forEach(run -> {
-                    ExerciseVerdict finding = rule.run(run, VisitorChanges.NOTHING).finding();
+                    PuzzleOrRuleVerdict finding =
+                            rule.run(run, LessonRunOverrides.NOTHING).finding();
                     String address =
                             "http://localhost:8080/simulate?rule=%s&run=%d&event=%d"
                                     .formatted(rule.address(), run, finding.event());

@@ -11,7 +11,7 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.replay.capture.Note;
@@ -76,7 +76,7 @@ final class NotedCluster {
         return new NotedCluster(nodes, 0, SimClusterSpec.Comparison.NEVER);
     }
 
-    private NodeAssembly assembly(NodeOptions options, NodePorts ports) {
+    private NodeAssembly assembly(NodeOptions options, NodeEnvironment ports) {
         ReplayNoteBuffer buffer = new ReplayNoteBuffer(ports.clock(), ++processes);
         notebooks.put(options.self(), buffer);
         return new NoteTakingAssembly(

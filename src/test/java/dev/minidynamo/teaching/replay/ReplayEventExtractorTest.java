@@ -13,7 +13,7 @@ import dev.minidynamo.teaching.replay.ReplayEvent.DeliveryPath;
 import dev.minidynamo.teaching.replay.capture.Note;
 import dev.minidynamo.teaching.replay.merge.MergedReplayNotes;
 import dev.minidynamo.teaching.replay.merge.MergedReplayNotes.TimedNote;
-import dev.minidynamo.teaching.replay.merge.MessageExchange;
+import dev.minidynamo.teaching.replay.merge.RecordedRequestAndReply;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -76,8 +76,9 @@ class ReplayEventExtractorTest {
     void aWriteIsAStepIfItBringsWhatTheNodeHasMissed(
             Cause cause, @Nullable Cell before, List<ReplayEvent> expected) {
         Request write = new Request.Write(LUNCH, PIZZA, cause, null);
-        MessageExchange exchange =
-                new MessageExchange(N1, N2, LUNCH, write, 100, 110, new Reply.Written(), 120, 130);
+        RecordedRequestAndReply exchange =
+                new RecordedRequestAndReply(
+                        N1, N2, LUNCH, write, 100, 110, new Reply.Written(), 120, 130);
         TimedNote held = new TimedNote(50, N2, 0, new Note.Holds(LUNCH, before, List.of()));
         MergedReplayNotes history =
                 new MergedReplayNotes(List.of(exchange), List.of(held), List.of(), List.of());
@@ -89,7 +90,7 @@ class ReplayEventExtractorTest {
     @Test
     void onlyTheFirstOfSeveralDeliveriesSaysThatTheNodeNowHasTheValue() {
         // The hint of n3 is sent last but arrives first, while n2 is still storing the copy of n1.
-        List<MessageExchange> hints = List.of(hint(N1, 200, 900), hint(N3, 300, 400));
+        List<RecordedRequestAndReply> hints = List.of(hint(N1, 200, 900), hint(N3, 300, 400));
         List<TimedNote> notes =
                 List.of(
                         new TimedNote(50, N2, 0, new Note.Holds(LUNCH, SOUP, List.of())),
@@ -108,8 +109,8 @@ class ReplayEventExtractorTest {
     @Test
     void aWriteThatReachesAPausedNodeLateExplainsWhyItsHintIsNotNeeded() {
         Request write = new Request.Write(LUNCH, PIZZA, Cause.CLIENT, null);
-        MessageExchange late =
-                new MessageExchange(
+        RecordedRequestAndReply late =
+                new RecordedRequestAndReply(
                         N1,
                         N2,
                         LUNCH,
@@ -119,7 +120,7 @@ class ReplayEventExtractorTest {
                         new Reply.Written(),
                         6_000_100,
                         2_000_000);
-        List<MessageExchange> both = List.of(late, hint(N1, 6_100_000, 6_100_100));
+        List<RecordedRequestAndReply> both = List.of(late, hint(N1, 6_100_000, 6_100_100));
         List<TimedNote> notes =
                 List.of(new TimedNote(6_000_100, N2, 0, new Note.Holds(LUNCH, PIZZA, List.of())));
         assertThat(story(new MergedReplayNotes(both, notes, List.of(), List.of())))
@@ -129,18 +130,19 @@ class ReplayEventExtractorTest {
                         "n1 delivers its hint to n2, which already has lunch = pizza.");
     }
 
-    private static MessageExchange hint(NodeId from, long sent, long received) {
+    private static RecordedRequestAndReply hint(NodeId from, long sent, long received) {
         Request write = new Request.Write(LUNCH, PIZZA, Cause.HINT, null);
         Reply stored = new Reply.Written();
-        return new MessageExchange(
+        return new RecordedRequestAndReply(
                 from, N2, LUNCH, write, sent, received, stored, received + 10, received + 20);
     }
 
     @Test
     void aHintThatIsThereAtTheFirstLookIsNotOlderThanItsWrite() {
         Request write = new Request.Write(LUNCH, PIZZA, Cause.CLIENT, null);
-        MessageExchange exchange =
-                new MessageExchange(N1, N2, LUNCH, write, 100, 110, new Reply.Written(), 120, 130);
+        RecordedRequestAndReply exchange =
+                new RecordedRequestAndReply(
+                        N1, N2, LUNCH, write, 100, 110, new Reply.Written(), 120, 130);
         Note.Hint old = new Note.Hint(N2, SOUP.version(), null);
         Note.Hint late = new Note.Hint(N3, PIZZA.version(), null);
         Note.Holds first = new Note.Holds(LUNCH, PIZZA, List.of(old, late));

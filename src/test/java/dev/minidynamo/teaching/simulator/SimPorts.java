@@ -1,7 +1,7 @@
 package dev.minidynamo.teaching.simulator;
 
 import dev.minidynamo.store.ports.Clock;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -30,7 +30,7 @@ public final class SimPorts {
         };
     }
 
-    public static NodePorts of(
+    public static NodeEnvironment of(
             SimLoop loop,
             SimProcess process,
             SimDisk disk,
@@ -38,7 +38,7 @@ public final class SimPorts {
             RandomGenerator random,
             Consumer<String> fatal,
             Consumer<String> progress) {
-        return new NodePorts(
+        return new NodeEnvironment(
                 clock,
                 loop.scheduler(process),
                 disk,

@@ -4,7 +4,7 @@ import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.DiskFile;
 import dev.minidynamo.store.ports.DiskFullException;
 import dev.minidynamo.store.ports.DiskWorker;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -34,7 +34,7 @@ public final class DiskSpaceReserve {
      */
     private static final int STEP_BYTES = 1_000_003;
 
-    private final NodePorts ports;
+    private final NodeEnvironment ports;
     private final LogOptions options;
     private final Disk disk;
     private final String path;
@@ -47,7 +47,7 @@ public final class DiskSpaceReserve {
      * Prepares a reserve of {@code options.reserveBytes()} bytes in the log's directory. The file
      * is created after {@link #begin}.
      */
-    public DiskSpaceReserve(NodePorts ports, LogOptions options) {
+    public DiskSpaceReserve(NodeEnvironment ports, LogOptions options) {
         this.ports = ports;
         this.options = options;
         this.disk = ports.disk();

@@ -2,7 +2,7 @@ package dev.minidynamo.store.storage.wal;
 
 import dev.minidynamo.store.ports.DiskFile;
 import dev.minidynamo.store.ports.DiskFullException;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.storage.wal.RecoveryResult.Damage;
 import dev.minidynamo.store.storage.wal.RecoveryResult.Torn;
 import dev.minidynamo.store.storage.wal.SegmentManifest.Segment;
@@ -20,7 +20,7 @@ import java.util.TreeMap;
 /** Reads a log: finds its segments, replays them, cuts a torn tail and reports damage. */
 final class LogRecovery {
 
-    private final NodePorts ports;
+    private final NodeEnvironment ports;
     private final DiskSpaceReserve space;
     private final LogOptions options;
     private final LogOpenRequest request;

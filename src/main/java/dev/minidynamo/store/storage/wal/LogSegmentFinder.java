@@ -2,7 +2,7 @@ package dev.minidynamo.store.storage.wal;
 
 import dev.minidynamo.store.ports.DiskFile;
 import dev.minidynamo.store.ports.DiskFullException;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.storage.wal.RecoveryResult.Damage;
 import dev.minidynamo.store.storage.wal.SegmentManifest.Segment;
 
@@ -18,14 +18,15 @@ import java.util.List;
  */
 final class LogSegmentFinder {
 
-    private final NodePorts ports;
+    private final NodeEnvironment ports;
     private final LogOptions options;
     private final List<Damage> damage;
     private final List<String> notes;
     private final SegmentFiles files;
     private final ChecksummedFile file;
 
-    LogSegmentFinder(NodePorts ports, LogOptions options, List<Damage> damage, List<String> notes) {
+    LogSegmentFinder(
+            NodeEnvironment ports, LogOptions options, List<Damage> damage, List<String> notes) {
         this.ports = ports;
         this.options = options;
         this.damage = damage;
@@ -34,7 +35,7 @@ final class LogSegmentFinder {
         this.file = file(ports, options);
     }
 
-    static ChecksummedFile file(NodePorts ports, LogOptions options) {
+    static ChecksummedFile file(NodeEnvironment ports, LogOptions options) {
         return new ChecksummedFile(
                 ports.disk(), options.directory(), "manifest", SegmentManifest.MAGIC);
     }

@@ -2,7 +2,7 @@ package dev.minidynamo.store.storage.wal;
 
 import dev.minidynamo.store.ports.DiskFile;
 import dev.minidynamo.store.ports.DiskFullException;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.storage.wal.GroupCommitQueue.Waiting;
 
 import org.jspecify.annotations.Nullable;
@@ -27,7 +27,7 @@ final class LogWriter {
      */
     private static final long MAX_UNSYNCED_BYTES = 16 << 20;
 
-    private final NodePorts ports;
+    private final NodeEnvironment ports;
     private final LogOptions options;
     private final SegmentFiles files;
     private final ChecksummedFile manifestFile;
@@ -62,7 +62,7 @@ final class LogWriter {
             @Nullable SegmentReader begun) {}
 
     LogWriter(
-            NodePorts ports,
+            NodeEnvironment ports,
             LogOptions options,
             DiskSpaceReserve reserve,
             LogRecovery.Ready ready) {

@@ -3,7 +3,7 @@ package dev.minidynamo.store.storage.wal;
 import dev.minidynamo.store.ports.DiskFullException;
 import dev.minidynamo.store.ports.DiskWorker;
 import dev.minidynamo.store.ports.LatencyWindow;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.ports.RuntimeAssertions;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.storage.wal.GroupCommitQueue.Waiting;
@@ -26,14 +26,14 @@ import java.util.function.Supplier;
  * Records are acknowledged in the order of their appends, as soon as they are as durable as {@link
  * SyncMode} says.
  *
- * <p>After a failed write or sync, no record is acknowledged any more, and {@link NodePorts#fatal}
- * is called once (promise P10). A full disk does not count as a failure.
+ * <p>After a failed write or sync, no record is acknowledged any more, and {@link
+ * NodeEnvironment#fatal} is called once (promise P10). A full disk does not count as a failure.
  */
 public final class SegmentedLog {
 
     private static final long SYNC_AGAIN_MILLIS = 1_000;
 
-    private final NodePorts ports;
+    private final NodeEnvironment ports;
     private final DiskWorker worker;
     private final LogOptions options;
     private final LogWriter writer;
@@ -60,7 +60,7 @@ public final class SegmentedLog {
      *
      * @param worker the only worker that writes the log
      */
-    public record Ports(NodePorts node, DiskWorker worker, DiskSpaceReserve space) {}
+    public record Ports(NodeEnvironment node, DiskWorker worker, DiskSpaceReserve space) {}
 
     /** Called on the event loop once a record is as durable as {@link SyncMode} says. */
     public interface Durable {

@@ -6,8 +6,8 @@ import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.coordinator.CoordinatorPorts;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.hints.HintManager;
-import dev.minidynamo.store.merkle.ReplicaAccess;
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.WalStore;
@@ -27,7 +27,7 @@ public final class NoteTakingAssembly extends NodeAssembly {
     private static final long LOOK_MILLIS = 50;
 
     private final NodeOptions options;
-    private final NodePorts ports;
+    private final NodeEnvironment ports;
     private final ReplayNoteBuffer buffer;
     private final Supplier<List<Note.Fault>> faults;
 
@@ -38,7 +38,7 @@ public final class NoteTakingAssembly extends NodeAssembly {
 
     /** Set when the node is built, before the methods that use it are called. */
     @SuppressWarnings("NullAway.Init")
-    private ReplicaAccess own;
+    private RepairStoreAndPeerAccess own;
 
     /**
      * Creates the assembly of a node.
@@ -47,7 +47,7 @@ public final class NoteTakingAssembly extends NodeAssembly {
      */
     public NoteTakingAssembly(
             NodeOptions options,
-            NodePorts ports,
+            NodeEnvironment ports,
             ReplayNoteBuffer buffer,
             Supplier<List<Note.Fault>> faults) {
         super(options, ports.withRemote(new MessageNoteTaker(buffer).sending(ports.remote())));
@@ -58,7 +58,7 @@ public final class NoteTakingAssembly extends NodeAssembly {
     }
 
     @Override
-    protected AntiEntropyScheduler antiEntropy(ReplicaAccess node, HintManager hints) {
+    protected AntiEntropyScheduler antiEntropy(RepairStoreAndPeerAccess node, HintManager hints) {
         own = node;
         node.failureDetector()
                 .onChange((peer, liveness) ->

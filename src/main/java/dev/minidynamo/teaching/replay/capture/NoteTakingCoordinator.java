@@ -7,7 +7,7 @@ import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.coordinator.WriteOutcome;
-import dev.minidynamo.store.merkle.ReplicaAccess;
+import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.recording.RecordedClientResult;
@@ -26,7 +26,7 @@ final class NoteTakingCoordinator extends QuorumCoordinator {
     private final Runnable lookAround;
 
     NoteTakingCoordinator(
-            ReplicaAccess node,
+            RepairStoreAndPeerAccess node,
             CoordinatorPorts ports,
             CoordinatorOptions options,
             ReplayNoteBuffer buffer,

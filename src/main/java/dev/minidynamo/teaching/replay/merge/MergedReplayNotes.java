@@ -20,7 +20,7 @@ import java.util.function.Predicate;
  * @param runs the time of the first and the last note of each process, in the order of their starts
  */
 public record MergedReplayNotes(
-        List<MessageExchange> exchanges,
+        List<RecordedRequestAndReply> exchanges,
         List<TimedNote> notes,
         List<Run> runs,
         List<CollectedReplayNotes.Event> events) {

@@ -1,6 +1,6 @@
 package dev.minidynamo.teaching.replay.merge;
 
-import static dev.minidynamo.teaching.replay.merge.MessageExchange.NEVER;
+import static dev.minidynamo.teaching.replay.merge.RecordedRequestAndReply.NEVER;
 
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Reply;
@@ -19,21 +19,21 @@ import java.util.function.Predicate;
 /** Connects the notes of the sender of each request with those of its receiver. */
 final class SenderReceiverNoteMatcher {
 
-    private final Map<NotedPeerRequest.Content, List<NotedPeerRequest>> sent =
+    private final Map<PeerRequestNotes.Content, List<PeerRequestNotes>> sent =
             new LinkedHashMap<>();
-    private final Map<NotedPeerRequest.Content, List<NotedPeerRequest>> received =
+    private final Map<PeerRequestNotes.Content, List<PeerRequestNotes>> received =
             new LinkedHashMap<>();
 
     SenderReceiverNoteMatcher(List<CollectedReplayNotes.Notes> processes, Predicate<Key> isShown) {
         for (int i = 0; i < processes.size(); i++) {
-            Map<Long, NotedPeerRequest> calls = new LinkedHashMap<>();
+            Map<Long, PeerRequestNotes> calls = new LinkedHashMap<>();
             for (ReplayNotePage.Entry entry : processes.get(i).entries()) {
                 Key key = entry.note().key();
                 if (key != null && isShown.test(key)) {
                     add(calls, i + 1, processes.get(i), entry);
                 }
             }
-            for (NotedPeerRequest call : calls.values()) {
+            for (PeerRequestNotes call : calls.values()) {
                 boolean own = call.from().equals(processes.get(i).node());
                 (own ? sent : received)
                         .computeIfAbsent(call.content(), _ -> new ArrayList<>())
@@ -50,7 +50,7 @@ final class SenderReceiverNoteMatcher {
     }
 
     private static void add(
-            Map<Long, NotedPeerRequest> calls,
+            Map<Long, PeerRequestNotes> calls,
             int process,
             CollectedReplayNotes.Notes by,
             ReplayNotePage.Entry entry) {
@@ -59,12 +59,12 @@ final class SenderReceiverNoteMatcher {
             case Note.Sent(var call, var key, var to, var request) ->
                     calls.put(
                             call,
-                            new NotedPeerRequest(
+                            new PeerRequestNotes(
                                     process, by.node(), to, key, request, at, null, NEVER));
             case Note.Received(var call, var key, var from, var request) ->
                     calls.put(
                             call,
-                            new NotedPeerRequest(
+                            new PeerRequestNotes(
                                     process, from, by.node(), key, request, at, null, NEVER));
             case Note.Heard(var call, _, var reply) -> answer(calls, call, reply, at);
             case Note.Replied(var call, _, var reply) -> answer(calls, call, reply, at);
@@ -72,7 +72,7 @@ final class SenderReceiverNoteMatcher {
         }
     }
 
-    private static void answer(Map<Long, NotedPeerRequest> calls, long call, Reply reply, long at) {
+    private static void answer(Map<Long, PeerRequestNotes> calls, long call, Reply reply, long at) {
         calls.computeIfPresent(call, (_, known) -> known.answered(reply, at));
     }
 
@@ -83,10 +83,10 @@ final class SenderReceiverNoteMatcher {
     List<MessageTimes> flights() {
         List<MessageTimes> flights = new ArrayList<>();
         sent.forEach((content, calls) -> {
-            List<NotedPeerRequest> others = received.getOrDefault(content, List.of());
+            List<PeerRequestNotes> others = received.getOrDefault(content, List.of());
             if (calls.size() == 1 && others.size() == 1) {
-                NotedPeerRequest from = calls.getFirst();
-                NotedPeerRequest to = others.getFirst();
+                PeerRequestNotes from = calls.getFirst();
+                PeerRequestNotes to = others.getFirst();
                 flights.add(
                         new MessageTimes(from.process(), from.began(), to.process(), to.began()));
                 boolean heard = from.reply() != null && !(from.reply() instanceof Reply.Failed);
@@ -104,30 +104,30 @@ final class SenderReceiverNoteMatcher {
      * Returns all exchanges, with their times moved by the corrections of the clocks. Of several
      * requests with the same content, those that are nearest in time belong together.
      */
-    List<MessageExchange> exchanges(long[] corrections) {
-        List<MessageExchange> all = new ArrayList<>();
-        Map<NotedPeerRequest.Content, List<NotedPeerRequest>> open = new HashMap<>();
+    List<RecordedRequestAndReply> exchanges(long[] corrections) {
+        List<RecordedRequestAndReply> all = new ArrayList<>();
+        Map<PeerRequestNotes.Content, List<PeerRequestNotes>> open = new HashMap<>();
         sent.forEach((content, calls) -> open.put(content, moved(calls, corrections)));
         received.forEach((content, calls) -> {
-            List<NotedPeerRequest> candidates = open.getOrDefault(content, List.of());
-            for (NotedPeerRequest call : moved(calls, corrections)) {
+            List<PeerRequestNotes> candidates = open.getOrDefault(content, List.of());
+            for (PeerRequestNotes call : moved(calls, corrections)) {
                 candidates.stream()
                         .min(Comparator.comparingLong(one -> Math.abs(one.began() - call.began())))
                         .ifPresentOrElse(
                                 one -> {
                                     candidates.remove(one);
-                                    all.add(NotedPeerRequest.both(one, call));
+                                    all.add(PeerRequestNotes.both(one, call));
                                 },
                                 () -> all.add(call.byReceiver()));
             }
         });
         open.values().forEach(calls -> calls.forEach(call -> all.add(call.bySender())));
-        all.sort(Comparator.comparingLong(MessageExchange::sent));
+        all.sort(Comparator.comparingLong(RecordedRequestAndReply::sent));
         return all;
     }
 
-    private static List<NotedPeerRequest> moved(List<NotedPeerRequest> calls, long[] corrections) {
-        List<NotedPeerRequest> moved = new ArrayList<>();
+    private static List<PeerRequestNotes> moved(List<PeerRequestNotes> calls, long[] corrections) {
+        List<PeerRequestNotes> moved = new ArrayList<>();
         calls.forEach(call -> moved.add(call.moved(corrections[call.process()])));
         return moved;
     }

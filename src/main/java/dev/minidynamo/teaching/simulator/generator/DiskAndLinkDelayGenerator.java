@@ -17,15 +17,15 @@ import java.util.List;
  * a plan never shows what happens if, for example, a write is stored by one replica long after the
  * ring has changed at the others.
  */
-record DiskAndLinkDelayGenerator(SimRandom random, SimClusterSpec shape, List<PlanStep> steps) {
+record DiskAndLinkDelayGenerator(SimRandom random, SimClusterSpec spec, List<PlanStep> steps) {
 
     private static final int MAX_LATE = 5;
 
     /** Draws a speed for each disk and each link. */
     void add() {
-        for (int node = 0; node < shape.nodes(); node++) {
+        for (int node = 0; node < spec.nodes(); node++) {
             fault(0, SLOW_DISK, node, node, 1 + random.nextInt(30));
-            for (int other = 0; other < shape.nodes(); other++) {
+            for (int other = 0; other < spec.nodes(); other++) {
                 if (other != node && random.nextInt(3) == 0) {
                     fault(0, SLOW_LINK, node, other, random.nextInt(60));
                 }
@@ -36,15 +36,15 @@ record DiskAndLinkDelayGenerator(SimRandom random, SimClusterSpec shape, List<Pl
     /** Delays up to five single messages or jobs of a disk. */
     void addLateOperations() {
         for (int late = random.nextInt(MAX_LATE + 1); late > 0; late--) {
-            int node = random.nextInt(shape.nodes());
-            int other = (node + 1 + random.nextInt(shape.nodes() - 1)) % shape.nodes();
+            int node = random.nextInt(spec.nodes());
+            int other = (node + 1 + random.nextInt(spec.nodes() - 1)) % spec.nodes();
             FaultKind kind = random.nextInt(2) == 0 ? LATE_MESSAGE : LATE_JOB;
-            long at = random.nextInt((int) shape.activeMillis());
+            long at = random.nextInt((int) spec.activeMillis());
             fault(at, kind, node, other, 100 + random.nextInt(3_000));
         }
     }
 
     private void fault(long at, FaultKind kind, int node, int other, long amount) {
-        steps.add(new PlanStep.Fault(at, kind, node, other, shape.activeMillis() - at, amount));
+        steps.add(new PlanStep.Fault(at, kind, node, other, spec.activeMillis() - at, amount));
     }
 }

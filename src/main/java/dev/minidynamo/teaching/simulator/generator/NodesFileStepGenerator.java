@@ -10,36 +10,36 @@ import java.util.List;
 /** Adds steps that restart all nodes with another {@code nodes.json}. */
 record NodesFileStepGenerator(
         SimRandom random,
-        SimClusterSpec shape,
+        SimClusterSpec spec,
         List<PlanStep> steps,
-        ClientRequestGenerator workload) {
+        ClientRequestGenerator requests) {
 
     /**
      * Changes the {@code nodes.json} of all nodes once or twice, and sometimes adds all spare nodes
      * at once. W always stays higher than the number of destroyed disks.
      */
     void add(int destroyed) {
-        long members = shape.firstMembers();
-        PlanStep.Copies copies = shape.copies();
+        long members = spec.firstMembers();
+        PlanStep.Copies copies = spec.copies();
         long at = 1_000;
         for (int change = 1 + random.nextInt(2); change > 0; change--) {
-            at += random.nextInt((int) shape.activeMillis() / 3);
-            members |= random.nextInt(2) == 0 ? (1L << shape.nodes()) - 1 : 0;
+            at += random.nextInt((int) spec.activeMillis() / 3);
+            members |= random.nextInt(2) == 0 ? (1L << spec.nodes()) - 1 : 0;
             copies = otherCopies(copies, destroyed, Long.bitCount(members));
             long millis = random.nextInt(2) == 0 ? 0 : random.nextInt(6_000);
             steps.add(new PlanStep.NewRing(at, members, copies, millis));
             long changed = at + millis + 1_000; // about when the ring changes
-            workload.addReads(changed, 3_000);
-            long left = shape.activeMillis() - changed;
+            requests.addReads(changed, 3_000);
+            long left = spec.activeMillis() - changed;
             if (left > 0) {
-                slowDown(random.nextInt(shape.nodes()), changed - 500, Math.min(3_000, left));
+                slowDown(random.nextInt(spec.nodes()), changed - 500, Math.min(3_000, left));
             }
         }
     }
 
     /** Delays all messages that a node sends, so that new owners get its copies late. */
     private void slowDown(int late, long at, long millis) {
-        for (int node = 0; node < shape.nodes(); node++) {
+        for (int node = 0; node < spec.nodes(); node++) {
             if (node != late) {
                 long amount = random.nextInt(500);
                 steps.add(new PlanStep.Fault(at, FaultKind.SLOW_LINK, late, node, millis, amount));
@@ -64,7 +64,7 @@ record NodesFileStepGenerator(
      * Strict requests need this while some nodes have the old file and some the new one.
      */
     private boolean overlap(PlanStep.Copies reads, PlanStep.Copies writes) {
-        return shape.traffic() == SimClusterSpec.Traffic.SLOPPY
+        return spec.traffic() == SimClusterSpec.Traffic.SLOPPY
                 || reads.r() + writes.w() > Math.min(reads.n(), writes.n());
     }
 }

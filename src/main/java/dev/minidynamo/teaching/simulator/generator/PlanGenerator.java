@@ -10,7 +10,7 @@ import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimClusterSpec.Comparison;
 import dev.minidynamo.teaching.simulator.SimClusterSpec.Traffic;
 import dev.minidynamo.teaching.simulator.SimNetwork;
-import dev.minidynamo.teaching.simulator.SimOptions;
+import dev.minidynamo.teaching.simulator.SimNodeOptions;
 import dev.minidynamo.teaching.simulator.SimRandom;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 
@@ -263,21 +263,21 @@ public final class PlanGenerator {
             case AWAY -> {
                 traffic = Traffic.SLOPPY;
                 keys = 1 + random.nextInt(3);
-                millis = TURN_MILLIS + SimOptions.GRACE_MILLIS + 8_000;
+                millis = TURN_MILLIS + SimNodeOptions.GRACE_MILLIS + 8_000;
             }
             case RESTORED -> {
                 nodes = 4 + random.nextInt(3);
                 spares = random.nextInt(2);
                 quorum = quorums[0];
                 traffic = Traffic.SLOPPY;
-                millis = 2 * TURN_MILLIS + SimOptions.GRACE_MILLIS + 12_000;
+                millis = 2 * TURN_MILLIS + SimNodeOptions.GRACE_MILLIS + 12_000;
             }
             case LAST_HOLDER -> {
                 nodes = 4 + random.nextInt(2);
                 quorum = quorums[0];
                 traffic = Traffic.STRICT;
                 keys = 1 + random.nextInt(2);
-                millis = TURN_MILLIS + SimOptions.GRACE_MILLIS + 8_000;
+                millis = TURN_MILLIS + SimNodeOptions.GRACE_MILLIS + 8_000;
             }
             case SKEWED_CLOCKS, LATE_WRITES, LOST_DISK, BLANK_RESTARTS, CUT_OFF_START -> {
                 quorum = quorums[0];
@@ -357,11 +357,11 @@ public final class PlanGenerator {
             at = random.nextInt(8_000);
         }
         if (kind == LONG_ABSENCE) {
-            millis = SimOptions.GRACE_MILLIS + 1_000 + random.nextInt(5_000);
+            millis = SimNodeOptions.GRACE_MILLIS + 1_000 + random.nextInt(5_000);
         } else if (kind == FULL_RESTART) {
             millis = 2_000L + random.nextInt(12_000);
         } else if (kind == LONG_PAUSE) {
-            millis = SimOptions.GRACE_MILLIS + 1_000 + random.nextInt(120_000);
+            millis = SimNodeOptions.GRACE_MILLIS + 1_000 + random.nextInt(120_000);
             workload.addAfterPause(at + millis, node);
         }
         steps.add(new PlanStep.Fault(at, kind, node, other, millis, amount(spec, kind)));
@@ -375,7 +375,7 @@ public final class PlanGenerator {
             case LOSS -> 5L + random.nextInt(60);
             case DUPLICATE -> 5L + random.nextInt(60);
             case SLOW_LINK -> 20L + random.nextInt(1_500);
-            case HOLD -> SimOptions.GRACE_MILLIS + 3_000 + random.nextInt(9_000);
+            case HOLD -> SimNodeOptions.GRACE_MILLIS + 3_000 + random.nextInt(9_000);
             case CLOCK_JUMP -> jump();
             case CLOCK_STEP -> jump() / 2;
             case CLOCK_BACK_AT_RESTART -> 20L + random.nextInt(480);

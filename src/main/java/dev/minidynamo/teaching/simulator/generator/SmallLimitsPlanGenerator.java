@@ -6,7 +6,7 @@ import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.PlanStep.Verb;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNetwork;
-import dev.minidynamo.teaching.simulator.SimOptions;
+import dev.minidynamo.teaching.simulator.SimNodeOptions;
 import dev.minidynamo.teaching.simulator.SimRandom;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 
@@ -117,7 +117,7 @@ public final class SmallLimitsPlanGenerator {
                     FaultKind.LONG_ABSENCE,
                     node,
                     0,
-                    SimOptions.GRACE_MILLIS + 1_000 + random.nextInt(15_000),
+                    SimNodeOptions.GRACE_MILLIS + 1_000 + random.nextInt(15_000),
                     0);
         }
         for (int key = KEYS; key < spec.keys(); key++) { // keys that only these two have

@@ -7,7 +7,7 @@ import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
-import dev.minidynamo.teaching.simulator.SimOptions;
+import dev.minidynamo.teaching.simulator.SimNodeOptions;
 import dev.minidynamo.teaching.simulator.SimRandom;
 
 import java.util.ArrayList;
@@ -113,7 +113,7 @@ final class ThemeFaultGenerator {
     private void missDeletes() {
         int node = random.nextInt(spec.nodes());
         FaultKind away = either(ISOLATE, KILL);
-        long millis = SimOptions.HINT_AGE_MILLIS + 2_000 + random.nextInt(3_000);
+        long millis = SimNodeOptions.HINT_AGE_MILLIS + 2_000 + random.nextInt(3_000);
         add(200 + random.nextInt(800), away, node, 0, millis, 0);
     }
 
@@ -121,7 +121,7 @@ final class ThemeFaultGenerator {
     private void holdWrites() {
         int node = random.nextInt(spec.nodes());
         int other = another(node);
-        long late = SimOptions.GRACE_MILLIS + 5_000 + random.nextInt(5_000);
+        long late = SimNodeOptions.GRACE_MILLIS + 5_000 + random.nextInt(5_000);
         add(0, HOLD, node, other, 4_000, late);
     }
 
@@ -210,7 +210,7 @@ final class ThemeFaultGenerator {
         int out = holders.get(0) + holders.get(1) - last;
         long at = TURN_MILLIS;
         add(100, ISOLATE, behind, out, at, 0);
-        long away = SimOptions.GRACE_MILLIS + 1_000 + random.nextInt(3_000);
+        long away = SimNodeOptions.GRACE_MILLIS + 1_000 + random.nextInt(3_000);
         add(at - 300, KILL, last, out, away, 0);
         steps.add(
                 new PlanStep.NewRing(at, spec.firstMembers() & ~(1L << out), random.nextInt(200)));
@@ -239,7 +239,7 @@ final class ThemeFaultGenerator {
         FaultKind[] ways = {ISOLATE, KILL, PAUSE};
         FaultKind away = ways[random.nextInt(ways.length)];
         long from = (long) TURN_MILLIS - random.nextInt(300);
-        long millis = SimOptions.GRACE_MILLIS + 2_000 + random.nextInt(4_000);
+        long millis = SimNodeOptions.GRACE_MILLIS + 2_000 + random.nextInt(4_000);
         add(from, away, holder, target, millis, 0);
         workload.addAfterPause(from + millis, holder);
     }
@@ -250,7 +250,8 @@ final class ThemeFaultGenerator {
         int holder = (target + 1 + random.nextInt(members - 1)) % members;
         add(100, ISOLATE, target, holder, TURN_MILLIS, 0);
         long copied = (long) TURN_MILLIS - random.nextInt(500);
-        long restored = 2 * TURN_MILLIS + SimOptions.GRACE_MILLIS + 4_000L + random.nextInt(4_000);
+        long restored =
+                2 * TURN_MILLIS + SimNodeOptions.GRACE_MILLIS + 4_000L + random.nextInt(4_000);
         add(copied, OLD_BACKUP, holder, target, restored - copied, 0);
         if (spec.spares() > 0) {
             steps.add(

@@ -1,6 +1,6 @@
 package dev.minidynamo.store.storage.wal;
 
-import dev.minidynamo.store.ports.NodePorts;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.teaching.simulator.SimLoop;
 import dev.minidynamo.teaching.simulator.SimPorts;
@@ -41,7 +41,7 @@ final class LogFixture {
         this.disk = disk;
     }
 
-    private NodePorts ports() {
+    private NodeEnvironment ports() {
         return SimPorts.of(
                 loop,
                 process,
@@ -62,7 +62,7 @@ final class LogFixture {
         log = null;
         refused = null;
         LogOpenRequest request = new LogOpenRequest(from, durable, sentence -> {});
-        NodePorts ports = ports();
+        NodeEnvironment ports = ports();
         DiskSpaceReserve space = new DiskSpaceReserve(ports, options);
         ports.logWorker()
                 .submit(

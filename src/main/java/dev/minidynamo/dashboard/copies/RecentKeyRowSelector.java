@@ -1,0 +1,95 @@
+package dev.minidynamo.dashboard.copies;
+
+import dev.minidynamo.store.model.Key;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Chooses the keys of the table: those that changed last. A new key takes the place of the one that
+ * it replaces, so that no other row moves.
+ */
+final class RecentKeyRowSelector {
+
+    static final int DEFAULT_ROWS = 8;
+
+    /** The table grows to this size while the copies of all its keys differ. */
+    static final int MAX_ROWS = 12;
+
+    /** The time for which a row stays at least, after it has appeared or its copies differed. */
+    static final long STAY_MILLIS = 5_000;
+
+    private final List<Row> rows = new ArrayList<>();
+
+    private record Row(Key key, long changedMillis, long staysUntilMillis) {}
+
+    /**
+     * What the nodes report at one moment.
+     *
+     * @param changedMillis the time of the last change of every key that some node has; 0 if the
+     *     time is unknown
+     * @param unsettled the keys whose copies differ, or for which hints wait
+     * @param chosen the keys that users have chosen. They are replaced last
+     */
+    record Observation(
+            long nowMillis, Map<Key, Long> changedMillis, Set<Key> unsettled, Set<Key> chosen) {}
+
+    List<Key> keys() {
+        return rows.stream().map(Row::key).toList();
+    }
+
+    void update(Observation seen) {
+        rows.replaceAll(row -> refreshed(row, seen));
+        rows.removeIf(row -> mayGo(row, seen) && !seen.changedMillis.containsKey(row.key));
+        while (rows.size() > DEFAULT_ROWS && nextToGo(seen).isPresent()) {
+            nextToGo(seen).ifPresent(rows::remove);
+        }
+        List<Key> shown = keys();
+        seen.changedMillis.entrySet().stream()
+                .filter(candidate -> !shown.contains(candidate.getKey()))
+                .sorted(Map.Entry.<Key, Long>comparingByValue().reversed())
+                .forEach(candidate -> admit(candidate.getKey(), candidate.getValue(), seen));
+    }
+
+    private static Row refreshed(Row row, Observation seen) {
+        return new Row(
+                row.key,
+                Math.max(row.changedMillis, seen.changedMillis.getOrDefault(row.key, 0L)),
+                seen.unsettled.contains(row.key)
+                        ? seen.nowMillis + STAY_MILLIS
+                        : row.staysUntilMillis);
+    }
+
+    private void admit(Key key, long changedMillis, Observation seen) {
+        long staysUntil = changedMillis == 0 ? 0 : seen.nowMillis + STAY_MILLIS;
+        Row row = refreshed(new Row(key, changedMillis, staysUntil), seen);
+        if (rows.size() < DEFAULT_ROWS) {
+            rows.add(row);
+            return;
+        }
+        Row replaced = nextToGo(seen).orElse(null);
+        if (replaced != null && replaced.changedMillis < changedMillis) {
+            rows.set(rows.indexOf(replaced), row);
+        } else if (rows.size() < MAX_ROWS
+                && seen.unsettled.containsAll(keys())
+                && seen.nowMillis - changedMillis < STAY_MILLIS) {
+            rows.add(row);
+        }
+    }
+
+    private Optional<Row> nextToGo(Observation seen) {
+        return rows.stream()
+                .filter(row -> mayGo(row, seen))
+                .min(
+                        Comparator.comparing((Row row) -> seen.chosen.contains(row.key))
+                                .thenComparingLong(Row::changedMillis));
+    }
+
+    private static boolean mayGo(Row row, Observation seen) {
+        return row.staysUntilMillis <= seen.nowMillis;
+    }
+}

@@ -1,0 +1,258 @@
+package dev.minidynamo.dashboard.scenario;
+
+import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.control.ControlService;
+import dev.minidynamo.dashboard.process.ControlException;
+import dev.minidynamo.dashboard.process.LinkFaultRequest;
+import dev.minidynamo.dashboard.process.NodeProcessControl.Action;
+import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The operations of scenarios on a running cluster. Users can do the same with the page and curl.
+ */
+class ScenarioOperations extends ScenarioClient {
+
+    /** The time for which a request is repeated if a node does not accept it. */
+    private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(5);
+
+    /**
+     * The time after which nodes end the temporary settings of a scenario, even if the dashboard is
+     * gone.
+     */
+    private static final int ORDERED_SECONDS = 600;
+
+    /** Receives the steps of a scenario, and the facts that it observes as evidence. */
+    interface Log {
+
+        /** Begins a step; may wait for the user first. */
+        void step(String title) throws InterruptedException;
+
+        void evidence(String fact);
+    }
+
+    private final ControlService control;
+    private final Log log;
+
+    /** The temporary settings of this scenario: the JSON that every node gets, by path. */
+    private final Map<String, String> orders = new LinkedHashMap<>();
+
+    private final String prefix =
+            "scenario:" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX) + ":";
+
+    private String newcomer = "";
+
+    /** The maximum time to wait for a condition. */
+    Duration timeout = Duration.ofSeconds(90);
+
+    ScenarioOperations(
+            ClusterPoller poller,
+            ProcessSupervisor supervisor,
+            NodeClient http,
+            ControlService control,
+            Log log) {
+        super(poller, supervisor, http);
+        this.control = control;
+        this.log = log;
+    }
+
+    /** Returns a key that no other run has used. */
+    final String key(Object name) {
+        return prefix + name;
+    }
+
+    void step(String title) throws InterruptedException {
+        log.step(title);
+    }
+
+    void evidence(String fact) {
+        log.evidence(fact);
+    }
+
+    void check(boolean holds, String sentence) {
+        if (!holds) {
+            throw new ScenarioFailedException(sentence);
+        }
+    }
+
+    /**
+     * Waits for a condition, which {@code what} describes. Returns the time that it took, in
+     * milliseconds. Fails if the time exceeds {@link #timeout}.
+     */
+    long await(String what, BooleanSupplier condition) throws InterruptedException {
+        long start = System.nanoTime();
+        for (String why = whyNot(condition); why != null; why = whyNot(condition)) {
+            if (System.nanoTime() - start > timeout.toNanos()) {
+                String time = DisplayFormat.duration(timeout.toMillis());
+                throw new ScenarioFailedException(
+                        "After " + time + ", still waiting for " + what + "." + why);
+            }
+            Thread.sleep(50);
+        }
+        return (System.nanoTime() - start) / 1_000_000;
+    }
+
+    /**
+     * Returns null if the condition holds, or else the reason, which can be an empty text. A
+     * request that fails means only that the condition does not hold yet, because the node may
+     * answer later.
+     */
+    private static @Nullable String whyNot(BooleanSupplier condition) {
+        try {
+            return condition.getAsBoolean() ? null : "";
+        } catch (ScenarioFailedException e) {
+            return " " + e.getMessage();
+        }
+    }
+
+    /** Ends all faults, and enables the delivery of hints for the time of the scenario. */
+    void begin() throws InterruptedException {
+        heal();
+        hintDelivery(true);
+    }
+
+    /**
+     * Ends all faults and the temporary settings of the scenario, and removes the node that it
+     * added. Ends the settings twice, because nodes that are down do not receive the first request.
+     */
+    void heal() throws InterruptedException {
+        orders.clear();
+        List<String> _ = control.endFaults();
+        long took = await("every node to be up", () -> up(nodes()));
+        insist(control::endFaults);
+        if (nodes().contains(newcomer)) {
+            await(newcomer + " to be told to leave", () -> leave(newcomer));
+            await(newcomer + " to leave", () -> !nodes().contains(newcomer));
+        }
+        evidence("all nodes are up after " + took + " ms, and all faults have ended");
+    }
+
+    /**
+     * Repeats an attempt until it returns no failures. Throws {@link ScenarioFailedException} if
+     * there are still failures after {@link #RETRY_TIMEOUT}.
+     */
+    private static void insist(Supplier<List<String>> attempt) throws InterruptedException {
+        long deadline = System.nanoTime() + RETRY_TIMEOUT.toNanos();
+        for (List<String> failures = attempt.get(); !failures.isEmpty(); failures = attempt.get()) {
+            if (System.nanoTime() > deadline) {
+                throw new ScenarioFailedException(String.join(" ", failures));
+            }
+            Thread.sleep(100);
+        }
+    }
+
+    /** Enables or disables anti-entropy on all nodes, for the time of the scenario. */
+    void antiEntropy(boolean on) throws InterruptedException {
+        order(ControlService.ANTI_ENTROPY, "\"enabled\":" + on);
+    }
+
+    /** Enables or disables the delivery of hints on all nodes, for the time of the scenario. */
+    void hintDelivery(boolean on) throws InterruptedException {
+        order(ControlService.HINTS, "\"paused\":" + !on);
+    }
+
+    private void order(String path, String setting) throws InterruptedException {
+        orders.put(path, "{" + setting + ",\"seconds\":" + ORDERED_SECONDS + "}");
+        repeatOrders();
+    }
+
+    /**
+     * Sends the temporary settings again, because nodes that were started in the meantime do not
+     * have them, and because the settings end after {@link #ORDERED_SECONDS}.
+     */
+    void repeatOrders() throws InterruptedException {
+        for (Map.Entry<String, String> order : orders.entrySet()) {
+            insist(() -> control.tellNodes("POST", order.getKey(), order.getValue()));
+        }
+    }
+
+    void dropHints(String target) throws InterruptedException {
+        insist(() -> control.tellNodes("DELETE", ControlService.HINTS + "?target=" + target, ""));
+    }
+
+    /**
+     * Adds a node and returns its name. Throws {@link ScenarioFailedException} if the node cannot
+     * join.
+     */
+    String join() {
+        return change(() -> {
+            newcomer = control.nextName();
+            control.add(newcomer);
+            return newcomer;
+        });
+    }
+
+    /** Makes a node leave the ring. Its process ends when it has handed over its data. */
+    boolean leave(String node) {
+        return !change(() -> control.remove(node, false)).isEmpty();
+    }
+
+    private static String change(Supplier<String> change) {
+        try {
+            return change.get();
+        } catch (ControlException e) {
+            throw new ScenarioFailedException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /**
+     * Cuts all links of a node. This also works while the node is not running, because the nodes at
+     * the other ends block the messages.
+     */
+    void cutOff(String node) {
+        nodes().stream()
+                .filter(other -> !other.equals(node))
+                .forEach(other -> control.disturb(LinkFaultRequest.cut(node, other)));
+    }
+
+    void mendLinks() throws InterruptedException {
+        insist(control::mendLinks);
+    }
+
+    void kill(String... nodes) {
+        together(Action.KILL, nodes);
+        evidence(String.join(" and ", nodes) + (nodes.length == 1 ? " is down" : " are down"));
+    }
+
+    void start(String... nodes) throws InterruptedException {
+        together(Action.RESTART, nodes);
+        String all = String.join(" and ", nodes);
+        long took = await(all + " to be up", () -> up(List.of(nodes)));
+        repeatOrders();
+        evidence(all + (nodes.length == 1 ? " is" : " are") + " up after " + took + " ms");
+    }
+
+    private boolean up(List<String> nodes) {
+        return nodes.stream().allMatch(node -> node(node).view().state() == ProcessState.UP);
+    }
+
+    /** Carries out an action on several nodes at the same time. */
+    private void together(Action action, String... nodes) {
+        try {
+            Stream.of(nodes)
+                    .map(name ->
+                            CompletableFuture.runAsync(
+                                    () -> act(name, action), run -> new Thread(run).start()))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        } catch (CompletionException e) {
+            Throwable why = Objects.requireNonNullElse(e.getCause(), e);
+            throw new ControlException(String.valueOf(why.getMessage()), e);
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package dev.minidynamo.server.copies;
+
+import dev.minidynamo.client.HintPage;
+import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.client.LocalCopiesReport;
+import dev.minidynamo.server.http.EventLoopCaller;
+import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+
+/**
+ * {@code /copies}: what this node has on its own disk. The answers contain keys and the beginnings
+ * of values, so they need the API token.
+ */
+@RestController
+public final class LocalCopiesController {
+
+    /** Limits the reads that wait for a disk that hangs. */
+    static final int MAX_READS = 8;
+
+    private static final int MAX_CURSOR = 0xffff;
+
+    private final EventLoopCaller loop;
+    private final LocalCopiesReader reader;
+    private final Semaphore reads = new Semaphore(MAX_READS);
+
+    LocalCopiesController(EventLoopCaller loop, Node node) {
+        this.loop = loop;
+        this.reader = loop.call(() -> new LocalCopiesReader(node));
+    }
+
+    /** Changes nothing. The method is POST because several long keys do not fit into a URL. */
+    @PostMapping("/copies")
+    ResponseEntity<String> copies(@RequestBody LocalCopiesReport.Query query) {
+        List<Key> keys = keys(query);
+        return this.<LocalCopiesReport>read(done -> reader.report(keys, done));
+    }
+
+    private static List<Key> keys(LocalCopiesReport.Query query) {
+        var keys = query.keys();
+        if (keys == null || keys.size() > LocalCopiesReport.Query.MAX_KEYS) {
+            throw ProblemException.badRequest(
+                    "keys must be a list of at most %d keys in Base64"
+                            .formatted(LocalCopiesReport.Query.MAX_KEYS));
+        }
+        try {
+            return keys.stream()
+                    .map(bytes -> Key.of(Objects.requireNonNullElse(bytes, new byte[0])))
+                    .toList();
+        } catch (IllegalArgumentException e) {
+            throw ProblemException.badRequest(String.valueOf(e.getMessage()));
+        }
+    }
+
+    @GetMapping("/copies/hints")
+    ResponseEntity<String> hints(
+            @RequestParam String target, @RequestParam(defaultValue = "0") int cursor) {
+        if (cursor < 0 || cursor > MAX_CURSOR) {
+            throw ProblemException.badRequest("cursor must be the cursor of the page before");
+        }
+        NodeId node = node(target);
+        return this.<HintPage>read(done -> reader.hints(node, cursor, done));
+    }
+
+    private static NodeId node(String name) {
+        try {
+            return new NodeId(name);
+        } catch (IllegalArgumentException e) {
+            throw ProblemException.badRequest("target must be the id of a node");
+        }
+    }
+
+    private <T> ResponseEntity<String> read(Consumer<Consumer<T>> read) {
+        if (!reads.tryAcquire()) {
+            throw new ProblemException(503, "too many reads of copies wait for the disk");
+        }
+        T result =
+                loop.<T>await(done ->
+                        read.accept(found -> {
+                            reads.release();
+                            done.accept(found);
+                        }));
+        return ResponseEntity.ok()
+                .contentType(MediaType.APPLICATION_JSON)
+                .body(JsonMapping.MAPPER.writeValueAsString(result));
+    }
+}

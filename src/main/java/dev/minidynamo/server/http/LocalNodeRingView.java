@@ -1,0 +1,55 @@
+package dev.minidynamo.server.http;
+
+import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ring.Ring;
+
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * The node that serves the API, and its ring.
+ *
+ * @param otherRings the peers that refuse this node's requests, because their ring has other
+ *     members or settings
+ * @param sloppyConfig the settings for sloppy requests, which follow {@code nodes.json} before the
+ *     ring does
+ */
+public record LocalNodeRingView(
+        NodeId self,
+        Ring ring,
+        Supplier<Set<NodeId>> otherRings,
+        Supplier<ClusterConfig> sloppyConfig) {
+
+    public ClusterConfig config() {
+        return ring.members().config();
+    }
+
+    /** Returns the settings whose R and W are the defaults of a request in this mode. */
+    public ClusterConfig config(QuorumMode mode) {
+        return mode == QuorumMode.SLOPPY ? sloppyConfig.get() : config();
+    }
+
+    public boolean isMember() {
+        return ring.members().contains(self);
+    }
+
+    /** Whether this node is handing over its data before it leaves the ring. */
+    public boolean isLeaving() {
+        return self.equals(ring.members().leaving());
+    }
+
+    /**
+     * Whether the cluster has accepted this node as a member. If not, the node serves no keys. As
+     * long as only {@code nodes.json} defines the members, this node also counts as not accepted if
+     * at least half of them refuse its requests, because their {@code nodes.json} differs.
+     */
+    public boolean isLetIn() {
+        Membership members = ring.members();
+        return members.contains(self)
+                && (members.epoch() >= 0
+                        || otherRings.get().size() * 2 < members.config().nodes().size());
+    }
+}

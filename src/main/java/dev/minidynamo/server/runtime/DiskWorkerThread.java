@@ -1,0 +1,82 @@
+package dev.minidynamo.server.runtime;
+
+import dev.minidynamo.store.ports.DiskWorker;
+import dev.minidynamo.store.ports.Scheduler;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedTransferQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * A thread for blocking disk operations. It is never interrupted, because that would close the
+ * channel that it uses.
+ *
+ * <p>If a job throws anything but {@link IOException}, there is a bug or the heap is exhausted. The
+ * worker then calls {@code fatal} and accepts no more jobs.
+ */
+public final class DiskWorkerThread implements DiskWorker, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DiskWorkerThread.class);
+
+    private final ExecutorService thread;
+    private final Scheduler loop;
+    private final Consumer<Throwable> fatal;
+
+    public DiskWorkerThread(String name, Scheduler loop, Consumer<Throwable> fatal) {
+        this.thread = thread(name);
+        this.loop = loop;
+        this.fatal = fatal;
+    }
+
+    /**
+     * Returns an executor with one thread, which drops tasks that are submitted after its shutdown.
+     */
+    public static ExecutorService thread(String name) {
+        return new ThreadPoolExecutor(
+                1,
+                1,
+                0,
+                TimeUnit.SECONDS,
+                new LinkedTransferQueue<>(),
+                Thread.ofPlatform().name(name).factory(),
+                new ThreadPoolExecutor.DiscardPolicy());
+    }
+
+    @Override
+    public <T> void submit(Job<T> job, Consumer<T> done, Consumer<IOException> failed) {
+        thread.execute(() -> perform(job, done, failed));
+    }
+
+    private <T> void perform(Job<T> job, Consumer<T> done, Consumer<IOException> failed) {
+        try {
+            T result = job.run();
+            loop.execute(() -> done.accept(result));
+        } catch (IOException e) {
+            loop.execute(() -> failed.accept(e));
+        } catch (Throwable bug) {
+            try {
+                LOG.error("A disk operation failed because of a bug. The node stops.", bug);
+            } finally { // logging can fail if a class cannot be loaded
+                thread.shutdown();
+                fatal.accept(bug);
+            }
+        }
+    }
+
+    /** Ends the thread after all submitted jobs; waits for at most ten seconds. */
+    @Override
+    public void close() {
+        thread.shutdown();
+        try {
+            thread.awaitTermination(10, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

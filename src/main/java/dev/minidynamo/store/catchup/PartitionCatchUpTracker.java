@@ -1,0 +1,225 @@
+package dev.minidynamo.store.catchup;
+
+import dev.minidynamo.store.merkle.MerkleSync;
+import dev.minidynamo.store.merkle.MerkleTree;
+import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
+import dev.minidynamo.store.replica.ReadEligibility;
+import dev.minidynamo.store.ring.PartitionSets;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.storage.CompletePartitionsFile;
+
+import java.util.BitSet;
+import java.util.Collection;
+
+/**
+ * The partitions that this node owns, and which of them it still has to compare with their other
+ * owners. A file lists the complete partitions, which normally need no comparison after a restart.
+ *
+ * <p>After a change of the ring, this node first has to copy some partitions from their earlier
+ * owners; {@link UnfinishedRingChanges} decides which.
+ */
+public final class PartitionCatchUpTracker {
+
+    private final RepairStoreAndPeerAccess node;
+    private final MerkleTree tree;
+    private final CompletePartitionsFile complete;
+
+    /** The partitions that this node still has to compare with their other owners. */
+    final BitSet toCompare = new BitSet();
+
+    /** The partitions that are new to this node. It may lack any of their keys. */
+    public final BitSet gained;
+
+    /** The partitions that this node still has to copy from their earlier owners. */
+    public final BitSet toCopy = new BitSet();
+
+    public final UnfinishedRingChanges earlier;
+
+    /** Counts losses and changes of the ring. A comparison that began before one proves nothing. */
+    long changes;
+
+    /** Whether the files may list partitions as complete that are not, or rings that have ended. */
+    private boolean outdated = true;
+
+    private boolean writing;
+
+    PartitionCatchUpTracker(RepairStoreAndPeerAccess node, MerkleTree tree) {
+        this.node = node;
+        this.tree = tree;
+        this.complete = node.store().completePartitions();
+        this.gained = PartitionSets.without(tree.owned(), complete.known());
+        earlier = new UnfinishedRingChanges(node);
+        toCopy.or(earlier.toCopy(tree.owned()));
+        lose(earlier.isEmpty() ? gained : PartitionSets.and(gained, earlier.lost));
+    }
+
+    // ---- the state of the partitions
+
+    ReadEligibility mayAnswer(int partition) {
+        if (toCompare.get(partition) || (toCopy.get(partition) && gained.get(partition))) {
+            return ReadEligibility.NOT_COMPARED;
+        }
+        return toCopy.get(partition) ? ReadEligibility.FEWER_READS : ReadEligibility.YES;
+    }
+
+    /** Returns the partitions for which this node may not answer yet. */
+    public BitSet pending() {
+        BitSet all = (BitSet) toCompare.clone();
+        all.or(toCopy);
+        return all;
+    }
+
+    /** Whether a change of the ring may be unfinished, on this node or on others. */
+    public boolean isChanging() {
+        return !toCopy.isEmpty() || !earlier.isEmpty();
+    }
+
+    /** Whether nothing but a copy from earlier owners keeps this node from answering. */
+    boolean isToCopy(int partition) {
+        return toCopy.get(partition) && !toCompare.get(partition);
+    }
+
+    // ---- changes of their state
+
+    /**
+     * Records that this node may have lost something of these partitions. It has to compare them
+     * with their other owners, and its own copies do not count for an earlier ring.
+     */
+    void lose(BitSet these) {
+        if (!these.isEmpty()) {
+            BitSet owned = PartitionSets.and(these, tree.owned());
+            earlier.lose(these);
+            toCompare.or(owned);
+            toCopy.or(earlier.toCopy(owned));
+            changes++;
+            outdated = true;
+        }
+    }
+
+    /** Treats the partitions with damaged records as lost. */
+    public void noticeDamage() {
+        lose(partitionsOf(node.store().damagedLeaves()));
+    }
+
+    /** Adds the partitions that are new to this node, and removes those that it no longer owns. */
+    void ringChanged(Ring before) {
+        earlier.add(before);
+        BitSet more = PartitionSets.without(tree.owned(), before.ownedBy(node.self()));
+        gained.or(more);
+        gained.and(tree.owned());
+        toCompare.and(tree.owned());
+        toCopy.clear();
+        toCopy.or(earlier.toCopy(tree.owned()));
+        if (earlier.isEmpty()) {
+            lose(more);
+        }
+        changes++;
+        outdated = true;
+    }
+
+    /**
+     * Records that partitions have been compared with their other owners.
+     *
+     * @param everything whether N-W+1 of these owners may answer for them, so that this node has
+     *     everything now. Otherwise it still needs the copies of the earlier owners. If it does not
+     *     know these, it waits until all members have handed over their copies.
+     */
+    void compared(BitSet these, boolean everything) {
+        toCompare.andNot(these);
+        if (everything) {
+            toCopy.andNot(these);
+        } else if (earlier.isEmpty()) {
+            toCopy.or(PartitionSets.and(these, gained));
+        }
+        add(PartitionSets.without(these, toCopy));
+    }
+
+    /**
+     * Records what this node has copied from earlier owners; returns whether at least one partition
+     * is complete now.
+     *
+     * @param within the only partitions that can have become complete
+     */
+    boolean noteCopied(Collection<MerkleSync> rounds, BitSet within) {
+        if (earlier.isEmpty()) {
+            return false;
+        }
+        rounds.forEach(earlier::note);
+        BitSet copied = PartitionSets.without(PartitionSets.and(within, toCopy), toCompare);
+        copied.andNot(earlier.toCopy(copied));
+        toCopy.andNot(copied);
+        add(copied);
+        return !copied.isEmpty();
+    }
+
+    /**
+     * Ends the change of the ring, because all members have everything and no member has copies
+     * left to hand over. All partitions are complete now, except those that still have to be
+     * compared.
+     */
+    void changeEnded() {
+        outdated |= !earlier.isEmpty();
+        earlier.clear();
+        add(PartitionSets.without(toCopy, toCompare));
+        toCopy.clear();
+    }
+
+    private void add(BitSet whole) {
+        gained.andNot(whole);
+        earlier.lost.andNot(whole);
+        complete.add(whole);
+    }
+
+    // ---- the file of complete partitions
+
+    boolean isNoted() {
+        return !outdated && !writing;
+    }
+
+    void write(Runnable durable) {
+        complete.write(durable);
+    }
+
+    private static BitSet partitionsOf(BitSet leaves) {
+        BitSet partitions = new BitSet();
+        leaves.stream().forEach(leaf -> partitions.set(leaf / MerkleTree.LEAVES_PER_PARTITION));
+        return partitions;
+    }
+
+    /**
+     * Removes partitions that are no longer complete from the file that lists the complete ones.
+     * These are partitions with damaged records, partitions that have to be copied, and partitions
+     * that this node no longer owns, because it misses all later writes to them. The store forgets
+     * which records are damaged only after the file has been written.
+     *
+     * @param written runs once the file is up to date, but not if it already was
+     */
+    void noteLosses(Runnable written) {
+        if (writing || !outdated) {
+            return;
+        }
+        BitSet leaves = node.store().damagedLeaves();
+        BitSet whole = PartitionSets.and(complete.known(), tree.owned());
+        whole.andNot(partitionsOf(leaves));
+        whole.andNot(toCopy);
+        writing = true;
+        outdated = false;
+        Runnable durable =
+                () -> {
+                    writing = false;
+                    leaves.stream().forEach(node.store()::damageRepaired);
+                    written.run();
+                };
+        if (!earlier.isAnyNoted()) {
+            complete.replace(whole, durable);
+        } else {
+            node.writeFile(
+                    earlier.note(),
+                    _ -> complete.replace(whole, durable),
+                    _ -> {
+                        writing = false;
+                        outdated = true;
+                    });
+        }
+    }
+}

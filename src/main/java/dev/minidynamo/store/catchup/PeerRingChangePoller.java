@@ -1,0 +1,95 @@
+package dev.minidynamo.store.catchup;
+
+import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.ring.Ring;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Finds out whether the other members have ended their part of a change of the ring.
+ *
+ * <p>A member that no longer owns some of its copies hands them over to all owners ({@link
+ * OwnershipHandoff}). A member that became an owner copies the partition from its earlier owners
+ * ({@link UnfinishedRingChanges}). Each member reports how much of both is left.
+ */
+final class PeerRingChangePoller {
+
+    private final RepairStoreAndPeerAccess node;
+    private final FailureDetector peers;
+
+    /** What the members have last reported on the current ring. */
+    private final Map<NodeId, Reply.SharedRing> reports = new TreeMap<>();
+
+    private boolean asking;
+
+    PeerRingChangePoller(RepairStoreAndPeerAccess node) {
+        this.node = node;
+        this.peers = node.failureDetector();
+    }
+
+    void ringChanged() {
+        reports.clear();
+    }
+
+    boolean haveHandedOver() {
+        return node.peers().stream().allMatch(o -> hasHandedOver(o) || !isAwaited(o));
+    }
+
+    private boolean hasHandedOver(NodeId member) {
+        Reply.SharedRing report = reports.get(member);
+        return report != null && report.toHandOver() == 0;
+    }
+
+    boolean haveFinished() {
+        return node.peers().stream().allMatch(this::hasFinished);
+    }
+
+    private boolean hasFinished(NodeId member) {
+        Reply.SharedRing report = reports.get(member);
+        return report != null && report.toHandOver() == 0 && report.pending() == 0;
+    }
+
+    /**
+     * Whether this node has to wait for a member to hand over its copies. If the ring has never
+     * changed, a member holds copies that it does not own only if it runs with the data of another
+     * {@code nodes.json}. So in this case, this node does not wait for members that are down or
+     * started without data.
+     */
+    private boolean isAwaited(NodeId member) {
+        return node.ring().members().changes() > 0
+                || (peers.isUp(member)
+                        && !peers.peer(member).neverAnswered()
+                        && !peers.peer(member).wasBlank());
+    }
+
+    /** Asks the members that are up and have not finished, unless requests are under way. */
+    void ask() {
+        List<NodeId> others =
+                node.peers().stream().filter(o -> peers.isUp(o) && !hasFinished(o)).toList();
+        if (asking || others.isEmpty()) {
+            return;
+        }
+        asking = true;
+        long ring = node.ring().fingerprint();
+        Request share = new Request.ShareRing(node.ring().members());
+        node.askAll(
+                others,
+                _ -> share,
+                replies -> {
+                    asking = false;
+                    replies.forEach((member, reply) -> {
+                        if (reply instanceof Reply.SharedRing shared
+                                && Ring.fingerprintOf(shared.members()) == ring
+                                && ring == node.ring().fingerprint()) {
+                            reports.put(member, shared);
+                        }
+                    });
+                });
+    }
+}

@@ -1,0 +1,201 @@
+package dev.minidynamo.store.catchup;
+
+import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.merkle.MerkleSync;
+import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.DiskWorker;
+import dev.minidynamo.store.ring.PartitionSets;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.storage.EarlierRingsFile;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The earlier rings whose changes are unfinished: some member still has to copy partitions from
+ * their owners, or to hand over copies.
+ *
+ * <p>A node answers for a partition if, for each of these rings, it owned the partition or has
+ * copied it from N-W+1 of its owners; {@link PartitionCopyProgress} has the exact rule. Usually
+ * there is one such ring, the one before the current one. There are more if a dead member was
+ * removed during a change. No node joins at such a time, because it would not know the rings before
+ * the last one.
+ */
+public final class UnfinishedRingChanges {
+
+    private static final BitSet NONE = new BitSet();
+
+    private final RepairStoreAndPeerAccess node;
+    private final EarlierRingsFile file;
+    private List<Ring> rings;
+
+    /**
+     * The partitions of which this node may have lost something that it stored as an owner, and has
+     * not got everything back. Its own copy of these does not count, here or on other nodes.
+     */
+    final BitSet lost = new BitSet();
+
+    /** The partitions that this node has copied from each peer since the ring last changed. */
+    private final Map<NodeId, BitSet> seen = new TreeMap<>();
+
+    /** Those of them of which the peer had lost nothing. */
+    private final Map<NodeId, BitSet> whole = new TreeMap<>();
+
+    /** Whether the file lists a ring, or will do so when the last job has run. */
+    private boolean onDisk;
+
+    UnfinishedRingChanges(RepairStoreAndPeerAccess node) {
+        this.node = node;
+        this.file = new EarlierRingsFile(node.ports().disk());
+        EarlierRingsFile.Contents last = file.read();
+        long epoch = node.ring().members().epoch();
+        rings = last.rings().stream().filter(ring -> ring.epoch() < epoch).map(Ring::new).toList();
+        onDisk = !last.rings().isEmpty();
+        lost.or(rings.isEmpty() ? NONE : last.lost());
+    }
+
+    boolean isEmpty() {
+        return rings.isEmpty();
+    }
+
+    /** Whether there is such a ring, in memory or in the file. */
+    boolean isAnyNoted() {
+        return onDisk || !rings.isEmpty();
+    }
+
+    /** Whether there is such a ring, and all their members are still in the cluster. */
+    boolean haveAllMembers() {
+        return !isEmpty()
+                && rings.stream().allMatch(r -> node.ring().nodes().containsAll(r.nodes()));
+    }
+
+    /** Adds the ring before a change. */
+    void add(Ring before) {
+        rings = unfinished(before, node.ring().members());
+        lost.and(rings.size() > 1 ? lost : before.ownedBy(node.self()));
+        seen.clear();
+        whole.clear();
+    }
+
+    /**
+     * Returns the unfinished rings after a change. The members agree to a change only if all
+     * changes before it have ended, except when they remove dead members.
+     */
+    private List<Ring> unfinished(Ring before, Membership next) {
+        boolean ended = next.config().ids().containsAll(before.nodes());
+        List<Ring> all = new ArrayList<>(ended ? List.of() : rings);
+        if (before.members().epoch() >= 0) {
+            all.add(before);
+        }
+        return all;
+    }
+
+    /** Forgets these rings, because every member has everything that it needs of them. */
+    void clear() {
+        rings = List.of();
+    }
+
+    /** Returns a job that writes the file for the next ring, before this node adopts that ring. */
+    public DiskWorker.Job<Boolean> noteBefore(Membership next) {
+        return writing(unfinished(node.ring(), next));
+    }
+
+    /** Returns a job that writes down these rings, and what this node has lost. */
+    DiskWorker.Job<Boolean> note() {
+        return writing(rings);
+    }
+
+    private DiskWorker.Job<Boolean> writing(List<Ring> all) {
+        onDisk = !all.isEmpty();
+        List<Membership> members = all.stream().map(Ring::members).toList();
+        EarlierRingsFile.Contents now =
+                new EarlierRingsFile.Contents((BitSet) lost.clone(), members);
+        return () -> {
+            file.write(now);
+            return true;
+        };
+    }
+
+    /** Records that this node has lost something of these partitions, as far as it owned them. */
+    void lose(BitSet partitions) {
+        lost.or(PartitionSets.and(partitions, node.ring().ownedBy(node.self())));
+        rings.forEach(ring -> lost.or(PartitionSets.and(partitions, ring.ownedBy(node.self()))));
+        seen.values().forEach(these -> these.andNot(partitions));
+        whole.values().forEach(these -> these.andNot(partitions));
+    }
+
+    /** Records what this node has copied from a peer. */
+    void note(MerkleSync round) {
+        seen.computeIfAbsent(round.peer, _ -> new BitSet()).or(round.compared);
+        whole.computeIfAbsent(round.peer, _ -> new BitSet()).or(round.whole);
+    }
+
+    /**
+     * Whether this node owns a partition or owned it on one of these rings, and has lost nothing of
+     * it. It may still lack what it has to copy.
+     */
+    public boolean hasLostNothing(int partition) {
+        boolean owner = node.ring().ownedBy(node.self()).get(partition);
+        for (Ring ring : rings) {
+            owner |= ring.ownedBy(node.self()).get(partition);
+        }
+        return owner && !lost.get(partition);
+    }
+
+    /** Returns those of the given partitions that this node still has to copy before it answers. */
+    BitSet toCopy(BitSet partitions) {
+        ClusterConfig now = node.ring().members().config();
+        BitSet all = new BitSet();
+        for (Ring ring : rings) {
+            List<BitSet> sets = new ArrayList<>(List.of(lost));
+            ring.nodes().forEach(owner -> sets.add(ring.ownedBy(owner)));
+            sets.addAll(seen.values());
+            sets.addAll(whole.values());
+            PartitionSets.alike(partitions, sets).stream()
+                    .filter(these -> !copies(ring, these.nextSetBit(0)).suffice(now.n() - now.w()))
+                    .forEach(all::or);
+        }
+        return all;
+    }
+
+    private PartitionCopyProgress copies(Ring ring, int partition) {
+        List<NodeId> owners = ring.preferenceList(partition).primaries();
+        boolean kept = owners.contains(node.self()) && !lost.get(partition);
+        int complete = 0;
+        int others = 0;
+        for (NodeId owner : owners) {
+            boolean own = owner.equals(node.self());
+            if (own ? kept : whole.getOrDefault(owner, NONE).get(partition)) {
+                complete++;
+            } else if (own
+                    || seen.getOrDefault(owner, NONE).get(partition)
+                    || !node.isMember(owner)) {
+                others++;
+            }
+        }
+        return new PartitionCopyProgress(
+                owners.size(), ring.members().config().w(), kept, complete, others);
+    }
+
+    /** Returns the peers from which some of the partitions can be copied now, with these. */
+    Map<NodeId, BitSet> sources(BitSet toCopy) {
+        Map<NodeId, BitSet> sources = new TreeMap<>();
+        for (NodeId peer : node.peers()) {
+            BitSet these = new BitSet();
+            rings.forEach(ring -> these.or(ring.ownedBy(peer)));
+            these.and(toCopy);
+            these.andNot(whole.getOrDefault(peer, NONE));
+            FailureDetector peers = node.failureDetector();
+            if (!these.isEmpty() && peers.isUp(peer) && peers.mayAnswer(peer)) {
+                sources.put(peer, these);
+            }
+        }
+        return sources;
+    }
+}

@@ -1,0 +1,94 @@
+package dev.minidynamo.store.membership;
+
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ring.Ring;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A change of the ring by a new {@code nodes.json}, with which an operator restarts every node.
+ *
+ * <p>A node that starts with a different file keeps the current ring of the cluster at first. Once
+ * all members that stay have the same new file, the cluster changes to the ring of that file. After
+ * a member was added or removed by a request to the running cluster, files change only {@code r}
+ * and {@code w}.
+ *
+ * <p>Example for the reason, with N=3: R=W=2 becomes R=1 and W=3. n1 and n2 have stored a write,
+ * and n3 has the new file. If n3 read with R=1 at once, it could miss the write. So only sloppy
+ * requests follow the file at once ({@link RingGossip#sloppyConfig}).
+ */
+public record NodesFileRingChange(ClusterConfig file, long fingerprint) {
+
+    NodesFileRingChange(ClusterConfig file) {
+        this(file, Ring.fingerprintOf(Membership.of(file)));
+    }
+
+    /**
+     * Returns the ring that follows {@code now} once all members have this file. Returns null if
+     * the file changes nothing, or if a member is leaving.
+     */
+    @Nullable Membership next(Membership now) {
+        ClusterConfig config =
+                now.ofFiles() && differs(now) ? file : now.config().withQuorumsOf(file);
+        return now.leaving() != null || config.equals(now.config())
+                ? null
+                : new Membership(now.changes() + 1, config, null, now.ofFiles());
+    }
+
+    /**
+     * Returns the part of a change that only removes members; or the whole change if it adds none,
+     * or if too few members would be left in between.
+     */
+    static Membership removalFirst(Membership now, Membership next) {
+        NodeId[] gone =
+                now.config().ids().stream()
+                        .filter(member -> !next.contains(member))
+                        .toArray(NodeId[]::new);
+        boolean enoughLeft = now.config().nodes().size() - gone.length >= now.config().n();
+        return gone.length > 0 && next.hasNewMembers(now) && enoughLeft
+                ? now.without(gone).ofFiles(now.ofFiles())
+                : next;
+    }
+
+    /** Whether the file of another member leads to the same next ring. */
+    boolean agreesWith(Membership ofFile, Membership now) {
+        Membership next = next(now);
+        Membership theirs = new NodesFileRingChange(ofFile.config()).next(now);
+        return next != null
+                && theirs != null
+                && Ring.fingerprintOf(next) == Ring.fingerprintOf(theirs)
+                && next.config().hasQuorumsOf(theirs.config());
+    }
+
+    private boolean differs(Membership now) {
+        return Ring.fingerprintOf(Membership.of(now.config())) != fingerprint;
+    }
+
+    /**
+     * Returns a sentence for the operator if the file describes a different ring than the cluster
+     * has, and all nodes together could change to it. Otherwise returns an empty string.
+     */
+    public String difference(Membership now) {
+        if (next(now) == null) {
+            return "";
+        }
+        return "nodes.json names "
+                + describe(file)
+                + ", and the cluster has "
+                + describe(now.config())
+                + ". This node goes on with the cluster's ring; to change that, restart every node"
+                + " with the same file."
+                + (now.config().hasQuorumsOf(now.config().withQuorumsOf(file))
+                        ? ""
+                        : " Until then, only sloppy requests use the r and w of nodes.json.");
+    }
+
+    private static String describe(ClusterConfig config) {
+        String siblings = config.siblings().isEmpty() ? "" : ", siblings=" + config.siblings();
+        String quorums = ", r=" + config.r() + ", w=" + config.w();
+        String numbers = "n=" + config.n() + quorums + ", vnodes=" + config.vnodes();
+        return config.ids() + " (" + numbers + siblings + ")";
+    }
+}

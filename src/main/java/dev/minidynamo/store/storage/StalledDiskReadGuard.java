@@ -1,0 +1,75 @@
+package dev.minidynamo.store.storage;
+
+import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.store.storage.IndexBucket.Slot;
+import dev.minidynamo.store.storage.KeyIndex.Place;
+
+import java.util.List;
+
+/**
+ * Prevents reads from blocking the event loop while the disk hangs (P12).
+ *
+ * <p>Usually the data is in the operating system's cache, and the event loop reads it directly,
+ * because handing the read to another thread would take longer. But while a write to the disk is
+ * overdue, a worker first reads each record, so that it is in the cache when the event loop reads
+ * it. If this takes too long, the read is given up, and other replicas answer.
+ */
+final class StalledDiskReadGuard {
+
+    private static final long SLOW_WRITE_NANOS = 100_000_000;
+    private static final long TIMEOUT_MILLIS = 200;
+
+    private final StateFileWriter clockFile;
+    private final IndexedCellLog cells;
+    private int stuck;
+
+    StalledDiskReadGuard(IndexedCellLog cells, StateFileWriter clockFile) {
+        this.cells = cells;
+        this.clockFile = clockFile;
+    }
+
+    /** Whether a write has been under way for so long that the disk may hang. */
+    boolean isDiskSlow() {
+        return cells.log.writingNanos() > SLOW_WRITE_NANOS
+                || clockFile.writingNanos() > SLOW_WRITE_NANOS;
+    }
+
+    /**
+     * Runs {@code read} once the records of a token can be read without waiting, or {@code givenUp}
+     * if this takes too long.
+     */
+    void once(long token, Runnable read, Runnable givenUp) {
+        List<Slot> entries = isDiskSlow() ? cells.index.find(token) : List.of();
+        List<Place> records = entries.stream().map(Place::of).toList();
+        if (records.isEmpty()) {
+            read.run();
+        } else if (stuck > 0) {
+            givenUp.run();
+        } else {
+            await(records, read, givenUp);
+        }
+    }
+
+    private void await(List<Place> records, Runnable read, Runnable givenUp) {
+        boolean[] late = {false};
+        Scheduler scheduler = cells.ports.node().scheduler();
+        Scheduler.Timer timeoutTimer =
+                scheduler.after(
+                        TIMEOUT_MILLIS,
+                        () -> {
+                            late[0] = true;
+                            stuck++;
+                            givenUp.run();
+                        });
+        cells.cacheRecords(
+                records,
+                () -> {
+                    timeoutTimer.cancel();
+                    if (late[0]) {
+                        stuck--;
+                    } else {
+                        read.run();
+                    }
+                });
+    }
+}

@@ -1,0 +1,184 @@
+package dev.minidynamo.teaching.course;
+
+import static dev.minidynamo.teaching.course.CourseNode.N;
+import static dev.minidynamo.teaching.course.CourseNode.R;
+import static dev.minidynamo.teaching.course.CourseNode.W;
+import static dev.minidynamo.teaching.course.CoursePromise.ANSWERS;
+import static dev.minidynamo.teaching.course.CoursePromise.AVAILABILITY;
+import static dev.minidynamo.teaching.course.CoursePromise.DURABILITY;
+import static dev.minidynamo.teaching.course.CoursePromise.FRESH_READS;
+import static dev.minidynamo.teaching.course.CoursePromise.REAL_VALUES;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Objects;
+
+/** One request of a client. It checks the answer that the student's node gives. */
+final class CheckedCourseRequest implements CourseNode.WriteClient, CourseNode.ReadClient {
+
+    static final int TIMEOUT_MILLIS = 1_000;
+
+    private static final long NEVER = Long.MAX_VALUE;
+
+    final CourseMachine coordinator;
+    final String key;
+    final boolean isWrite;
+
+    /** The value of a put; null for a delete and a read. */
+    final @Nullable String value;
+
+    private final CourseCluster cluster;
+    private final long began;
+    private long succeeded = NEVER;
+    private boolean answered;
+    private boolean hadFullTime;
+    private int requiredDisks = W;
+
+    /** The nodes that have been able to serve this request all the time. */
+    private List<CourseMachine> reachable;
+
+    CheckedCourseRequest(
+            CourseMachine coordinator, String key, boolean isWrite, @Nullable String value) {
+        this.coordinator = coordinator;
+        this.key = key;
+        this.isWrite = isWrite;
+        this.value = value;
+        cluster = coordinator.cluster;
+        began = cluster.history.nextMoment();
+        reachable =
+                (isWrite ? cluster.machines : cluster.owners(key))
+                        .stream()
+                                .filter(one ->
+                                        one.isUp() && !cluster.network.isCut(coordinator, one))
+                                .toList();
+    }
+
+    /** Passes the request to the student's node, as the next event. */
+    void send() {
+        cluster.history.requests.add(this);
+        cluster.observer.requested(this);
+        coordinator.scheduler().execute(() -> coordinator.run(this::situation, this::passTo));
+        coordinator.scheduler().after(TIMEOUT_MILLIS, this::timeOut);
+    }
+
+    private String situation() {
+        return coordinator + " begins " + this + ".";
+    }
+
+    private void passTo(CourseNode node) {
+        if (!isWrite) {
+            node.get(key, this);
+        } else if (value == null) {
+            node.delete(key, this);
+        } else {
+            node.put(key, value, this);
+        }
+    }
+
+    private void timeOut() {
+        hadFullTime = true;
+        if (!answered && !cluster.hasEnded()) {
+            throw ANSWERS.broken(
+                    "%s does not answer %s within a second: it calls neither client.%s nor"
+                            + " client.fail.",
+                    coordinator, this, isWrite ? "done" : "found");
+        }
+    }
+
+    /** Allows this request to fail, because nodes or links have changed while it ran. */
+    void allowFailure() {
+        reachable = List.of();
+    }
+
+    /** Allows this write to be on one disk less, because a disk was lost while it ran. */
+    void allowLostDisk() {
+        requiredDisks = W - 1;
+    }
+
+    boolean hasSucceeded() {
+        return succeeded != NEVER;
+    }
+
+    boolean succeededBefore(CheckedCourseRequest other) {
+        return succeeded < other.began;
+    }
+
+    /** Returns whether the coordinator did not crash within a second after the request. */
+    boolean hadFullTime() {
+        return hadFullTime;
+    }
+
+    @Override
+    public void done() {
+        if (accept(true, "done")) {
+            List<CourseMachine> keepers = cluster.disks.keepersOf(this);
+            if (keepers.size() < requiredDisks) {
+                throw DURABILITY.broken(
+                        "%s says that %s is done, but %s, and W is %s.",
+                        coordinator,
+                        this,
+                        keepers.isEmpty()
+                                ? "no node has it on disk"
+                                : "only " + keepers.getFirst() + " has it on disk",
+                        W);
+            }
+        }
+    }
+
+    @Override
+    public void found(@Nullable String found) {
+        String text = Objects.requireNonNullElse(found, "nothing");
+        if (!accept(true, text)) {
+            return;
+        }
+        if (!cluster.history.isReal(key, found)) {
+            throw REAL_VALUES.broken(
+                    "%s reads \"%s\" for %s, but no client has written that.",
+                    coordinator, text, key);
+        }
+        // With fallbacks, the W disks of a write need not include any of the R owners of a read.
+        if (cluster.machines.size() == N) {
+            cluster.history
+                    .missedWrite(key, found, write -> write.succeededBefore(this))
+                    .ifPresent(write -> {
+                        throw FRESH_READS.broken(
+                                "%s reads %s, although %s had succeeded before.",
+                                coordinator, text, write);
+                    });
+        }
+    }
+
+    @Override
+    public void fail() {
+        if (accept(false, "failed") && reachable.size() >= (isWrite ? W : R)) {
+            throw AVAILABILITY.broken(
+                    "%s lets %s fail, although it can reach enough nodes: %s.",
+                    coordinator, this, reachable);
+        }
+    }
+
+    /** Notes an answer, and returns whether it is the first one. */
+    private boolean accept(boolean success, String text) {
+        if (answered) {
+            return false;
+        }
+        answered = true;
+        succeeded = success ? cluster.history.nextMoment() : NEVER;
+        cluster.observer.answered(this, success, text);
+        return true;
+    }
+
+    /** Returns what the client wants, such as "write lunch = pizza". */
+    String command() {
+        if (!isWrite) {
+            return "read " + key;
+        }
+        return value == null ? "delete " + key : "write " + key + " = " + value;
+    }
+
+    @Override
+    public String toString() {
+        return "the " + command().replaceFirst(" ", " of ");
+    }
+}

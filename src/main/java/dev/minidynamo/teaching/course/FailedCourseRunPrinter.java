@@ -1,0 +1,99 @@
+package dev.minidynamo.teaching.course;
+
+import dev.minidynamo.teaching.course.CourseNode.Copy;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.PrintStream;
+import java.util.LinkedHashSet;
+import java.util.Locale;
+import java.util.SequencedSet;
+
+/** Prints a failed run while it happens, so that the student's own output appears in between. */
+final class FailedCourseRunPrinter implements CourseRunObserver {
+
+    private static final int MAX_MESSAGES = 8;
+
+    private final PrintStream out;
+
+    /** The messages in the order of their arrival. A repeated one has only its last place. */
+    private final SequencedSet<String> messages = new LinkedHashSet<>();
+
+    private @Nullable CourseCluster cluster;
+
+    FailedCourseRunPrinter(PrintStream out) {
+        this.out = out;
+    }
+
+    @Override
+    public void started(CourseCluster started) {
+        cluster = started;
+    }
+
+    @Override
+    public void acted(String sentence) {
+        String time = cluster == null ? "" : cluster.loop.nowMillis() + " ms";
+        out.printf(Locale.ROOT, "%10s  %s%n", time, sentence);
+    }
+
+    @Override
+    public Runnable sent(CourseNetwork.Transfer transfer) {
+        String message =
+                transfer.from()
+                        + (transfer.answerTo() == null ? " asks " : " answers ")
+                        + transfer.to()
+                        + ": "
+                        + transfer.content();
+        String lost = message + " (has not arrived)";
+        messages.addLast(lost);
+        return () -> {
+            messages.remove(lost);
+            messages.addLast(message);
+        };
+    }
+
+    /** Ends the story with the broken promise, and with what is on the disks at that moment. */
+    void finish(CourseCheckFailedError broken) {
+        if (!broken.situation.isEmpty()) {
+            acted(broken.situation);
+        }
+        out.println();
+        out.println(broken.sentence());
+        if (cluster != null) {
+            for (String key : cluster.history.writtenKeys()) {
+                out.println();
+                out.println("What the disks have for " + key + " at that moment:");
+                for (CourseMachine machine : cluster.preferenceList(key)) {
+                    String role = cluster.owners(key).contains(machine) ? "owner" : "fallback";
+                    out.println("  " + machine + " (" + role + "): " + diskOf(machine, key));
+                }
+            }
+        }
+        if (broken.needsMessages && !messages.isEmpty()) {
+            out.println();
+            out.println("The last messages:");
+            messages.stream()
+                    .skip(Math.max(0, messages.size() - MAX_MESSAGES))
+                    .forEach(message -> out.println("  " + message));
+        }
+    }
+
+    private static String diskOf(CourseMachine machine, String key) {
+        StringBuilder text = new StringBuilder(describe(machine.copies.get(key)));
+        for (String owner : machine.cluster.names) {
+            Copy hinted = machine.hints.get(new CourseNode.Hint(owner, key));
+            if (hinted != null) {
+                text.append("; a hint for ").append(owner).append(": ").append(describe(hinted));
+            }
+        }
+        return text.toString();
+    }
+
+    private static String describe(@Nullable Copy copy) {
+        return copy == null
+                ? "no copy"
+                : "%s (time %s, writer %s)"
+                        .formatted(
+                                CourseStoredDataChecker.describe(copy), copy.time(), copy.writer());
+    }
+}

@@ -1,0 +1,56 @@
+package dev.minidynamo.teaching.lessons;
+
+import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.teaching.simulator.FeatureDisablingNodeFactory;
+import dev.minidynamo.teaching.simulator.OptionalStoreFeature;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
+
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A visitor's changes to a run: additional actions, such as killing a node, and disabled {@link
+ * OptionalStoreFeature}s, such as read repair.
+ */
+public record LessonRunOverrides(List<VisitorAction> actions, Set<OptionalStoreFeature> without) {
+
+    private static final long REST_MILLIS = 5_000;
+
+    public static final LessonRunOverrides NOTHING = new LessonRunOverrides(List.of(), Set.of());
+
+    SimNodeFactory nodeFactory() {
+        return without.isEmpty()
+                ? SimNodeFactory.PRODUCTION
+                : new FeatureDisablingNodeFactory(without);
+    }
+
+    /**
+     * Returns how long the run must last at least, so that the effects of the last action are
+     * visible.
+     */
+    long endMillis() {
+        return actions.stream().mapToLong(VisitorAction::micros).max().orElse(0) / 1_000
+                + REST_MILLIS;
+    }
+
+    boolean isNothing() {
+        return actions.isEmpty() && without.isEmpty();
+    }
+
+    public int newcomers() {
+        return (int)
+                actions.stream()
+                        .filter(visitorAction -> visitorAction.word(0).equals("join"))
+                        .count();
+    }
+
+    /**
+     * Returns the mode of a request. If the visitor has disabled the first round of strict writes,
+     * they become sloppy writes.
+     */
+    QuorumMode mode(boolean strict, boolean writes) {
+        return strict && !(writes && without.contains(OptionalStoreFeature.FIRST_ROUND))
+                ? QuorumMode.STRICT
+                : QuorumMode.SLOPPY;
+    }
+}

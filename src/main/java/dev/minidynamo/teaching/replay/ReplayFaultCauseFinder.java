@@ -1,0 +1,79 @@
+package dev.minidynamo.teaching.replay;
+
+import dev.minidynamo.teaching.replay.merge.CollectedReplayNotes;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Finds out which earlier faults still explain what a replay shows. */
+final class ReplayFaultCauseFinder {
+
+    /** Stands for the links in the place of a node's name, which is never empty. */
+    private static final String LINKS = "";
+
+    private ReplayFaultCauseFinder() {}
+
+    /**
+     * Returns the beginnings of all faults that are in force at a time, in their order: nodes that
+     * were killed or paused and are not up again, and links with faults.
+     *
+     * @param all all chapters in the order of their times
+     */
+    static List<ReplayChapter> of(List<ReplayChapter> all, long micros) {
+        Map<String, List<ReplayChapter>> inForce = new HashMap<>();
+        Set<String> gone = new HashSet<>();
+        for (ReplayChapter one : all) {
+            if (one.micros() >= micros) {
+                break;
+            }
+            switch (one.what()) {
+                case ReplayEvent.ProcessChange(var node, var state, _) ->
+                        add(inForce, node, one, state == CollectedReplayNotes.State.UP);
+                case ReplayEvent.Network network ->
+                        add(inForce, LINKS, one, network.links().isEmpty());
+                case ReplayEvent.Ring(var node, var change) -> {
+                    if (change == ReplayEvent.Change.GONE) {
+                        gone.add(node);
+                    } else {
+                        gone.remove(node);
+                    }
+                }
+                default -> {}
+            }
+        }
+        inForce.keySet().removeAll(gone);
+        return inForce.values().stream()
+                .flatMap(List::stream)
+                .sorted(Comparator.comparingLong(ReplayChapter::micros))
+                .dropWhile(ReplayFaultCauseFinder::isOpening)
+                .toList();
+    }
+
+    private static void add(
+            Map<String, List<ReplayChapter>> inForce,
+            String what,
+            ReplayChapter chapter,
+            boolean works) {
+        if (works) {
+            inForce.remove(what);
+        } else {
+            inForce.computeIfAbsent(what, _ -> new ArrayList<>()).add(chapter);
+        }
+    }
+
+    /** Whether this happens whenever a cluster starts. A replay does not begin with it. */
+    static boolean isOpening(ReplayChapter chapter) {
+        return switch (chapter.what()) {
+            case ReplayEvent.Suspicion _ -> true;
+            case ReplayEvent.ProcessChange(_, var state, _) ->
+                    state == CollectedReplayNotes.State.STARTING
+                            || state == CollectedReplayNotes.State.UP;
+            default -> false;
+        };
+    }
+}

@@ -1,0 +1,124 @@
+package dev.minidynamo.teaching.simulator;
+
+import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.coordinator.CoordinatorOptions;
+import dev.minidynamo.store.hints.HintOptions;
+import dev.minidynamo.store.merkle.AntiEntropyOptions;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.SiblingLimits;
+import dev.minidynamo.store.storage.StoreOptions;
+import dev.minidynamo.store.storage.StoreOptions.Maintenance;
+import dev.minidynamo.store.storage.wal.LogOptions;
+import dev.minidynamo.store.storage.wal.SyncMode;
+import dev.minidynamo.teaching.simulator.SimClusterSpec.Comparison;
+
+/**
+ * The options of simulated nodes. Compared to production, they use seconds instead of days, and
+ * kibibytes instead of mebibytes.
+ */
+public final class SimNodeOptions {
+
+    public static final long GRACE_MILLIS = 14_000;
+
+    public static final long HINT_AGE_MILLIS = 8_000;
+
+    public static final long MESSAGE_AGE_MILLIS = 4_000;
+
+    /**
+     * The minimum age of a difference between replicas that is repaired. A younger difference may
+     * be a write that is still in progress.
+     */
+    private static final long YOUNG_MILLIS = 300;
+
+    private static final int SEGMENT_BYTES = 8 << 10;
+
+    /** The maximum number of bytes that may wait to be written to the log of a node's store. */
+    public static final int MAX_QUEUE_BYTES = 64 << 10;
+
+    /** The number of bytes in unfinished requests at which a coordinator refuses new requests. */
+    public static final int MAX_IN_FLIGHT_BYTES = 64 << 10;
+
+    private static final SiblingLimits TIGHT_LIMITS = new SiblingLimits(6, 8 << 10, 60, 240, 6);
+
+    private SimNodeOptions() {}
+
+    /** Returns the limits of keys that keep siblings. */
+    public static SiblingLimits siblingLimits(SimClusterSpec spec) {
+        return spec.sizes() == SimClusterSpec.Sizes.TIGHT ? TIGHT_LIMITS : SiblingLimits.DEFAULT;
+    }
+
+    /**
+     * Returns the factor by which hints and tombstones live longer if replicas are never compared.
+     */
+    private static long patience(Comparison comparison) {
+        return comparison == Comparison.NEVER ? 5 : 1;
+    }
+
+    /** Returns the grace period of tombstones. */
+    public static long graceMillis(Comparison comparison) {
+        return patience(comparison) * GRACE_MILLIS;
+    }
+
+    /** Returns the maximum size of the hints for one target. */
+    public static long mostHintBytes(Comparison comparison) {
+        return patience(comparison) * (64 << 10);
+    }
+
+    /**
+     * Returns the options of one node.
+     *
+     * @param comparison how often replicas are compared; if never, hints and tombstones outlive
+     *     every plan
+     */
+    static NodeOptions node(
+            NodeId self, ClusterConfig config, Comparison comparison, SimClusterSpec spec) {
+        SyncMode sync = spec.sync();
+        boolean tight = spec.sizes() == SimClusterSpec.Sizes.TIGHT;
+        long timeout = patience(comparison);
+        LogOptions log =
+                LogOptions.defaults("kv", 1)
+                        .withSync(sync)
+                        .withSegments(SEGMENT_BYTES, 2 << 10)
+                        .withReserve(4 << 10)
+                        .withMaxQueueBytes(MAX_QUEUE_BYTES);
+        StoreOptions store =
+                StoreOptions.defaults(config.cluster(), self)
+                        .withLog(log)
+                        .withUpkeep(new Maintenance(6 << 10, Long.MAX_VALUE, 12 << 10, 1_500));
+        AntiEntropyOptions antiEntropy =
+                new AntiEntropyOptions(
+                        comparison.isOn(),
+                        comparison == Comparison.SELDOM ? 3_000 : 500,
+                        tight ? 2 : 64,
+                        tight ? 4 : 2_000,
+                        YOUNG_MILLIS,
+                        800,
+                        graceMillis(comparison),
+                        3_000);
+        return new NodeOptions(
+                self,
+                config,
+                store,
+                new HintOptions(
+                        mostHintBytes(comparison),
+                        HintOptions.of(true, sync).maxHintsPerTarget(),
+                        timeout * HINT_AGE_MILLIS,
+                        sync,
+                        SEGMENT_BYTES),
+                antiEntropy,
+                coordinator(timeout * HINT_AGE_MILLIS, siblingLimits(spec)));
+    }
+
+    private static CoordinatorOptions coordinator(long maxOperationMillis, SiblingLimits limits) {
+        CoordinatorOptions usual = CoordinatorOptions.of(MAX_IN_FLIGHT_BYTES);
+        return new CoordinatorOptions(
+                usual.fallbackAfterMillis(),
+                usual.maxDriftMillis(),
+                usual.maxInFlightBytes(),
+                YOUNG_MILLIS,
+                maxOperationMillis,
+                limits,
+                usual.maxLargeReadBytes());
+    }
+}

@@ -1,0 +1,159 @@
+package dev.minidynamo.dashboard.scenario;
+
+import static com.github.tomakehurst.wiremock.client.WireMock.any;
+import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
+import static com.github.tomakehurst.wiremock.client.WireMock.get;
+import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
+import static com.github.tomakehurst.wiremock.client.WireMock.post;
+import static com.github.tomakehurst.wiremock.client.WireMock.postRequestedFor;
+import static com.github.tomakehurst.wiremock.client.WireMock.serverError;
+import static com.github.tomakehurst.wiremock.client.WireMock.urlEqualTo;
+import static com.github.tomakehurst.wiremock.stubbing.Scenario.STARTED;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
+
+import com.github.tomakehurst.wiremock.WireMockServer;
+import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
+
+import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.dashboard.cluster.EventTimeline;
+import dev.minidynamo.dashboard.cluster.SampleReports;
+import dev.minidynamo.dashboard.control.ControlService;
+import dev.minidynamo.dashboard.live.EventStreamHub;
+import dev.minidynamo.dashboard.live.TrafficGenerator;
+import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** What nodes are told for the time of a scenario, and that they are told when it is over. */
+class ScenarioOperationsTest {
+
+    private static final String HINTS = "/admin/hints";
+    private static final String ANTI_ENTROPY = "/admin/anti-entropy";
+
+    private final List<WireMockServer> nodes =
+            Stream.of("n1", "n2")
+                    .map(id -> new WireMockServer(WireMockConfiguration.options().dynamicPort()))
+                    .toList();
+
+    private ProcessSupervisor supervisor;
+    private ScenarioOperations cluster;
+
+    @BeforeEach
+    void start() {
+        nodes.forEach(WireMockServer::start);
+        nodes.forEach(node -> node.stubFor(any(anyUrl()).willReturn(okJson("{}"))));
+        String status = JsonMapping.MAPPER.writeValueAsString(SampleReports.with(Map.of()));
+        nodes.forEach(node -> node.stubFor(get("/debug/status").willReturn(okJson(status))));
+        ClusterConfig config =
+                new ClusterConfig("demo", List.of(member("n1", 0), member("n2", 1)), 1, 2, 1, 1);
+        supervisor = ProcessSupervisor.ofAgents(config, new NodeClient(null, null, null));
+        supervisor.start();
+        await().until(() ->
+                supervisor.views().stream().allMatch(v -> v.state() == ProcessState.UP));
+        NodeClient http = new NodeClient(null, null, null);
+        ClusterPoller poller = new ClusterPoller(config, supervisor, http);
+        EventTimeline timeline = new EventTimeline(supervisor);
+        EventStreamHub hub =
+                new EventStreamHub(
+                        poller,
+                        timeline,
+                        supervisor,
+                        new TrafficGenerator(poller, http, supervisor));
+        ControlService control = new ControlService(supervisor, http, hub, poller, timeline);
+        cluster = new ScenarioOperations(poller, supervisor, http, control, new Unheard());
+    }
+
+    private ClusterConfig.Member member(String id, int index) {
+        String address = "127.0.0.1:" + nodes.get(index).port();
+        return new ClusterConfig.Member(new NodeId(id), address, "", null);
+    }
+
+    /** Nobody reads what is told here. */
+    private static final class Unheard implements ScenarioOperations.Log {
+        @Override
+        public void step(String title) {}
+
+        @Override
+        public void evidence(String fact) {}
+    }
+
+    @AfterEach
+    void stop() {
+        supervisor.close();
+        nodes.forEach(WireMockServer::stop);
+    }
+
+    private static List<String> told(WireMockServer node, String path) {
+        return node.findAll(postRequestedFor(urlEqualTo(path))).stream()
+                .map(order -> order.getBodyAsString())
+                .toList();
+    }
+
+    @Test
+    void whatANodeHoldsBackEndsByItselfShouldNobodyEndIt() throws Exception {
+        cluster.antiEntropy(false);
+        cluster.hintDelivery(false);
+        for (WireMockServer node : nodes) {
+            assertThat(told(node, ANTI_ENTROPY))
+                    .containsOnly("{\"enabled\":false,\"seconds\":600}");
+            assertThat(told(node, HINTS)).containsOnly("{\"paused\":true,\"seconds\":600}");
+        }
+    }
+
+    @Test
+    void theHealingEndsWhatNodesHoldBackAndNothingIsOrderedAgain() throws Exception {
+        cluster.antiEntropy(false);
+        cluster.heal();
+        cluster.repeatOrders();
+        for (WireMockServer node : nodes) {
+            assertThat(told(node, ANTI_ENTROPY).getLast()).contains("\"seconds\":0");
+            assertThat(told(node, HINTS).getLast()).contains("\"seconds\":0");
+        }
+    }
+
+    @Test
+    void aNodeThatDoesNotTakeAnOrderAtOnceIsToldAgain() throws Exception {
+        nodes.getFirst()
+                .stubFor(
+                        post(HINTS)
+                                .inScenario("hints")
+                                .whenScenarioStateIs(STARTED)
+                                .willReturn(serverError())
+                                .willSetStateTo("taken"));
+        cluster.hintDelivery(false);
+        assertThat(told(nodes.getFirst(), HINTS)).hasSize(2);
+    }
+
+    @Test
+    void whereNoNodeCanBeAddedAScenarioSaysSo() {
+        assertThatExceptionOfType(ScenarioFailedException.class)
+                .isThrownBy(cluster::join)
+                .withMessageStartingWith("This dashboard cannot start nodes");
+    }
+
+    @Test
+    void oneNodeThatTakesNoOrderKeepsNoOtherFromBeingHealed() {
+        nodes.getFirst().stubFor(post(HINTS).willReturn(serverError()));
+        assertThatExceptionOfType(ScenarioFailedException.class)
+                .isThrownBy(cluster::heal)
+                .withMessage("n1 answered with status 500.");
+        for (WireMockServer node : nodes) {
+            node.verify(postRequestedFor(urlEqualTo(HINTS)));
+            node.verify(postRequestedFor(urlEqualTo(ANTI_ENTROPY)));
+        }
+    }
+}
