@@ -9,8 +9,6 @@ import dev.minidynamo.cli.commands.ScenarioCommand;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,7 +21,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** The scenarios' own judgement: they pass on a sound store and fail on one with a bug. */
-@Execution(ExecutionMode.CONCURRENT)
 class ScenarioCatalogTest {
 
     private final List<ModelCluster> stages = new ArrayList<>();
