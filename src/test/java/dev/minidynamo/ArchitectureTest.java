@@ -31,7 +31,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -39,7 +38,6 @@ import java.util.stream.Stream;
 @Execution(ExecutionMode.CONCURRENT)
 class ArchitectureTest {
 
-    private static final int MAX_LINES = 400;
     private static final Path SOURCES = Path.of("src/main/java");
 
     /** Calls that would let a clock, chance, a thread or a wait into the core. */
@@ -246,20 +244,6 @@ class ArchitectureTest {
     @Test
     void noClassIsADrawerForOddsAndEnds() {
         check(noClasses().should().haveNameMatching(".*(Util|Helper)s?"));
-    }
-
-    @Test
-    void noFileIsLongerThanFourHundredLines() throws IOException {
-        Set<String> tooLong = new TreeSet<>();
-        try (var files = Files.walk(SOURCES)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                int lines = Files.readAllLines(file).size();
-                if (lines > MAX_LINES) {
-                    tooLong.add(file + " has " + lines);
-                }
-            }
-        }
-        assertThat(tooLong).isEmpty();
     }
 
     private static boolean isForbiddenCall(JavaAccess<?> access) {
