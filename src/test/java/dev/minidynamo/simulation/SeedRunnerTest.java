@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.simulation.invariants.InvariantViolation;
 import dev.minidynamo.simulation.mutants.MutantCatalog;
 import dev.minidynamo.simulation.support.PlanShrinker;
+import dev.minidynamo.simulation.support.SeedKind;
 import dev.minidynamo.simulation.support.SeedRunner;
+import dev.minidynamo.simulation.support.SeedSearch;
 import dev.minidynamo.simulation.support.Simulation;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
@@ -16,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -108,5 +112,26 @@ class SeedRunnerTest {
         assertThat(old).isNotEmpty();
         assertThat(SimulationTest.seedsOfARun()).startsWith(old.toArray(Long[]::new));
         assertThat(SimulationTest.seedsOfARun()).hasSizeGreaterThan(old.size());
+    }
+
+    @Test
+    void aSearchGoesOnAfterAFailureAndListsEachSeedWithItsPromise() {
+        SimNodeFactory mutant =
+                mutant("a replica acknowledges a write or a hint before it is durable");
+        List<SeedKind> kinds = List.of(SeedKind.ANY, SeedKind.CARTS);
+        List<String> printed = new ArrayList<>();
+
+        List<SeedSearch.Failure> failures =
+                new SeedSearch(kinds, mutant, 1, printed::add).run(Duration.ofHours(1), 8);
+
+        assertThat(failures)
+                .hasSizeGreaterThan(1)
+                .allSatisfy(failure -> {
+                    assertThat(failure.kind().run(failure.seed(), mutant).invariant())
+                            .isEqualTo(failure.promise());
+                    assertThat(printed).contains(failure.toString());
+                });
+        assertThat(printed.getLast())
+                .startsWith("8 seeds from number 1 on, " + failures.size() + " failed");
     }
 }

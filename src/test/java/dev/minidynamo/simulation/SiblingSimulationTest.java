@@ -10,6 +10,7 @@ import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
+import dev.minidynamo.teaching.simulator.generator.SmallLimitsPlanGenerator;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -46,9 +47,13 @@ public class SiblingSimulationTest {
 
     /**
      * Generates a plan for keys that keep siblings. In every second one, disks and links have
-     * different speeds. In every tenth one, a key gets more values than it may have.
+     * different speeds. In every tenth one, a key gets more values than it may have. The seeds of
+     * small limits have the same plans as with ordinary keys.
      */
     public static SimulationPlan scenario(long seed) {
+        if (seed >= SmallLimitsPlanGenerator.FIRST_SEED) {
+            return PlanGenerator.of(seed);
+        }
         SimulationPlan drawn = seed % 2 == 0 ? withSpeeds(seed) : PlanGenerator.of(seed, FAULTS);
         return seed % 10 == 3 ? filled(drawn) : drawn;
     }

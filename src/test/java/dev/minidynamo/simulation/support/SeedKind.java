@@ -1,0 +1,51 @@
+package dev.minidynamo.simulation.support;
+
+import dev.minidynamo.simulation.SiblingSimulationTest;
+import dev.minidynamo.simulation.invariants.InvariantViolation;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
+import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
+import dev.minidynamo.teaching.simulator.generator.SmallLimitsPlanGenerator;
+
+/** The kinds of seeds. Each kind has its own range of numbers, and its own plans. */
+public enum SeedKind {
+    ANY(0),
+    MEMBERS(PlanGenerator.MEMBERS),
+    FILES(PlanGenerator.FILES),
+    BACKUPS(PlanGenerator.BACKUPS),
+    SPEEDS(PlanGenerator.SPEEDS),
+    TIGHT(SmallLimitsPlanGenerator.FIRST_SEED),
+    CARTS(0),
+    TIGHT_CARTS(SmallLimitsPlanGenerator.FIRST_SEED);
+
+    /** The number of seeds of each kind. */
+    public static final long RANGE = 1_000_000_000;
+
+    private final long firstSeed;
+
+    SeedKind(long firstSeed) {
+        this.firstSeed = firstSeed;
+    }
+
+    public long seed(long number) {
+        return firstSeed + number;
+    }
+
+    private boolean usesCarts() {
+        return this == CARTS || this == TIGHT_CARTS;
+    }
+
+    /** Runs a seed; returns the broken promise, or null. */
+    public InvariantViolation run(long seed, SimNodeFactory nodes) {
+        return usesCarts()
+                ? SiblingSimulation.run(SiblingSimulationTest.scenario(seed), nodes, false)
+                        .violation()
+                : Simulation.run(PlanGenerator.of(seed), nodes, false).violation();
+    }
+
+    /** Returns the command that runs one seed and prints everything that happens. */
+    public String replayCommand(long seed) {
+        return usesCarts()
+                ? "./mvnw test -Dtest=SiblingSimulationTest -Ddynamo.siblings.seed=" + seed
+                : "./mvnw test -Dtest=SimulationTest -Ddynamo.seed=" + seed;
+    }
+}
