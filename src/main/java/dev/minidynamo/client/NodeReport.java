@@ -69,6 +69,11 @@ public record NodeReport(
         return pending;
     }
 
+    /** Returns the members that are down, and from which this node may need data to catch up. */
+    public List<NodeId> waitsFor() {
+        return antiEntropy.waitsFor();
+    }
+
     public long hintsFor(String target) {
         return hints.targets().stream()
                 .filter(each -> each.target().value().equals(target))

@@ -55,6 +55,7 @@ final class DebugResponseBuilder {
         json.put("synchronised", status.synchronised());
         json.put("not_synchronised_because", status.notSynchronisedBecause());
         json.put("partitions_to_synchronise", status.partitionsToSynchronise());
+        json.put("waits_for", status.waitsFor());
         json.put("strays", status.strays());
         json.put("peers", status.peers());
         return json;

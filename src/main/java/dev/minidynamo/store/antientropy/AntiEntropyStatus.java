@@ -5,6 +5,7 @@ import dev.minidynamo.store.model.NodeId;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The state and the results of a node's anti-entropy, as shown to users.
@@ -18,6 +19,8 @@ import java.util.List;
  * @param partitionsToSynchronise the number of partitions for which the node may not answer yet,
  *     because it still has to compare them with other owners or to receive copies from former
  *     owners
+ * @param waitsFor the members that are down, and from which the node may need data for these
+ *     partitions
  * @param buriedAsReaped the number of values that the node deleted because they had been deleted
  *     elsewhere and the tombstones had already been removed
  * @param strays the number of copies that the node no longer owns
@@ -40,10 +43,15 @@ public record AntiEntropyStatus(
         boolean synchronised,
         String notSynchronisedBecause,
         int partitionsToSynchronise,
+        List<NodeId> waitsFor,
         long buriedAsReaped,
         long strays,
         long straysHandedOver,
         List<Peer> peers) {
+
+    public AntiEntropyStatus {
+        waitsFor = Objects.requireNonNullElse(waitsFor, List.of()); // Older nodes do not send it.
+    }
 
     /**
      * The exchange with one peer.

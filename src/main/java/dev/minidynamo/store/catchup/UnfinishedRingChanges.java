@@ -183,13 +183,18 @@ public final class UnfinishedRingChanges {
                 owners.size(), ring.members().config().w(), kept, complete, others);
     }
 
+    /** Returns the partitions that a node owned on any of these rings. */
+    BitSet ownedBy(NodeId owner) {
+        BitSet all = new BitSet();
+        rings.forEach(ring -> all.or(ring.ownedBy(owner)));
+        return all;
+    }
+
     /** Returns the peers from which some of the partitions can be copied now, with these. */
     Map<NodeId, BitSet> sources(BitSet toCopy) {
         Map<NodeId, BitSet> sources = new TreeMap<>();
         for (NodeId peer : node.peers()) {
-            BitSet these = new BitSet();
-            rings.forEach(ring -> these.or(ring.ownedBy(peer)));
-            these.and(toCopy);
+            BitSet these = PartitionSets.and(ownedBy(peer), toCopy);
             these.andNot(whole.getOrDefault(peer, NONE));
             FailureDetector peers = node.failureDetector();
             if (!these.isEmpty() && peers.isUp(peer) && peers.mayAnswer(peer)) {

@@ -1,8 +1,10 @@
 package dev.minidynamo.store.coordinator;
 
+import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request.Cause;
 
 import org.jspecify.annotations.Nullable;
@@ -22,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * docs/promises.md}.
  */
 sealed class Put extends KeyOperation<WriteOutcome> permits SiblingPut {
+
+    private static final String TOO_FEW_REACHABLE = "too few of the key's replicas can be reached";
 
     /** The value to write, or null for a delete. */
     final @Nullable ValueToWrite value;
@@ -71,7 +75,7 @@ sealed class Put extends KeyOperation<WriteOutcome> permits SiblingPut {
 
     final void assignVersion() {
         if (replicas.live() < quorums.w()) {
-            refuse("too few of the key's replicas can be reached");
+            refuse(TOO_FEW_REACHABLE);
         } else if (cell != null) {
             store(cell);
         } else {
@@ -101,7 +105,7 @@ sealed class Put extends KeyOperation<WriteOutcome> permits SiblingPut {
     @Override
     final void onFailure(RequestRound failed) {
         if (store == null) {
-            onReadFailure();
+            onReadFailure(failed);
         } else if (store.isRefusedByAll() && !mayBeStored) {
             answer(store.refusedByAll(rounds()));
         } else if (store.metFullDisks()) {
@@ -111,8 +115,17 @@ sealed class Put extends KeyOperation<WriteOutcome> permits SiblingPut {
         }
     }
 
-    void onReadFailure() {
-        refuse("too few of the key's replicas told their newest version in time");
+    void onReadFailure(RequestRound failed) {
+        boolean refused = failed.participants.stream().anyMatch(one -> one.answer == Kind.REFUSED);
+        boolean late =
+                failed.isExpired()
+                        || failed.participants.stream()
+                                .anyMatch(one -> one.failure == Reply.Failure.TIMEOUT);
+        if (refused) {
+            refuse("too few of the key's replicas may answer yet");
+        } else {
+            refuse(late ? "too few of the key's replicas answered in time" : TOO_FEW_REACHABLE);
+        }
     }
 
     /** Ends a write that was not sent to the replicas of the current ring. */

@@ -66,11 +66,11 @@ final class SiblingPut extends Put {
     }
 
     @Override
-    void onReadFailure() {
+    void onReadFailure(RequestRound failed) {
         if (quorums.siblings()) {
             assignVersion(); // The write begins a new chain.
         } else {
-            super.onReadFailure();
+            super.onReadFailure(failed);
         }
     }
 

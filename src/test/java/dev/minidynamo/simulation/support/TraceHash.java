@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 /** What happened, as a hash over all of it and, when asked for, as the last lines of text. */
 final class TraceHash implements SimTraceListener {
 
-    private static final int KEPT_LINES = 4000;
+    private static final int KEPT_LINES = Integer.getInteger("dynamo.lines", 4000);
 
     private final SimLoop loop;
     private final boolean verbose;
