@@ -1,7 +1,11 @@
 package dev.minidynamo.server.config;
 
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+
+import java.util.Map;
+import java.util.Stack;
 
 /**
  * The flags of the commands that start servers. Picocli reads them as text, and {@link
@@ -167,7 +171,21 @@ public record FlagDefinitions(CommandSpec command) {
     }
 
     private static OptionSpec.Builder onOff(String name) {
-        return flag(name).paramLabel("true|false").arity("0..1").fallbackValue("true");
+        return flag(name)
+                .paramLabel("true|false")
+                .arity("0..1")
+                .fallbackValue("true")
+                .preprocessor(FlagDefinitions::skipNextFlag);
+    }
+
+    /** Picocli would take a flag that it does not know, such as a Spring property, as the value. */
+    @SuppressWarnings("JdkObsolete") // Picocli passes a Stack
+    private static boolean skipNextFlag(
+            Stack<String> rest, CommandSpec command, ArgSpec flag, Map<String, Object> parser) {
+        if (!rest.isEmpty() && rest.peek().startsWith("--")) {
+            rest.push("true");
+        }
+        return false;
     }
 
     private static OptionSpec.Builder flag(String... names) {

@@ -6,7 +6,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+
 import java.util.List;
+import java.util.Map;
 
 class CommandLineFlagsTest {
 
@@ -31,5 +35,21 @@ class CommandLineFlagsTest {
     void whatFollowsTwoDashesIsNotTouched() {
         List<String> out = List.of(CommandLineFlags.normalise("put", "--", "-data_dir", "v"));
         assertThat(out).containsExactly("put", "--", "-data_dir", "v");
+    }
+
+    @Test
+    void aSwitchDoesNotTakeTheNextPropertyAsItsValue() {
+        CommandSpec spec = CommandSpec.create();
+        new FlagDefinitions(spec).ofCluster();
+        CommandLine line = new CommandLine(spec).setUnmatchedArgumentsAllowed(true);
+
+        List<String> others =
+                line.parseArgs("--insecure", "--server.port=8090", "--ae", "false", "--hints")
+                        .unmatched();
+
+        CommandLineFlags flags = CommandLineFlags.of(spec, others);
+        assertThat(flags.values())
+                .isEqualTo(Map.of("insecure", "true", "ae", "false", "hints", "true"));
+        assertThat(flags.properties()).containsExactly("--server.port=8090");
     }
 }
