@@ -62,6 +62,15 @@ public final class NodeClient {
         return address.contains("://") ? address : scheme + "://" + address;
     }
 
+    /** Returns the SSL context with which this client connects to servers that use TLS. */
+    public SSLContext sslContext() {
+        return http.sslContext();
+    }
+
+    public @Nullable String apiToken() {
+        return apiToken;
+    }
+
     public boolean hasApiToken() {
         return apiToken != null;
     }
@@ -155,23 +164,6 @@ public final class NodeClient {
             header(request, "Origin", server.getScheme() + "://" + server.getRawAuthority());
         }
         return send(request.build(), timeout);
-    }
-
-    /**
-     * Sends a request of another client for a key.
-     *
-     * @param ownToken whether the API token of this process replaces the client's credentials
-     */
-    public Response passOn(HttpRequest.Builder request, boolean ownToken, Duration timeout)
-            throws IOException {
-        if (!ownToken) {
-            return send(request.build(), timeout);
-        }
-        HttpRequest.Builder copy =
-                HttpRequest.newBuilder(
-                        request.build(), (name, _) -> !name.equalsIgnoreCase("Authorization"));
-        header(copy, "Authorization", apiToken == null ? "" : "Bearer " + apiToken);
-        return send(copy.build(), timeout);
     }
 
     private Response send(HttpRequest request, Duration timeout) throws IOException {

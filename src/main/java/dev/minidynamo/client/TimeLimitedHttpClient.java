@@ -37,6 +37,10 @@ public final class TimeLimitedHttpClient {
         this.client = (tls == null ? builder : builder.sslContext(tls)).build();
     }
 
+    SSLContext sslContext() {
+        return client.sslContext();
+    }
+
     /** Sends a request and waits for the whole answer, but no longer than {@code timeout}. */
     public <T> HttpResponse<T> send(
             HttpRequest request, HttpResponse.BodyHandler<T> handler, Duration timeout)

@@ -1,14 +1,26 @@
 package dev.minidynamo.dashboard;
 
+import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.process.ControlAccessFilter;
+import dev.minidynamo.dashboard.process.NodeProcessView;
+import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
 
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.CacheControl;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.web.servlet.config.annotation.ResourceHandlerRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import org.springframework.web.servlet.resource.ContentVersionStrategy;
+
+import java.time.Duration;
+import java.util.List;
 
 /**
  * The Spring beans of the dashboard. The command that starts the dashboard must provide the beans
@@ -32,5 +44,34 @@ class DashboardConfiguration implements WebMvcConfigurer {
                     .setUseLastModified(false)
                     .setEtagGenerator(new ContentVersionStrategy()::getResourceVersion);
         }
+    }
+
+    @Bean(destroyMethod = "") // the web server starts and stops it
+    KeyProxyHandler keyProxy(
+            ClusterPoller poller,
+            ProcessSupervisor supervisor,
+            NodeClient http,
+            ControlAccessFilter access,
+            SecurityHeadersFilter security) {
+        return new KeyProxyHandler(
+                () -> nodesToAsk(poller, supervisor),
+                http,
+                access,
+                security.readOnly,
+                Duration.ofMillis(ApiOptions.Times.DEFAULT.bodyMillis()));
+    }
+
+    /** The supervisor knows at once that a node is paused; the poller needs up to two seconds. */
+    private static List<NodeProcessView> nodesToAsk(
+            ClusterPoller poller, ProcessSupervisor supervisor) {
+        List<NodeId> paused =
+                supervisor.views().stream()
+                        .filter(node -> node.state() == ProcessState.PAUSED)
+                        .map(NodeProcessView::id)
+                        .toList();
+        return poller.snapshot().toAsk().stream()
+                .map(NodeSnapshot::view)
+                .filter(node -> !paused.contains(node.id()))
+                .toList();
     }
 }

@@ -13,7 +13,11 @@ import dev.minidynamo.store.antientropy.AntiEntropyStatus;
 import dev.minidynamo.store.coordinator.CoordinatorStatus;
 import dev.minidynamo.store.ports.Scheduler;
 
+import jakarta.servlet.http.HttpServletRequest;
+
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.servlet.autoconfigure.MultipartProperties;
 import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -21,8 +25,11 @@ import org.springframework.context.annotation.Import;
 import org.springframework.http.converter.HttpMessageConverters;
 import org.springframework.http.converter.StringHttpMessageConverter;
 import org.springframework.http.converter.json.JacksonJsonHttpMessageConverter;
+import org.springframework.util.StringUtils;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.method.support.HandlerMethodReturnValueHandler;
+import org.springframework.web.multipart.MultipartResolver;
+import org.springframework.web.multipart.support.StandardServletMultipartResolver;
 import org.springframework.web.servlet.DispatcherServlet;
 import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.servlet.config.annotation.DelegatingWebMvcConfiguration;
@@ -42,6 +49,7 @@ import java.util.Map;
  */
 @Configuration(proxyBeanMethods = false)
 @Import(ApiConfiguration.Mvc.class)
+@EnableConfigurationProperties(MultipartProperties.class)
 class ApiConfiguration implements WebMvcConfigurer {
 
     /**
@@ -120,11 +128,31 @@ class ApiConfiguration implements WebMvcConfigurer {
     }
 
     @Bean
-    ServletRegistrationBean<DispatcherServlet> servletRegistration(DispatcherServlet servlet) {
+    ServletRegistrationBean<DispatcherServlet> servletRegistration(
+            DispatcherServlet servlet, MultipartProperties uploads) {
         ServletRegistrationBean<DispatcherServlet> registration =
                 new ServletRegistrationBean<>(servlet, "/");
         registration.setLoadOnStartup(1);
+        if (uploads.isEnabled()) {
+            registration.setMultipartConfig(uploads.createMultipartConfig());
+        }
         return registration;
+    }
+
+    /** Spring's resolver asks for the parsed content type, which fails for an unknown charset. */
+    @Bean
+    MultipartResolver multipartResolver(MultipartProperties uploads) {
+        StandardServletMultipartResolver resolver =
+                new StandardServletMultipartResolver() {
+                    @Override
+                    public boolean isMultipart(HttpServletRequest request) {
+                        String type = request.getHeader("Content-Type");
+                        return uploads.isEnabled()
+                                && StringUtils.startsWithIgnoreCase(type, "multipart/");
+                    }
+                };
+        resolver.setResolveLazily(uploads.isResolveLazily());
+        return resolver;
     }
 
     /** What {@code @EnableWebMvc} imports, with a faster search for the methods of keys. */

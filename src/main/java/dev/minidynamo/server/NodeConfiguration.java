@@ -197,9 +197,10 @@ public class NodeConfiguration {
     }
 
     /**
-     * Puts Jetty's temporary folder, which stays empty, into the node's data folder. In the
-     * system's temporary folder, each killed node would leave an empty folder behind. The folder is
-     * never deleted, because a full disk may have no space to create it again.
+     * Puts Jetty's temporary folder, which holds only uploads in progress, into the node's data
+     * folder. In the system's temporary folder, each killed node would leave an empty folder
+     * behind. The folder is never deleted, because a full disk may have no space to create it
+     * again.
      */
     @Bean
     WebServerFactoryCustomizer<JettyServletWebServerFactory> folderOfJetty() throws IOException {

@@ -14,6 +14,7 @@ import org.springframework.http.converter.HttpMessageNotReadableException;
 import org.springframework.web.ErrorResponse;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.method.annotation.MethodArgumentTypeMismatchException;
+import org.springframework.web.multipart.MultipartException;
 import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.servlet.ModelAndView;
 
@@ -70,6 +71,7 @@ record ProblemHandler(Class<? extends Exception> kind) implements HandlerExcepti
                                             ProblemException.excerpt(
                                                     String.valueOf(wrong.getValue()))));
             case ErrorResponse spring -> ofSpring(spring);
+            case MultipartException _ -> ProblemException.badForm();
             default ->
                     BadFormFilter.isBadForm(exception)
                             ? ProblemException.badForm()

@@ -5,7 +5,7 @@ import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.ConnectionLimiter;
 import dev.minidynamo.server.http.EventLoopConnector;
 import dev.minidynamo.server.http.LocalNodeRingView;
-import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.server.http.ProblemErrorHandler;
 import dev.minidynamo.server.http.ShutdownDrain;
 import dev.minidynamo.server.kv.KeyService;
 import dev.minidynamo.server.runtime.EventLoop;
@@ -18,12 +18,8 @@ import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
-import org.eclipse.jetty.server.Request;
-import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
-import org.eclipse.jetty.server.handler.ErrorHandler;
-import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.autoconfigure.context.LifecycleAutoConfiguration;
@@ -31,6 +27,7 @@ import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoCon
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.jetty.autoconfigure.servlet.JettyServletWebServerAutoConfiguration;
 import org.springframework.boot.jetty.servlet.JettyServletWebServerFactory;
+import org.springframework.boot.servlet.autoconfigure.MultipartProperties;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -56,8 +53,12 @@ class WebServerConfiguration {
     }
 
     @Bean
-    NodeRequestGate gate(ApiOptions options, LocalNodeRingView node, KeyService keys) {
-        return new NodeRequestGate(options, node, keys);
+    NodeRequestGate gate(
+            ApiOptions options,
+            LocalNodeRingView node,
+            KeyService keys,
+            MultipartProperties uploads) {
+        return new NodeRequestGate(options, node, keys, uploads.getMaxRequestSize().toBytes());
     }
 
     @Bean
@@ -73,7 +74,7 @@ class WebServerConfiguration {
                     new AbstractConfiguration(new AbstractConfiguration.Builder()) {
                         @Override
                         public void configure(WebAppContext context) {
-                            context.setErrorHandler(WebServerConfiguration::refuse);
+                            context.setErrorHandler(new ProblemErrorHandler());
                         }
                     });
             factory.addServerCustomizers(server -> {
@@ -85,7 +86,6 @@ class WebServerConfiguration {
 
     private static HttpConfiguration prepare(
             Server server, EventLoop loop, ConnectionLimiter connections) {
-        server.setErrorHandler(WebServerConfiguration::refuse);
         server.setDefaultHandler(null);
         server.setDynamic(false); // required for non-blocking handlers
         ServerConnector usual = (ServerConnector) server.getConnectors()[0];
@@ -110,22 +110,5 @@ class WebServerConfiguration {
                 }
             }
         };
-    }
-
-    /** Answers errors of Jetty and Spring, such as an unknown path, with problem details. */
-    private static boolean refuse(Request request, Response response, Callback callback) {
-        int status = response.getStatus();
-        String path = ProblemException.excerpt(request.getHttpURI().getPath());
-        Object message = request.getAttribute(ErrorHandler.ERROR_MESSAGE);
-        String detail =
-                switch (status) {
-                    case 404 -> "there is no resource at " + path;
-                    case 405 -> "this method is not supported at " + path;
-                    default ->
-                            "the server refused the request: "
-                                    + ProblemException.excerpt(String.valueOf(message));
-                };
-        new ProblemException(status, detail).answer().send(response, callback);
-        return true;
     }
 }

@@ -2,6 +2,7 @@ package dev.minidynamo.dashboard.process;
 
 import dev.minidynamo.server.http.AuthorizationHeader;
 import dev.minidynamo.server.http.HostAndOriginCheck;
+import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.http.RawRequest;
 import dev.minidynamo.server.kv.UriKeyParser;
 
@@ -10,6 +11,7 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
+import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.filter.OncePerRequestFilter;
@@ -19,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * The filter that protects the control of nodes from other users and web sites.
@@ -30,10 +33,9 @@ import java.util.Set;
  * their bearer token pass without these checks. With the secret as the password, any host is
  * accepted.
  *
- * <p>An open dashboard passes requests for {@code /kv} on to a node, which checks their token and
- * origin. So only their host is checked here. All other checks depend on the kind of this process,
- * not on the path. A path can be written in many ways, and a filter that interprets it differently
- * from the server would leave gaps.
+ * <p>The checks depend on the kind of this process, not on the path. A path can be written in many
+ * ways, and a filter that interprets it differently from the server would leave gaps. Requests for
+ * {@code /kv} do not reach the servlets; the proxy calls {@link #checkRequestForKeys} for them.
  */
 public final class ControlAccessFilter extends OncePerRequestFilter {
 
@@ -76,37 +78,54 @@ public final class ControlAccessFilter extends OncePerRequestFilter {
     protected void doFilterInternal(
             HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
-        boolean agent = guarded == Guarded.AGENT;
-        boolean locked = needsSecret();
-        if (AuthorizationHeader.match(secrets, credentials(request, "Bearer"))) {
-            chain.doFilter(request, response);
-        } else if (!agent && !locked && isForKeys(request)) {
-            if (hasKnownHost(request)) {
-                chain.doFilter(request, response);
-            } else {
-                refuse(response, HttpServletResponse.SC_FORBIDDEN, UNKNOWN_HOST);
-            }
-        } else if (locked && !hasPassword(request)) {
-            response.setHeader(
-                    "WWW-Authenticate",
-                    agent ? "Bearer" : "Basic realm=\"Mini Dynamo\", charset=\"UTF-8\"");
-            refuse(
-                    response,
-                    HttpServletResponse.SC_UNAUTHORIZED,
-                    agent
-                            ? "Send the secret as a bearer token."
-                            : "Send the secret as the password or as a bearer token.");
-        } else if (!locked && !hasKnownHost(request)) {
-            refuse(response, HttpServletResponse.SC_FORBIDDEN, UNKNOWN_HOST);
-        } else if (!SAFE.contains(request.getMethod()) && !sameOrigin(request)) {
-            refuse(
-                    response,
-                    HttpServletResponse.SC_FORBIDDEN,
+        try {
+            check(request.getMethod(), request::getHeader, sentHost(request));
+        } catch (ProblemException refusal) {
+            refusal.send(response);
+            return;
+        }
+        chain.doFilter(request, response);
+    }
+
+    /**
+     * Throws a {@link ProblemException} if a request must not be passed on to a node. An open
+     * dashboard checks only the host, because the node checks the token and the origin.
+     */
+    public void checkRequestForKeys(RawRequest request) {
+        HttpFields headers = request.headers();
+        if (needsSecret()) {
+            check(request.method(), headers::get, headers.get(HttpHeader.HOST));
+        } else if (!hasBearerSecret(headers.get(HttpHeader.AUTHORIZATION))) {
+            checkHost(headers.get(HttpHeader.HOST));
+        }
+    }
+
+    private void check(
+            String method, Function<String, @Nullable String> header, @Nullable String sentHost) {
+        String authorization = header.apply("Authorization");
+        if (hasBearerSecret(authorization)) {
+            return;
+        }
+        if (!needsSecret()) {
+            checkHost(sentHost);
+        } else if (guarded == Guarded.AGENT) {
+            throw new ProblemException(401, "Send the secret as a bearer token.")
+                    .header("WWW-Authenticate", "Bearer");
+        } else if (!hasPassword(authorization)) {
+            throw new ProblemException(401, "Send the secret as the password or as a bearer token.")
+                    .header("WWW-Authenticate", "Basic realm=\"Mini Dynamo\", charset=\"UTF-8\"");
+        }
+        if (!isSafe(method) && !isSameOrigin(header)) {
+            throw new ProblemException(
+                    403,
                     "Requests that change something need an Origin header with the address of this"
                             + " server, or the secret as a bearer token.");
-        } else {
-            chain.doFilter(request, response);
         }
+    }
+
+    /** Whether requests with this method change nothing. */
+    public static boolean isSafe(String method) {
+        return SAFE.contains(method);
     }
 
     /** Whether every request needs the secret. */
@@ -121,25 +140,27 @@ public final class ControlAccessFilter extends OncePerRequestFilter {
         return path.startsWith(root) && UriKeyParser.isKeyRoute(path.substring(root.length()));
     }
 
-    /** Checks the header that was sent. A page of another site could set X-Forwarded-Host. */
-    private boolean hasKnownHost(HttpServletRequest request) {
-        return hosts.allows(
-                request.getAttribute(RawRequest.ATTRIBUTE) instanceof RawRequest sent
-                        ? sent.headers().get(HttpHeader.HOST)
-                        : request.getServerName());
+    /** Returns the header that was sent. A page of another site could set X-Forwarded-Host. */
+    private static @Nullable String sentHost(HttpServletRequest request) {
+        return request.getAttribute(RawRequest.ATTRIBUTE) instanceof RawRequest sent
+                ? sent.headers().get(HttpHeader.HOST)
+                : request.getServerName();
     }
 
-    private static void refuse(HttpServletResponse to, int status, String why) throws IOException {
-        to.setStatus(status);
-        to.setContentType("application/problem+json");
-        String json = "{\"status\":%d,\"detail\":\"%s\"}".formatted(status, why);
-        to.getOutputStream().write(json.getBytes(StandardCharsets.UTF_8));
+    private void checkHost(@Nullable String host) {
+        if (!hosts.allows(host)) {
+            throw new ProblemException(403, UNKNOWN_HOST);
+        }
     }
 
-    /** Whether the request has the secret as its password; the user name is ignored. */
-    private boolean hasPassword(HttpServletRequest request) {
-        String given = credentials(request, "Basic");
-        if (given == null || guarded != Guarded.LOCKED_DASHBOARD) {
+    private boolean hasBearerSecret(@Nullable String authorization) {
+        return AuthorizationHeader.match(secrets, AuthorizationHeader.of(authorization, "Bearer"));
+    }
+
+    /** Whether the password is the secret; the user name is ignored. */
+    private boolean hasPassword(@Nullable String authorization) {
+        String given = AuthorizationHeader.of(authorization, "Basic");
+        if (given == null) {
             return false;
         }
         try {
@@ -150,19 +171,15 @@ public final class ControlAccessFilter extends OncePerRequestFilter {
         }
     }
 
-    private static @Nullable String credentials(HttpServletRequest request, String scheme) {
-        return AuthorizationHeader.of(request.getHeader("Authorization"), scheme);
-    }
-
     /**
      * Whether the request comes from one of this server's own pages. For an agent, also true if
      * there is no {@code Origin}, because the dashboard that controls the agent sends none.
      */
-    private boolean sameOrigin(HttpServletRequest request) {
-        String origin = request.getHeader("Origin");
+    private boolean isSameOrigin(Function<String, @Nullable String> header) {
+        String origin = header.apply("Origin");
         return origin == null
                 ? guarded == Guarded.AGENT
                 : HostAndOriginCheck.isOwnPage(
-                        origin, request.getHeader("Sec-Fetch-Site"), request.getHeader("Host"));
+                        origin, header.apply("Sec-Fetch-Site"), header.apply("Host"));
     }
 }

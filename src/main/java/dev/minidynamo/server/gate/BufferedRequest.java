@@ -2,12 +2,14 @@ package dev.minidynamo.server.gate;
 
 import dev.minidynamo.server.http.HttpBodyMemoryBudget;
 import dev.minidynamo.server.http.RawRequest;
+import dev.minidynamo.server.kv.KeyRequest;
 
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpURI;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
+import org.springframework.util.StringUtils;
 
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
@@ -27,14 +29,17 @@ final class BufferedRequest extends Request.Wrapper {
     BufferedRequest(Request request, byte[] body, HttpBodyMemoryBudget.Reservation memory) {
         super(request);
         this.memory = memory;
-        this.headers = forServlets(request.getHeaders());
         this.unread = Content.Chunk.from(ByteBuffer.wrap(body), true);
         Request sent = Request.unWrap(request);
         HttpURI uri = sent.getHttpURI();
-        setAttribute(
-                RawRequest.ATTRIBUTE,
+        RawRequest raw =
                 new RawRequest(
-                        sent.getMethod(), uri.getPath(), uri.getQuery(), sent.getHeaders(), body));
+                        sent.getMethod(), uri.getPath(), uri.getQuery(), sent.getHeaders(), body);
+        setAttribute(RawRequest.ATTRIBUTE, raw);
+        this.headers =
+                KeyRequest.isAskedFor(raw)
+                        ? forKeys(request.getHeaders())
+                        : forServlets(request.getHeaders());
     }
 
     /**
@@ -52,6 +57,35 @@ final class BufferedRequest extends Request.Wrapper {
         return otherCharset
                 ? headers.put(HttpHeader.ACCEPT, OTHER_CHARSET.matcher(accept).replaceAll(""))
                 : headers;
+    }
+
+    /**
+     * Keeps the servlets from treating a value as anything but bytes. A multipart value would be
+     * parsed as an upload. A compressed one would get an ETag that is not its version, so
+     * conditions would fail. Both would also occupy the event loop.
+     */
+    private static HttpFields forKeys(HttpFields sent) {
+        HttpFields headers = forServlets(sent);
+        if (isMultipart(headers)) {
+            headers = HttpFields.build(headers).remove(HttpHeader.CONTENT_TYPE);
+        }
+        return headers.contains(HttpHeader.ACCEPT_ENCODING)
+                ? HttpFields.build(headers).remove(HttpHeader.ACCEPT_ENCODING)
+                : headers;
+    }
+
+    static boolean isMultipart(HttpFields headers) {
+        return StringUtils.startsWithIgnoreCase(headers.get(HttpHeader.CONTENT_TYPE), "multipart/");
+    }
+
+    /**
+     * Gives {@code TRACE} a name that servlets do not know, because they would answer it with the
+     * headers of the request. Spring refuses an unknown method, and lists those of the route.
+     */
+    @Override
+    public String getMethod() {
+        String method = super.getMethod();
+        return method.equals("TRACE") ? "trace" : method;
     }
 
     @Override
@@ -79,6 +113,15 @@ final class BufferedRequest extends Request.Wrapper {
         if (!hidesFailures) {
             super.addFailureListener(listener);
         }
+    }
+
+    /** Removes a prefix from the path of the {@link RawRequest}. */
+    void removeContextPath(String prefix) {
+        RawRequest raw = (RawRequest) getAttribute(RawRequest.ATTRIBUTE);
+        String path = raw.path().substring(prefix.length());
+        setAttribute(
+                RawRequest.ATTRIBUTE,
+                new RawRequest(raw.method(), path, raw.query(), raw.headers(), raw.body()));
     }
 
     /** Frees the body, which a client that reads its response slowly would keep in memory. */

@@ -3,13 +3,16 @@ package dev.minidynamo.server.gate;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.HttpBodyMemoryBudget;
 import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.server.http.RawRequest;
 import dev.minidynamo.server.kv.UriKeyParser;
 
 import org.eclipse.jetty.ee11.servlet.ServletContextHandler;
 import org.eclipse.jetty.http.HttpURI;
 import org.eclipse.jetty.http.UriCompliance;
+import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.Fields;
 import org.eclipse.jetty.util.UrlEncoded;
@@ -17,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The gate of a dashboard or agent. It refuses ambiguous paths and reads each body within limits,
- * so that no thread waits for a slow client. The filter {@code ControlAccessFilter} decides who may
- * enter.
+ * so that no thread waits for a slow client. Requests for keys go to the proxy, if there is one,
+ * and all others to the servlets. {@code ControlAccessFilter} decides for both who may enter.
  */
 public final class DashboardRequestGate extends RequestGate {
 
@@ -28,8 +31,13 @@ public final class DashboardRequestGate extends RequestGate {
     private final String contextPath;
     private final BodyLimits forms;
     private final BodyLimits values;
+    private final @Nullable Handler keyProxy;
 
-    public DashboardRequestGate(ServletContextHandler servlets) {
+    /**
+     * @param keyProxy receives the requests for keys, with a {@link RawRequest} whose path begins
+     *     with {@code /kv}
+     */
+    public DashboardRequestGate(ServletContextHandler servlets, @Nullable Handler keyProxy) {
         // A form takes several times its size while it is parsed.
         long memory = Runtime.getRuntime().maxMemory() / 16;
         HttpBodyMemoryBudget budget =
@@ -38,6 +46,16 @@ public final class DashboardRequestGate extends RequestGate {
         this.contextPath = servlets.getContextPath().equals("/") ? "" : servlets.getContextPath();
         this.forms = new BodyLimits(servlets.getMaxFormContentSize(), timeoutMillis, budget);
         this.values = new BodyLimits(MAX_VALUE_BYTES, timeoutMillis, budget);
+        this.keyProxy = keyProxy;
+    }
+
+    @Override
+    public void guard(Server server) {
+        super.guard(server);
+        if (keyProxy != null) {
+            keyProxy.setServer(server);
+            addManaged(keyProxy);
+        }
     }
 
     @Override
@@ -45,7 +63,7 @@ public final class DashboardRequestGate extends RequestGate {
         BodyLimits limits;
         try {
             limits = check(request.getHttpURI());
-            checkForwardedPrefix(request);
+            checkHeaders(request);
         } catch (ProblemException problem) {
             refuse(problem, request, response, callback);
             return true;
@@ -64,9 +82,8 @@ public final class DashboardRequestGate extends RequestGate {
      */
     private BodyLimits check(HttpURI uri) {
         String path = uri.getPath();
-        if (path.startsWith(contextPath)
-                && UriKeyParser.isKeyRoute(path.substring(contextPath.length()))) {
-            UriKeyParser.checkPath(path);
+        if (isForKeys(path)) {
+            UriKeyParser.check(path, uri.getQuery());
             return values;
         }
         for (UriCompliance.Violation violation : uri.getViolations()) {
@@ -78,6 +95,11 @@ public final class DashboardRequestGate extends RequestGate {
         UriKeyParser.checkEncoding(path);
         checkQuery(uri.getQuery());
         return forms;
+    }
+
+    private boolean isForKeys(String path) {
+        return path.startsWith(contextPath)
+                && UriKeyParser.isKeyRoute(path.substring(contextPath.length()));
     }
 
     /** The rules that allow any key would let Jetty replace what it cannot decode. */
@@ -93,6 +115,11 @@ public final class DashboardRequestGate extends RequestGate {
 
     private void dispatch(BufferedRequest request, Response response, Callback callback) {
         Callback served = Callback.from(request::release, callback);
-        request.getContext().execute(() -> serve(request, response, served));
+        Handler proxy = isForKeys(request.getHttpURI().getPath()) ? keyProxy : null;
+        if (proxy != null) {
+            request.removeContextPath(contextPath);
+        }
+        Handler handler = proxy == null ? getHandler() : proxy;
+        request.getContext().execute(() -> serve(handler, request, response, served));
     }
 }

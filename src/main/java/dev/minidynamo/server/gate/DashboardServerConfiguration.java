@@ -3,9 +3,11 @@ package dev.minidynamo.server.gate;
 import dev.minidynamo.server.http.ConnectionLimiter;
 
 import org.eclipse.jetty.ee11.servlet.ServletContextHandler;
+import org.eclipse.jetty.proxy.ProxyHandler;
 import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.LowResourceMonitor;
 import org.eclipse.jetty.server.Server;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.jetty.servlet.JettyServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.context.annotation.Import;
@@ -28,9 +30,18 @@ public final class DashboardServerConfiguration
 
     private static final int REST_MILLIS = 1_000;
 
+    private final ObjectProvider<ProxyHandler> keyProxy;
+
+    /**
+     * @param keyProxy the handler for {@code /kv}; only a dashboard has one
+     */
+    DashboardServerConfiguration(ObjectProvider<ProxyHandler> keyProxy) {
+        this.keyProxy = keyProxy;
+    }
+
     @Override
     public void customize(JettyServletWebServerFactory factory) {
-        factory.addServerCustomizers(DashboardServerConfiguration::prepare);
+        factory.addServerCustomizers(this::prepare);
     }
 
     /** Gives each problem document the field {@code instance}: the path of its request. */
@@ -47,8 +58,9 @@ public final class DashboardServerConfiguration
         });
     }
 
-    private static void prepare(Server server) {
-        new DashboardRequestGate(server.getDescendant(ServletContextHandler.class)).guard(server);
+    private void prepare(Server server) {
+        ServletContextHandler servlets = server.getDescendant(ServletContextHandler.class);
+        new DashboardRequestGate(servlets, keyProxy.getIfAvailable()).guard(server);
         LowResourceMonitor monitor = new LowResourceMonitor(server);
         monitor.addLowResourceCheck(new Clients(server, ConnectionLimiter.most()));
         monitor.setLowResourcesIdleTimeout(REST_MILLIS);

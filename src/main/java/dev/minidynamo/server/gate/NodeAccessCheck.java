@@ -10,22 +10,30 @@ import dev.minidynamo.server.kv.UriKeyParser;
 
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpURI;
+import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.server.Request;
 
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
  * Decides whether a request may enter a node. Refuses ambiguous paths, clients without the token,
  * web pages of other origins, and methods that a route does not have.
  *
- * <p>Paths contain keys only under {@code /kv} and {@code /debug/explain}. All other paths must not
- * contain percent-encoding, {@code ;}, {@code //} or {@code ..}, so that the path checked here is
- * the path served later. Spring Security is not used because it refuses valid keys and would double
- * the cost of a request.
+ * <p>Paths contain keys only under {@code /kv} and {@code /debug/explain}. All other paths must
+ * have the same route before and after they are decoded, so that the route checked here is the one
+ * served later. Spring Security is not used because it refuses valid keys and would double the cost
+ * of a request.
  */
 final class NodeAccessCheck {
+    private static final String EXPLAIN = "/debug/explain/";
+
+    /** What only disguises a path: an encoded letter, or parameters in the first segment. */
+    private static final Pattern DISGUISE =
+            Pattern.compile("(?i)%([46][1-9a-f]|[57][0-9a])|^/[^/]*;");
 
     private final List<String> secrets;
     private final List<String> apiTokens;
@@ -42,22 +50,40 @@ final class NodeAccessCheck {
 
     /** Throws a {@link ProblemException} if a request, as it was sent, is not allowed. */
     void check(NodeRoute route, Request request) {
-        checkPath(route, request.getHttpURI().getPath());
+        checkPath(route, request.getHttpURI());
         checkClient(route, request.getHeaders());
         checkMethod(route, request.getMethod());
     }
 
-    private static void checkPath(NodeRoute route, String path) {
-        if (route == NodeRoute.KEYS || path.startsWith("/debug/explain/")) {
-            UriKeyParser.checkPath(path);
-        } else if (path.contains("%")
-                || path.contains(";")
-                || path.contains("//")
-                || UriKeyParser.hasDotSegment(path)) {
+    private static void checkPath(NodeRoute route, HttpURI uri) {
+        String path = uri.getPath();
+        if (route == NodeRoute.KEYS || path.startsWith(EXPLAIN)) {
+            UriKeyParser.check(path, uri.getQuery());
+        } else if (path.contains("//") || UriKeyParser.hasDotSegment(path)) {
             throw ProblemException.badRequest(
-                    "only the path of a key may contain percent-encoding, empty segments, ';' or"
-                            + " '..'");
+                    "the path contains an empty segment, or a segment \".\" or \"..\"");
+        } else if (path.contains("%") || path.contains(";")) {
+            UriKeyParser.checkEncoding(path);
+            if (route != NodeRoute.OTHER || isAmbiguous(uri)) {
+                throw ProblemException.badRequest(
+                        "the path is ambiguous because of its percent-encoding or ';'");
+            }
         }
+    }
+
+    /** Whether the servlets could take a path that no route lists for another one. */
+    private static boolean isAmbiguous(HttpURI uri) {
+        for (UriCompliance.Violation violation : uri.getViolations()) {
+            // Spring decodes a path only once, so an encoded percent sign is unambiguous.
+            if (violation != UriCompliance.Violation.AMBIGUOUS_PATH_ENCODING
+                    && !UriCompliance.DEFAULT.allows(violation)) {
+                return true;
+            }
+        }
+        String decoded = uri.getDecodedPath();
+        return DISGUISE.matcher(uri.getPath()).find()
+                || NodeRoute.of(decoded) != NodeRoute.OTHER
+                || decoded.startsWith(EXPLAIN);
     }
 
     private void checkClient(NodeRoute route, HttpFields headers) {
@@ -104,7 +130,6 @@ final class NodeAccessCheck {
         }
     }
 
-    /** A servlet would answer {@code TRACE} with the headers of the request, such as its token. */
     private static void checkMethod(NodeRoute route, String method) {
         if (route == NodeRoute.KEYS && !KeyController.METHODS.contains(method)) {
             throw new ProblemException(
@@ -116,9 +141,6 @@ final class NodeAccessCheck {
         if (route == NodeRoute.BATCHES && !method.equals("POST")) {
             throw new ProblemException(405, "batches must be sent with POST")
                     .header("Allow", "POST");
-        }
-        if (method.equals("TRACE")) {
-            throw new ProblemException(405, "the method TRACE is not supported");
         }
     }
 }

@@ -47,13 +47,20 @@ public final class NodeRequestGate extends RequestGate {
     private final NodeAccessCheck access;
     private final KeyService keys;
     private final Map<NodeRoute, RouteLimits> limits = new EnumMap<>(NodeRoute.class);
+    private final RouteLimits uploads;
 
-    public NodeRequestGate(ApiOptions options, LocalNodeRingView node, KeyService keys) {
+    /**
+     * @param maxUploadBytes the limit of a multipart body for an added route; negative for none
+     */
+    public NodeRequestGate(
+            ApiOptions options, LocalNodeRingView node, KeyService keys, long maxUploadBytes) {
         this.access = new NodeAccessCheck(options.access(), node);
         this.keys = keys;
         for (NodeRoute route : NodeRoute.values()) {
             limits.put(route, RouteLimits.of(route, options));
         }
+        this.uploads =
+                Objects.requireNonNull(limits.get(NodeRoute.OTHER)).forUploads(maxUploadBytes);
     }
 
     @Override
@@ -81,7 +88,9 @@ public final class NodeRequestGate extends RequestGate {
             this.response = response;
             this.callback = callback;
             this.route = NodeRoute.of(request.getHttpURI().getPath());
-            this.routeLimits = Objects.requireNonNull(limits.get(route));
+            boolean upload =
+                    route == NodeRoute.OTHER && BufferedRequest.isMultipart(request.getHeaders());
+            this.routeLimits = upload ? uploads : Objects.requireNonNull(limits.get(route));
         }
 
         void admit() {
@@ -89,7 +98,7 @@ public final class NodeRequestGate extends RequestGate {
             try {
                 // Jetty can be set to replace the Host header by a forwarded one.
                 access.check(route, Request.unWrap(request));
-                checkForwardedPrefix(request);
+                checkHeaders(request);
             } catch (ProblemException problem) {
                 refuse(problem);
                 return;
@@ -132,7 +141,7 @@ public final class NodeRequestGate extends RequestGate {
                                 buffered.release();
                                 callback.failed(failure);
                             });
-            serve(buffered, collected, served);
+            serve(getHandler(), buffered, collected, served);
         }
 
         /** Sends the response, or 503 if those that clients are still reading use all memory. */

@@ -1,9 +1,11 @@
 package dev.minidynamo.server.gate;
 
+import dev.minidynamo.server.http.ProblemErrorHandler;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.kv.UriKeyParser;
 
 import org.eclipse.jetty.ee11.servlet.ServletHandler;
+import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.http.UriCompliance;
@@ -34,6 +36,7 @@ public abstract sealed class RequestGate extends Handler.Wrapper
     /** Puts this gate before the servlets of a server that has not been started. */
     public void guard(Server server) {
         server.insertHandler(this);
+        server.setErrorHandler(new ProblemErrorHandler());
         server.getDescendant(ServletHandler.class).setDecodeAmbiguousURIs(true);
         for (Connector connector : server.getConnectors()) {
             HttpConfiguration http =
@@ -48,18 +51,25 @@ public abstract sealed class RequestGate extends Handler.Wrapper
 
     /**
      * Throws a {@link ProblemException} for a forwarded prefix that Spring could not decode as a
-     * path.
+     * path, and for a transfer coding that Jetty does not decode (RFC 9112, §6.1).
      */
-    static void checkForwardedPrefix(Request request) {
-        request.getHeaders()
-                .getValuesList("X-Forwarded-Prefix")
-                .forEach(UriKeyParser::checkEncoding);
+    static void checkHeaders(Request request) {
+        HttpFields headers = request.getHeaders();
+        headers.getValuesList("X-Forwarded-Prefix").forEach(UriKeyParser::checkEncoding);
+        for (String coding : headers.getCSV(HttpHeader.TRANSFER_ENCODING, false)) {
+            if (!coding.equalsIgnoreCase("chunked") && !coding.equalsIgnoreCase("identity")) {
+                throw new ProblemException(
+                        501,
+                        "the transfer coding %s is not supported, only chunked; nothing was stored"
+                                .formatted(ProblemException.excerpt(coding)));
+            }
+        }
     }
 
-    /** Passes a request on to the servlets, on this thread. */
-    final void serve(Request request, Response response, Callback callback) {
+    /** Passes a request on, on this thread. */
+    static void serve(Handler handler, Request request, Response response, Callback callback) {
         try {
-            if (!getHandler().handle(request, response, callback)) {
+            if (!handler.handle(request, response, callback)) {
                 Response.writeError(request, response, callback, HttpStatus.NOT_FOUND_404);
             }
         } catch (Exception failure) {

@@ -41,6 +41,17 @@ record RouteLimits(BodyLimits body, HttpBodyMemoryBudget responses) {
         };
     }
 
+    /**
+     * Returns these limits for a body of up to {@code maxBytes}, or of any size if this is
+     * negative. The body is kept in memory, so an eighth of the heap is the most.
+     */
+    RouteLimits forUploads(long maxBytes) {
+        long most = Math.min(Runtime.getRuntime().maxMemory() / 8, Integer.MAX_VALUE / 2);
+        int allowed = (int) (maxBytes < 0 ? most : Math.min(maxBytes, most));
+        return new RouteLimits(
+                new BodyLimits(allowed, body.timeoutMillis(), body.budget()), responses);
+    }
+
     /** Returns limits with one budget for the bodies of requests and of responses. */
     private static RouteLimits sharing(long memoryBytes, int maxBodyBytes, int millis) {
         HttpBodyMemoryBudget budget = new HttpBodyMemoryBudget(memoryBytes, SMALL_BODY_BYTES);

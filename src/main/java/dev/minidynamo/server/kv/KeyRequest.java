@@ -44,10 +44,15 @@ public record KeyRequest(
     public static final String PARAMETER_PATH = "/kv";
     private static final int MAX_CONTENT_TYPE_CHARS = 255;
     private static final long MAX_TTL_SECONDS = 10L * 365 * 86_400;
-    private static final List<String> PUT_PARAMETERS =
+    static final List<String> PUT_PARAMETERS =
             List.of("key", "r", "w", "mode", "timeout", "explain", "ttl");
     private static final List<String> PARAMETERS =
             List.of("key", "r", "w", "mode", "timeout", "explain");
+
+    /** Whether a request is for one key, rather than for a list of keys or another route. */
+    public static boolean isAskedFor(RawRequest request) {
+        return UriKeyParser.isKeyRoute(request.path()) && !ListKeysRequest.isAskedFor(request);
+    }
 
     static KeyRequest of(RawRequest request, LocalNodeRingView node, ApiOptions api) {
         HttpFields headers = request.headers();

@@ -22,8 +22,7 @@ record ListKeysRequest(Scan page, OperationOptions options) implements KeyContro
 
     private static final int MAX_LIMIT = 1000;
     private static final int DEFAULT_LIMIT = 100;
-    private static final List<String> PARAMETERS =
-            List.of("prefix", "limit", "cursor", "r", "timeout");
+    static final List<String> PARAMETERS = List.of("prefix", "limit", "cursor", "r", "timeout");
 
     /** Whether a request lists keys, rather than reading one. */
     static boolean isAskedFor(RawRequest request) {

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The parameters of a raw query string, as bytes. The servlet API is not used, because it also
@@ -18,6 +19,11 @@ import java.util.TreeMap;
 public final class QueryParameters {
 
     private static final int MAX_TIMEOUT_MILLIS = 60_000;
+
+    /** The parameters of all requests for {@code /kv}. */
+    private static final List<String> ALL =
+            Stream.concat(KeyRequest.PUT_PARAMETERS.stream(), ListKeysRequest.PARAMETERS.stream())
+                    .toList();
 
     private final Map<String, byte[]> parameters = new TreeMap<>();
 
@@ -80,6 +86,19 @@ public final class QueryParameters {
 
     long timeoutMillis(ApiOptions options) {
         return number("timeout", 1, MAX_TIMEOUT_MILLIS, options.times().operationMillis());
+    }
+
+    /**
+     * Returns the time that a node may take for a request with this query. If the query is not
+     * valid, a node refuses it at once, and the result is the default.
+     */
+    public static long timeoutMillisOf(@Nullable String raw) {
+        int usual = ApiOptions.Times.DEFAULT.operationMillis();
+        try {
+            return new QueryParameters(raw, ALL).number("timeout", 1, MAX_TIMEOUT_MILLIS, usual);
+        } catch (ProblemException invalid) {
+            return usual;
+        }
     }
 
     boolean flag(String name) {

@@ -3,6 +3,7 @@ package dev.minidynamo.server.kv;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.model.Key;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.UriUtils;
 
 import java.nio.charset.StandardCharsets;
@@ -33,8 +34,8 @@ public final class UriKeyParser {
         return path.startsWith(KeyRequest.PATH) || path.equals(KeyRequest.PARAMETER_PATH);
     }
 
-    /** Throws 400 if a raw path cannot name a key. */
-    public static void checkPath(String path) {
+    /** Throws 400 if a raw path and query cannot name a key. */
+    public static void check(String path, @Nullable String query) {
         if (hasDotSegment(path)) {
             throw ProblemException.badRequest(
                     "the path contains a segment \".\" or \"..\", which clients and servers change;"
@@ -42,11 +43,12 @@ public final class UriKeyParser {
                             + KEY_HINT);
         }
         checkEncoding(path);
+        checkEncoding(query);
     }
 
-    /** Throws 400 if the percent-encoding of a part of a URL is wrong. */
-    public static void checkEncoding(String raw) {
-        if (raw.indexOf('%') >= 0) {
+    /** Throws 400 if a part of a URL has a wrong percent-encoding, or bytes that are not UTF-8. */
+    public static void checkEncoding(@Nullable String raw) {
+        if (raw != null && (raw.indexOf('%') >= 0 || raw.indexOf(NOT_UTF8) >= 0)) {
             byte[] _ = decode(raw);
         }
     }

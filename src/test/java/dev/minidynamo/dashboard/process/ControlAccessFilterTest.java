@@ -51,15 +51,6 @@ class ControlAccessFilterTest {
     }
 
     @Test
-    void keysAreLeftToTheNodeUnlessTheDashboardIsLocked() throws Exception {
-        assertThat(status("hush", request("PUT", "/kv/a", "localhost"))).isEqualTo(200);
-        assertThat(status("hush", request("PUT", "/kv/a", "evil.example"))).isEqualTo(403);
-        MockHttpServletRequest read = request("GET", "/kv/a", "localhost");
-        assertThat(answer(ControlAccessFilter.Guarded.LOCKED_DASHBOARD, "hush", read).getStatus())
-                .isEqualTo(401);
-    }
-
-    @Test
     void thePageOfSomebodyElseMayNot() throws Exception {
         MockHttpServletRequest request =
                 request("POST", "/control/nodes/n1/kill", "localhost:8080");

@@ -16,10 +16,13 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
+import org.springframework.web.multipart.MultipartFile;
 import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
@@ -30,6 +33,7 @@ import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBo
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ConcurrentModificationException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -57,6 +61,16 @@ class AddedBeans implements WebMvcConfigurer {
     Map<String, String> greet(@RequestParam String name) {
         greetings.increment();
         return Map.of("hello", name);
+    }
+
+    @GetMapping("/added/names/{name}")
+    String name(@PathVariable String name) {
+        return name;
+    }
+
+    @PostMapping("/added/files")
+    long size(@RequestParam List<MultipartFile> file) {
+        return file.stream().mapToLong(MultipartFile::getSize).sum();
     }
 
     @GetMapping("/added/thread")

@@ -75,6 +75,12 @@ class AddedBeansTest {
             value = {
                 "/added/greeting?name=Ann|200|{\"hello\":\"Ann\"}",
                 "/added/greeting|400|name",
+                "/added/names/Ann%20Lee|200|Ann Lee",
+                "/added/names/Zo%C3%AB%7E|200|Zoë~",
+                "/added/names/100%25|200|100%",
+                "/added/names/Ann;age=7|200|Ann",
+                "/added/names/a%2Fb|400|ambiguous",
+                "/added/names/%FF|400|ambiguous",
                 "/added/later|200|{\"answer\":42}",
                 "/added/missing|404|no such thing",
                 "/added/gone|410|it is gone",
@@ -171,6 +177,68 @@ class AddedBeansTest {
                                         packed.toByteArray())
                                 .status())
                 .isEqualTo(400);
+    }
+
+    @Test
+    void filesAreUploadedWithinTheLimitsOfSpringBoot() throws IOException {
+        String type = SECRET + "Content-Type: multipart/form-data; boundary=b\r\n";
+        String head = "--b\r\nContent-Disposition: form-data; name=file; filename=f\r\n\r\n";
+        String part = head + "x".repeat(1_000_000) + "\r\n";
+        String end = "--b--\r\n";
+
+        assertThat(send("POST", "/added/files", type, part.repeat(3) + end).text())
+                .isEqualTo("3000000");
+        String oneTooLarge = head + "x".repeat(1_100_000) + "\r\n" + end;
+        // Jetty reports this limit, because the added filter asks for a parameter first.
+        assertThat(send("POST", "/added/files", type, oneTooLarge).status()).isEqualTo(400);
+        assertThat(send("POST", "/added/files", type, part.repeat(11) + end).status())
+                .isEqualTo(413);
+        assertThat(send("POST", "/added/files", type, "broken").status()).isEqualTo(400);
+        assertThat(send("POST", "/added/files", SECRET, "").status()).isEqualTo(400);
+    }
+
+    @Test
+    void aMultipartValueIsNoUpload() throws IOException {
+        String type = "multipart/form-data; boundary=b";
+
+        assertThat(
+                        send("PUT", "/kv/parts", SECRET + "Content-Type: " + type + "\r\n", "x")
+                                .status())
+                .isEqualTo(204);
+
+        assertThat(get("/kv/parts").header("Content-Type")).isEqualTo(type);
+        assertThat(get("/kv/parts").text()).isEqualTo("x");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/kv/text", "/kv?key=text"})
+    void conditionsHoldWithCompression(String target) throws IOException {
+        String gzip = SECRET + "Accept-Encoding: gzip\r\n";
+        String version =
+                send("PUT", target, gzip + "Content-Type: text/plain\r\n", "x".repeat(5_000))
+                        .header("ETag");
+        RawHttp.Answer whole = send("GET", target, gzip, "");
+        String etag = whole.header("ETag");
+
+        RawHttp.Answer unchanged =
+                send("GET", target, gzip + "If-None-Match: " + etag + "\r\n", "");
+
+        assertThat(unchanged.status()).isEqualTo(304);
+        assertThat(unchanged.header("ETag")).isEqualTo(etag).isEqualTo(version);
+        assertThat(unchanged.header("Content-Length")).isEqualTo(whole.header("Content-Length"));
+        assertThat(send("GET", target, gzip + "If-Match: " + etag + "\r\n", "").status())
+                .isEqualTo(200);
+        assertThat(send("GET", "/v3/api-docs", gzip, "").header("Content-Encoding"))
+                .isEqualTo("gzip");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/health,GET", "/actuator/info,GET", "/added/files,POST", "/kv/a,PUT"})
+    void traceIsRefusedWithTheMethodsOfTheRoute(String path, String allowed) throws IOException {
+        RawHttp.Answer answer = send("TRACE", path, SECRET, "");
+
+        assertThat(answer.status()).isEqualTo(405);
+        assertThat(answer.header("Allow")).contains(allowed).doesNotContain("TRACE");
     }
 
     @Test

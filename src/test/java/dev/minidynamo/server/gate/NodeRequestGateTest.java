@@ -108,6 +108,12 @@ class NodeRequestGateTest {
                 "/internal;x=1/keys",
                 "//internal/keys",
                 "/%69nternal/keys",
+                "/%6Bv/a",
+                "/kv%2Fa",
+                "/kv;x/a",
+                "/internal/batch;x",
+                "/debug/explain;x/a",
+                "/actuator/health;x",
                 "/x/../internal/keys",
                 "/./internal/keys",
                 "/;x/internal/keys",
@@ -296,6 +302,22 @@ class NodeRequestGateTest {
         RawHttp.Answer answer = send(guarded, "TRACE", path, token, "");
         assertThat(answer.status()).isEqualTo(405);
         assertThat(answer.text()).doesNotContain("Bearer");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"Chunked|204|200", "gzip, chunked|501|404"})
+    void aValueIsStoredOnlyIfItsTransferCodingIsDecoded(String coding, int written, int read)
+            throws IOException {
+        String path = "/kv/coded" + written;
+        try (RawHttp.Kept client = new RawHttp.Kept(open.port())) {
+            client.send(
+                    "PUT %s HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: %s\r\n\r\n1\r\nv\r\n0\r\n\r\n"
+                            .formatted(path, coding));
+            assertThat(client.answer().status()).isEqualTo(written);
+        }
+        assertThat(send(open, "GET", path, "", "").status()).isEqualTo(read);
     }
 
     @Test

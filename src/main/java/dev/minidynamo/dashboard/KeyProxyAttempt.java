@@ -1,0 +1,112 @@
+package dev.minidynamo.dashboard;
+
+import dev.minidynamo.dashboard.process.NodeProcessView;
+import dev.minidynamo.server.http.HostAndOriginCheck;
+import dev.minidynamo.server.http.RawRequest;
+import dev.minidynamo.server.kv.QueryParameters;
+
+import org.eclipse.jetty.client.ByteBufferRequestContent;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.server.Request;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.util.UriUtils;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** A client's request for {@code /kv} in the form in which the dashboard sends it to one node. */
+final class KeyProxyAttempt extends Request.Wrapper {
+    /**
+     * The time that a node gets beyond the {@code timeout} of a request. With the answer of the
+     * next node, a silent one then costs less than a second more than this timeout.
+     */
+    private static final long GRACE_MILLIS = 800;
+
+    /** A value is sent in parts, so that a slow link shows progress and does not seem silent. */
+    private static final int PART_BYTES = 64 << 10;
+
+    /** What Jetty's server accepts in a path or query, but its client does not. */
+    private static final Pattern NOT_IN_URI = Pattern.compile("[^\\w.~!$&'()*+,;=:@/?%-]+");
+
+    private final RawRequest original;
+    private final List<NodeProcessView> nodes;
+    private final HttpFields headers;
+    private volatile boolean sent;
+
+    /**
+     * @param nodes the node to ask, and then those for later attempts
+     */
+    KeyProxyAttempt(Request request, RawRequest original, List<NodeProcessView> nodes) {
+        super(request);
+        this.original = original;
+        this.nodes = nodes;
+        this.headers = forNode(original.headers());
+    }
+
+    /** Removes the headers that are meant for the dashboard. */
+    private static HttpFields forNode(HttpFields all) {
+        HttpFields.Mutable headers =
+                HttpFields.build(
+                        all, EnumSet.of(HttpHeader.HOST, HttpHeader.COOKIE, HttpHeader.EXPECT));
+        String origin = all.get(HttpHeader.ORIGIN);
+        // A node would take the dashboard's own origin for that of another site.
+        if (origin != null
+                && HostAndOriginCheck.isOwnPage(
+                        origin, all.get("Sec-Fetch-Site"), all.get(HttpHeader.HOST))) {
+            headers.remove(HttpHeader.ORIGIN);
+        }
+        return headers;
+    }
+
+    @Override
+    public HttpFields getHeaders() {
+        return headers;
+    }
+
+    NodeProcessView node() {
+        return nodes.getFirst();
+    }
+
+    /** Returns the path and query, with the characters encoded that a URI must not contain. */
+    String target() {
+        String target = original.path() + (original.query() == null ? "" : "?" + original.query());
+        return NOT_IN_URI
+                .matcher(target)
+                .replaceAll(odd -> UriUtils.encode(odd.group(), StandardCharsets.UTF_8));
+    }
+
+    org.eclipse.jetty.client.Request.Content content() {
+        byte[] body = original.body();
+        ByteBuffer[] parts =
+                IntStream.iterate(0, at -> at < body.length, at -> at + PART_BYTES)
+                        .mapToObj(at ->
+                                ByteBuffer.wrap(body, at, Math.min(PART_BYTES, body.length - at)))
+                        .toArray(ByteBuffer[]::new);
+        return new ByteBufferRequestContent(headers.get(HttpHeader.CONTENT_TYPE), parts);
+    }
+
+    long maxSilenceMillis() {
+        return QueryParameters.timeoutMillisOf(original.query()) + GRACE_MILLIS;
+    }
+
+    /** Records that the node may get the request. Must be called before the first byte is sent. */
+    void markAsSent() {
+        sent = true;
+    }
+
+    boolean mayHaveWritten() {
+        return sent && (getMethod().equals("PUT") || getMethod().equals("DELETE"));
+    }
+
+    /** Returns the attempt that follows this one, or null if no node is left. */
+    @Nullable KeyProxyAttempt atNextNode() {
+        return nodes.size() == 1
+                ? null
+                : new KeyProxyAttempt(getWrapped(), original, nodes.subList(1, nodes.size()));
+    }
+}

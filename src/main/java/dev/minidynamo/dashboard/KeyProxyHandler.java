@@ -1,0 +1,282 @@
+package dev.minidynamo.dashboard;
+
+import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.dashboard.process.ControlAccessFilter;
+import dev.minidynamo.dashboard.process.NodeProcessView;
+import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.server.http.RawRequest;
+
+import org.eclipse.jetty.client.HttpClient;
+import org.eclipse.jetty.client.Result;
+import org.eclipse.jetty.client.transport.HttpClientTransportOverHTTP;
+import org.eclipse.jetty.http.HttpField;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpURI;
+import org.eclipse.jetty.io.ClientConnector;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.io.CyclicTimeout;
+import org.eclipse.jetty.proxy.ProxyHandler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
+import org.jspecify.annotations.Nullable;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+/**
+ * Passes requests for {@code /kv} on to a node, which checks their token, origin and size. The
+ * response is streamed, so no thread and little memory wait for a client.
+ *
+ * <p>If a node does not answer, the next one is asked, unless that could repeat a write.
+ */
+final class KeyProxyHandler extends ProxyHandler {
+    /** The limit for each node. As many requests again may wait for one of these connections. */
+    static final int MAX_CONNECTIONS = 256;
+
+    /** More than the headers of a request or response that a node's default settings allow. */
+    private static final int MAX_HEADER_BYTES = 64 << 10;
+
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
+
+    /** Longer than any request, and shorter than the time after which a node closes it. */
+    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(3);
+
+    /** A stored page must not act with the origin of the dashboard, or be used by other sites. */
+    private static final HttpFields SECURITY_HEADERS =
+            HttpFields.build()
+                    .add("Content-Security-Policy", "sandbox")
+                    .add("X-Content-Type-Options", "nosniff")
+                    .add("Referrer-Policy", "same-origin")
+                    .add("Cross-Origin-Opener-Policy", "same-origin")
+                    .add("Cross-Origin-Resource-Policy", "same-origin")
+                    .add("X-Accel-Buffering", "no")
+                    .asImmutable();
+
+    private final Supplier<List<NodeProcessView>> nodes;
+    private final NodeClient http;
+    private final ControlAccessFilter access;
+    private final boolean readOnly;
+    private final Duration readTimeout;
+
+    /**
+     * @param nodes returns the nodes to ask, in order
+     * @param readTimeout the time that a client has to read a response
+     */
+    KeyProxyHandler(
+            Supplier<List<NodeProcessView>> nodes,
+            NodeClient http,
+            ControlAccessFilter access,
+            boolean readOnly,
+            Duration readTimeout) {
+        this.nodes = nodes;
+        this.http = http;
+        this.access = access;
+        this.readOnly = readOnly;
+        this.readTimeout = readTimeout;
+        setViaHost("dashboard");
+    }
+
+    @Override
+    protected HttpClient newHttpClient() {
+        SslContextFactory.Client tls = new SslContextFactory.Client();
+        tls.setSslContext(http.sslContext());
+        ClientConnector connector = new ClientConnector();
+        connector.setSslContextFactory(tls);
+        HttpClientTransportOverHTTP transport = new HttpClientTransportOverHTTP(connector);
+        transport.setHeaderCacheSize(0); // this cache would take 100 KiB for each connection
+        transport.setHeaderCacheCaseSensitive(true); // keeps the case of content types
+        return new HttpClient(transport);
+    }
+
+    @Override
+    protected void configureHttpClient(HttpClient client) {
+        super.configureHttpClient(client);
+        client.setDefaultRequestContentType(null);
+        client.setUserAgentField(null);
+        client.setConnectTimeout(CONNECT_TIMEOUT.toMillis());
+        client.setIdleTimeout(IDLE_TIMEOUT.toMillis());
+        client.setMaxConnectionsPerDestination(MAX_CONNECTIONS);
+        client.setMaxRequestsQueuedPerDestination(MAX_CONNECTIONS);
+        client.setMaxRequestHeadersSize(MAX_HEADER_BYTES);
+        client.setMaxResponseHeadersSize(MAX_HEADER_BYTES);
+    }
+
+    /** Takes a request for {@code /kv} whose body the gate has read. */
+    @Override
+    public boolean handle(Request request, Response response, Callback callback) {
+        RawRequest sent = (RawRequest) request.getAttribute(RawRequest.ATTRIBUTE);
+        response.getHeaders().add(SECURITY_HEADERS);
+        try {
+            if (readOnly && !ControlAccessFilter.isSafe(sent.method())) {
+                throw new ProblemException(
+                                403,
+                                "This dashboard was started with --read-only and cannot change"
+                                        + " anything.")
+                        .with("title", "Read-only");
+            }
+            access.checkRequestForKeys(sent);
+            List<NodeProcessView> candidates = nodes.get();
+            if (candidates.isEmpty()) {
+                throw unavailable(null);
+            }
+            return super.handle(new KeyProxyAttempt(request, sent, candidates), response, callback);
+        } catch (ProblemException problem) {
+            problem.answer().send(response, callback);
+            return true;
+        }
+    }
+
+    /** Leaves the URI unchanged; {@link #newProxyToServerRequest} sets the node and the target. */
+    @Override
+    protected HttpURI rewriteHttpURI(Request request) {
+        return request.getHttpURI();
+    }
+
+    @Override
+    protected org.eclipse.jetty.client.Request newProxyToServerRequest(
+            Request request, HttpURI unchanged) {
+        KeyProxyAttempt attempt = (KeyProxyAttempt) request;
+        return getHttpClient()
+                .newRequest(URI.create(http.url(attempt.node().address())))
+                .method(attempt.getMethod())
+                .path(attempt.target())
+                .timeout(attempt.maxSilenceMillis() + readTimeout.toMillis(), TimeUnit.MILLISECONDS)
+                .onRequestBegin(_ -> attempt.markAsSent());
+    }
+
+    /** A dashboard that has asked for the secret sends the API token in its place. */
+    @Override
+    protected void addProxyHeaders(Request request, org.eclipse.jetty.client.Request toNode) {
+        addViaHeader(request, toNode);
+        if (access.needsSecret()) {
+            String token = http.apiToken();
+            toNode.headers(headers -> headers.remove(HttpHeader.AUTHORIZATION));
+            if (token != null) {
+                toNode.headers(headers -> headers.add(HttpHeader.AUTHORIZATION, "Bearer " + token));
+            }
+        }
+    }
+
+    @Override
+    protected org.eclipse.jetty.client.Request.Content newProxyToServerRequestContent(
+            Request request, Response response, org.eclipse.jetty.client.Request toNode) {
+        return ((KeyProxyAttempt) request).content();
+    }
+
+    @Override
+    protected @Nullable HttpField filterServerToProxyResponseField(HttpField field) {
+        boolean own =
+                field.getHeader() == HttpHeader.DATE || SECURITY_HEADERS.contains(field.getName());
+        return own ? null : field;
+    }
+
+    @Override
+    protected org.eclipse.jetty.client.Response.CompleteListener newServerToProxyResponseListener(
+            Request request,
+            org.eclipse.jetty.client.Request toNode,
+            Response response,
+            Callback callback) {
+        TimedResponseListener listener =
+                new TimedResponseListener((KeyProxyAttempt) request, toNode, response, callback);
+        toNode.onRequestContent((_, _) -> listener.waitForNode());
+        listener.waitForNode();
+        return listener;
+    }
+
+    @Override
+    protected void onServerToProxyResponseFailure(
+            Request request,
+            org.eclipse.jetty.client.Request toNode,
+            org.eclipse.jetty.client.Response fromNode,
+            Response response,
+            Callback callback,
+            Throwable failure) {
+        if (response.isCommitted()) {
+            // Closes the connection, so that the client does not take a part for the whole.
+            callback.failed(new Request.Handler.AbortException(failure));
+            return;
+        }
+        response.reset();
+        response.getHeaders().add(SECURITY_HEADERS);
+        KeyProxyAttempt attempt = (KeyProxyAttempt) request;
+        KeyProxyAttempt next = attempt.atNextNode();
+        if (attempt.mayHaveWritten()) {
+            String detail =
+                    attempt.node().id() + " did not answer; the write may still take effect";
+            new ProblemException(502, detail).answer().send(response, callback);
+        } else if (next == null) {
+            unavailable(failure).answer().send(response, callback);
+        } else {
+            super.handle(next, response, callback);
+        }
+    }
+
+    private static ProblemException unavailable(@Nullable Throwable lastFailure) {
+        return ProblemException.retryLater(
+                switch (lastFailure) {
+                    case TimeoutException _ -> "no node answered in time";
+                    case RejectedExecutionException _ ->
+                            "the dashboard passes on too many requests; try again, or ask a node";
+                    case null, default -> "no node is up";
+                });
+    }
+
+    /**
+     * Gives up on a node that stays silent. The idle timeout of the connection cannot do this,
+     * because it would also count the time in which the client does not read.
+     */
+    private final class TimedResponseListener extends ProxyResponseListener {
+        private final long maxSilenceMillis;
+        private final CyclicTimeout silence;
+
+        TimedResponseListener(
+                KeyProxyAttempt attempt,
+                org.eclipse.jetty.client.Request toNode,
+                Response response,
+                Callback callback) {
+            super(attempt, toNode, response, callback);
+            this.maxSilenceMillis = attempt.maxSilenceMillis();
+            this.silence =
+                    new CyclicTimeout(getHttpClient().getScheduler()) {
+                        @Override
+                        public void onTimeoutExpired() {
+                            var _ = toNode.abort(new TimeoutException("the node is silent"));
+                        }
+                    };
+        }
+
+        void waitForNode() {
+            silence.schedule(maxSilenceMillis, TimeUnit.MILLISECONDS);
+        }
+
+        @Override
+        public void onContent(
+                org.eclipse.jetty.client.Response fromNode, Content.Chunk chunk, Runnable demand) {
+            silence.cancel();
+            super.onContent(
+                    fromNode,
+                    chunk,
+                    () -> {
+                        waitForNode();
+                        demand.run();
+                    });
+        }
+
+        /** A node may refuse a value before it has read it. Then only the request has failed. */
+        @Override
+        public void onComplete(Result result) {
+            silence.destroy();
+            boolean answered = result.getResponseFailure() == null;
+            super.onComplete(
+                    answered ? new Result(result.getRequest(), result.getResponse()) : result);
+        }
+    }
+}

@@ -1,0 +1,355 @@
+package dev.minidynamo.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+
+import dev.minidynamo.client.NodeClient;
+import dev.minidynamo.dashboard.process.ControlAccessFilter;
+import dev.minidynamo.dashboard.process.ControlAccessFilter.Guarded;
+import dev.minidynamo.dashboard.process.NodeProcessView;
+import dev.minidynamo.dashboard.process.ProcessState;
+import dev.minidynamo.server.gate.DashboardRequestGate;
+import dev.minidynamo.server.http.RawHttp;
+import dev.minidynamo.store.model.NodeId;
+
+import org.eclipse.jetty.ee11.servlet.ServletContextHandler;
+import org.eclipse.jetty.server.Server;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+
+/** What real nodes cannot be made to do on demand. {@code KeyProxyIT} has the rest. */
+class KeyProxyHandlerTest {
+    /** More than the buffers of the sockets between a node and a client hold. */
+    private static final byte[] LARGE = new byte[32 << 20];
+
+    private final List<AutoCloseable> opened = new ArrayList<>();
+    private final List<HttpExchange> received = new CopyOnWriteArrayList<>();
+    private final CountDownLatch end = new CountDownLatch(1);
+    private volatile List<NodeProcessView> nodes = List.of();
+    private Guarded guarded = Guarded.OPEN_DASHBOARD;
+    private boolean readOnly;
+    private Duration readTimeout = Duration.ofMinutes(1);
+    private String contextPath = "/";
+    private int port;
+
+    private interface Behaviour {
+        void answer(HttpExchange exchange) throws IOException, InterruptedException;
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        end.countDown();
+        for (AutoCloseable one : opened.reversed()) {
+            one.close();
+        }
+    }
+
+    @Test
+    void aWriteThatReachedNoNodeGoesToTheNextWithItsValue() throws Exception {
+        start(dead(), echoing());
+        String value = "0123456789".repeat(20_000);
+
+        RawHttp.Answer answer = send("PUT", "/kv/a", "", value);
+
+        assertThat(answer.status()).isEqualTo(200);
+        assertThat(answer.text()).isEqualTo(value);
+        assertThat(answer.head()).containsOnlyOnce("Content-Security-Policy: sandbox");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PUT", "DELETE"})
+    void aWriteThatMayHaveArrivedIsNotRepeated(String method) throws Exception {
+        start(node(HttpExchange::close), echoing());
+        RawHttp.Answer dropped = send(method, "/kv/a", "", "");
+        ask(silent(), echoing());
+        RawHttp.Answer unanswered = send(method, "/kv/a?timeout=1", "", "");
+
+        for (RawHttp.Answer answer : List.of(dropped, unanswered)) {
+            assertThat(answer.status()).isEqualTo(502);
+            assertThat(answer.text()).contains("may still take effect");
+        }
+        assertThat(received).hasSize(2);
+    }
+
+    @Test
+    void aSilentNodeCostsAReadItsTimeoutAndLessThanASecond() throws Exception {
+        start(echoing());
+        send("GET", "/kv/a", "", ""); // loads the classes
+        ask(silent(), echoing());
+
+        long began = System.nanoTime();
+        assertThat(send("GET", "/kv/a?r=1&timeout=300", "", "").status()).isEqualTo(200);
+
+        assertThat(Duration.ofNanos(System.nanoTime() - began))
+                .isBetween(Duration.ofMillis(300), Duration.ofMillis(1300));
+    }
+
+    @Test
+    void theHeadersOfAnUnfinishedResponseAreNotMixedWithThoseOfTheNextNode() throws Exception {
+        NodeProcessView unfinished =
+                node(exchange -> {
+                    exchange.getResponseHeaders().add("ETag", "\"first\"");
+                    exchange.sendResponseHeaders(200, 100);
+                    exchange.getResponseBody().flush();
+                    end.await();
+                });
+        start(unfinished, echoing());
+
+        RawHttp.Answer answer = send("GET", "/kv/a?timeout=1", "", "");
+
+        assertThat(received).hasSize(2);
+        assertThat(answer.status()).isEqualTo(200);
+        assertThat(answer.head()).doesNotContain("first").containsOnlyOnce("Date:");
+    }
+
+    @Test
+    void aNodeThatFallsSilentWithinAValueEndsTheConnection() throws Exception {
+        NodeProcessView unfinished =
+                node(exchange -> {
+                    exchange.sendResponseHeaders(200, 100);
+                    exchange.getResponseBody().write(new byte[10]);
+                    exchange.getResponseBody().flush();
+                    end.await();
+                });
+        start(unfinished, echoing());
+
+        RawHttp.Answer answer = begin("/kv/a?timeout=1").answer();
+
+        assertThat(answer.header("Content-Length")).isEqualTo("100");
+        assertThat(answer.body()).hasSize(10);
+        assertThat(received).hasSize(1);
+    }
+
+    @Test
+    void withoutANodeTheAnswerSaysWhy() throws Exception {
+        start();
+        assertThat(send("GET", "/kv/a", "", "").text()).contains("no node is up");
+        ask(dead());
+        assertThat(send("PUT", "/kv/a", "", "").text()).contains("no node is up");
+        ask(silent());
+        RawHttp.Answer answer = send("GET", "/kv/a?timeout=1", "", "");
+
+        assertThat(answer.text()).contains("no node answered in time");
+        assertThat(answer.status()).isEqualTo(503);
+        assertThat(answer.header("Retry-After")).isEqualTo("1");
+    }
+
+    @Test
+    void aNodeWithTooManyRequestsIsLeftOutAndHoldsUpNoOtherNode() throws Exception {
+        NodeProcessView paused = silent();
+        start(paused);
+        for (int i = 1; i <= 2 * KeyProxyHandler.MAX_CONNECTIONS; i++) {
+            begin("/kv/a?timeout=60000");
+            if (i == KeyProxyHandler.MAX_CONNECTIONS) {
+                await().until(() -> received.size() == KeyProxyHandler.MAX_CONNECTIONS);
+            }
+        }
+        await().until(() -> send("GET", "/kv/a?timeout=1", "", "").text().contains("too many"));
+
+        ask(paused, echoing());
+        assertThat(send("PUT", "/kv/a?timeout=60000", "", "v").text()).isEqualTo("v");
+    }
+
+    @Test
+    void clientsThatDoNotReadHoldUpNobodyAndAreNotTakenForASilentNode() throws Exception {
+        NodeProcessView large = large(new CountDownLatch(1));
+        start(large);
+        List<RawHttp.Kept> stalled =
+                List.of(begin("/kv/a?timeout=500"), begin("/kv/a?timeout=500"));
+        await().until(() -> received.size() == 2);
+
+        // This read outlasts the time that a node gets for the two others.
+        ask(silent(), large);
+        assertThat(begin("/kv/a?timeout=1000").answer().body().length).isEqualTo(LARGE.length);
+
+        for (RawHttp.Kept client : stalled) {
+            assertThat(client.answer().body().length).isEqualTo(LARGE.length);
+        }
+    }
+
+    @Test
+    void aClientThatDoesNotReadInTimeIsDisconnected() throws Exception {
+        readTimeout = Duration.ofMillis(200);
+        CountDownLatch aborted = new CountDownLatch(1);
+        start(large(aborted));
+        RawHttp.Kept stalled = begin("/kv/a?timeout=1");
+
+        await().until(() -> aborted.getCount() == 0);
+
+        assertThat(stalled.answer().body().length).isLessThan(LARGE.length);
+    }
+
+    @Test
+    void anOpenDashboardChecksOnlyTheHostAndAddsNoToken() throws Exception {
+        start(echoing());
+
+        send("PUT", "/kv/a", "Authorization: Bearer mine\r\nCookie: session=1\r\n", "v");
+        RawHttp.Answer rebound =
+                RawHttp.exchange(
+                        port, "GET /kv/a HTTP/1.0\r\nHost: other.example\r\n\r\n".getBytes(UTF_8));
+
+        assertThat(rebound.status()).isEqualTo(403);
+        assertThat(received).hasSize(1);
+        assertThat(lastHeader("Authorization")).containsExactly("Bearer mine");
+        assertThat(lastHeader("Cookie")).isNull();
+        assertThat(lastHeader("Content-Type")).isNull();
+    }
+
+    @Test
+    void aLockedDashboardAsksForTheSecretAndSendsTheToken() throws Exception {
+        guarded = Guarded.LOCKED_DASHBOARD;
+        start(echoing());
+        String password =
+                "Authorization: Basic %s\r\n"
+                        .formatted(Base64.getEncoder().encodeToString(":secret".getBytes(UTF_8)));
+
+        assertThat(send("GET", "/kv/a", "", "").status()).isEqualTo(401);
+        assertThat(send("GET", "/kv/a", "Authorization: Bearer token\r\n", "").status())
+                .isEqualTo(401);
+        assertThat(send("PUT", "/kv/a", password + "Origin: http://other.example\r\n", "").status())
+                .isEqualTo(403);
+        assertThat(received).isEmpty();
+
+        String own = "Origin: http://localhost:%d\r\n".formatted(port);
+        for (String headers : List.of("Authorization: Bearer secret\r\n", password + own)) {
+            assertThat(send("PUT", "/kv/a", headers, "").status()).isEqualTo(200);
+            assertThat(lastHeader("Authorization")).containsExactly("Bearer token");
+            assertThat(lastHeader("Origin")).isNull();
+        }
+    }
+
+    @Test
+    void aReadOnlyDashboardPassesOnOnlyReads() throws Exception {
+        readOnly = true;
+        start(echoing());
+
+        assertThat(send("PUT", "/kv/a", "", "v").status()).isEqualTo(403);
+        assertThat(send("DELETE", "/kv/a", "", "").text()).contains("--read-only");
+        assertThat(received).isEmpty();
+        assertThat(send("GET", "/kv/a", "", "").status()).isEqualTo(200);
+    }
+
+    @Test
+    void neitherTheContextPathNorAForwardedPrefixChangesTheKey() throws Exception {
+        contextPath = "/lab";
+        start(echoing());
+
+        send("PUT", "/lab/kv/kv/a%2Fb?w=1", "X-Forwarded-Prefix: /db\r\n", "v");
+
+        assertThat(received.getLast().getRequestURI()).hasToString("/kv/kv/a%2Fb?w=1");
+        assertThat(send("GET", "/kv/a", "", "").status()).isEqualTo(404);
+    }
+
+    private void start(NodeProcessView... first) throws Exception {
+        ask(first);
+        KeyProxyHandler proxy =
+                new KeyProxyHandler(
+                        () -> nodes,
+                        new NodeClient("secret", "token", null),
+                        new ControlAccessFilter(guarded, List.of("secret"), Set.of()),
+                        readOnly,
+                        readTimeout);
+        Server server = new Server(new InetSocketAddress("127.0.0.1", 0));
+        ServletContextHandler servlets = new ServletContextHandler(contextPath);
+        server.setHandler(servlets);
+        new DashboardRequestGate(servlets, proxy).guard(server);
+        server.start();
+        opened.add(server::stop);
+        port = server.getURI().getPort();
+    }
+
+    private void ask(NodeProcessView... inOrder) {
+        nodes = Stream.of(inOrder).toList();
+    }
+
+    private NodeProcessView echoing() throws IOException {
+        return node(exchange -> {
+            byte[] body = exchange.getRequestBody().readAllBytes();
+            exchange.sendResponseHeaders(200, body.length == 0 ? -1 : body.length);
+            exchange.getResponseBody().write(body);
+        });
+    }
+
+    private NodeProcessView silent() throws IOException {
+        return node(_ -> end.await());
+    }
+
+    private NodeProcessView large(CountDownLatch aborted) throws IOException {
+        return node(exchange -> {
+            exchange.sendResponseHeaders(200, LARGE.length);
+            try {
+                for (int at = 0; at < LARGE.length; at += 1 << 16) {
+                    exchange.getResponseBody().write(LARGE, at, 1 << 16);
+                }
+            } catch (IOException closed) {
+                aborted.countDown();
+            }
+        });
+    }
+
+    private static NodeProcessView dead() throws IOException {
+        try (ServerSocket unused = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return at(unused.getLocalPort());
+        }
+    }
+
+    private NodeProcessView node(Behaviour behaviour) throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 1000);
+        server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
+        server.createContext(
+                "/",
+                exchange -> {
+                    received.add(exchange);
+                    try (exchange) {
+                        behaviour.answer(exchange);
+                    } catch (InterruptedException e) {
+                        Thread.currentThread().interrupt();
+                    }
+                });
+        server.start();
+        opened.add(() -> server.stop(0));
+        return at(server.getAddress().getPort());
+    }
+
+    private static NodeProcessView at(int port) {
+        return new NodeProcessView(
+                new NodeId("n1"), "127.0.0.1:" + port, ProcessState.UP, null, 0, null, 0, "", true);
+    }
+
+    private List<String> lastHeader(String name) {
+        return received.getLast().getRequestHeaders().get(name);
+    }
+
+    private RawHttp.Kept begin(String target) throws IOException {
+        RawHttp.Kept client = new RawHttp.Kept(port);
+        opened.add(client);
+        client.send("GET " + target + " HTTP/1.1\r\nHost: localhost\r\n\r\n");
+        return client;
+    }
+
+    private RawHttp.Answer send(String method, String target, String headers, String body)
+            throws IOException {
+        return RawHttp.send(port, method, target, headers, body.getBytes(UTF_8));
+    }
+}
