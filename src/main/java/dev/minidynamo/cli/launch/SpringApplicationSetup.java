@@ -42,6 +42,7 @@ interface SpringApplicationSetup {
         GenericApplicationContext context = (GenericApplicationContext) application;
         UnknownSettingsCheck.refuse(context.getEnvironment());
         Settings settings = SettingsBinder.bind(context.getEnvironment(), Settings.class);
+        SecretLogFilter.install(settings);
         context.getBeanFactory().registerSingleton("settings", settings);
         List<String> warnings =
                 new ArrayList<>(ListenAddressResolver.ignoreForeignPorts(context.getEnvironment()));

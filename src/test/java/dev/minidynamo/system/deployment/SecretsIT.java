@@ -8,6 +8,8 @@ import dev.minidynamo.system.support.RealProcess;
 
 import org.junit.jupiter.api.Test;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
@@ -58,6 +60,57 @@ class SecretsIT {
                     .isNotEmpty()
                     .doesNotContain(SECRET)
                     .doesNotContain(TOKEN);
+        }
+    }
+
+    @Test
+    void noLogLevelShowsASecret() {
+        String secret = "Xq7secretZk41";
+        String token = "Wv9tokenYj82";
+        String password =
+                Base64.getEncoder().encodeToString((":" + secret).getBytes(StandardCharsets.UTF_8));
+        try (RealCluster cluster =
+                RealCluster.of(1)
+                        .environment("DYNAMO_SECRET", secret)
+                        .environment("DYNAMO_API_TOKEN", token)
+                        .flags(
+                                "--logging.level.root=debug",
+                                "--logging.level.org.eclipse.jetty=trace",
+                                "--logging.level.org.springframework.web=trace",
+                                "--spring.mvc.log-request-details=true")
+                        .startWithDashboard()) {
+            String dashboard = cluster.dashboardUrl();
+            cluster.await(
+                    "a write through the dashboard succeeds",
+                    () ->
+                            cluster.send(
+                                                    "PUT",
+                                                    dashboard + "/kv/a",
+                                                    "v",
+                                                    "Authorization",
+                                                    "Bearer " + token)
+                                            .statusCode()
+                                    == 204);
+            cluster.send("GET", dashboard + "/keys", null, "Authorization", "Basic " + password);
+            cluster.send("GET", dashboard + "/keys", null, "Authorization", "Bearer " + secret);
+            cluster.send(
+                    "GET", dashboard + "/last-of-the-dashboard", null, "Authorization", "none");
+            cluster.send(
+                    "GET",
+                    cluster.url("n1") + "/swagger-ui/last-of-the-node",
+                    null,
+                    "Authorization",
+                    "none");
+            cluster.await(
+                    "the requests are logged",
+                    () ->
+                            cluster.log("agent").contains("last-of-the-dashboard")
+                                    && cluster.log("agent").contains("last-of-the-node"));
+
+            // Jetty would print the beginning and the end of a buffer.
+            for (String part : List.of("Xq7sec", "etZk41", "Wv9tok", "enYj82", password)) {
+                assertThat(cluster.log("agent").lines()).noneMatch(line -> line.contains(part));
+            }
         }
     }
 
