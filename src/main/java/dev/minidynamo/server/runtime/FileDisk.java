@@ -13,20 +13,20 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.FileAttribute;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The data directory of a node. It is locked while the process runs. If the user of the process
- * owns the directory, other users get no access.
+ * The data directory of a node. It is locked while the process runs. {@link DataDirectoryGuard}
+ * decides who else can read it.
  */
 public final class FileDisk implements Disk, AutoCloseable {
 
@@ -44,8 +44,10 @@ public final class FileDisk implements Disk, AutoCloseable {
 
     private final Path root;
     private final FileChannel lockChannel;
+    private final DataDirectoryGuard guard;
 
-    private FileDisk(Path root, FileChannel lockChannel) {
+    private FileDisk(Path root, FileChannel lockChannel, DataDirectoryGuard guard) {
+        this.guard = guard;
         this.root = root;
         this.lockChannel = lockChannel;
     }
@@ -54,9 +56,9 @@ public final class FileDisk implements Disk, AutoCloseable {
     public static FileDisk open(Path directory) throws IOException {
         Path root = directory.toAbsolutePath().normalize();
         makeDurably(root);
-        closeToOthers(root);
+        DataDirectoryGuard guard = DataDirectoryGuard.prepare(root);
         warnIfNotSynced(root);
-        FileChannel channel = channel(root.resolve("lock"));
+        FileChannel channel = channel(root.resolve(DataDirectoryGuard.LOCK));
         if (tryLock(channel, root) == null) {
             String holder = holder(channel).map(user -> " (process " + user.pid() + ")").orElse("");
             channel.close();
@@ -66,7 +68,7 @@ public final class FileDisk implements Disk, AutoCloseable {
                             .formatted(directory, holder));
         }
         tellWho(channel);
-        return new FileDisk(root, channel);
+        return new FileDisk(root, channel, guard);
     }
 
     /** Writes the process ID to the lock file, for {@link #holder}. */
@@ -80,17 +82,14 @@ public final class FileDisk implements Disk, AutoCloseable {
         }
     }
 
-    private static FileChannel channel(Path file) throws IOException {
+    private static FileChannel channel(Path file, FileAttribute<?>... ifNew) throws IOException {
         return FileChannel.open(
-                file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-    }
-
-    private static void closeToOthers(Path root) throws IOException {
-        try {
-            Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwx------"));
-        } catch (FileSystemException | UnsupportedOperationException notOurs) {
-            // Another user owns the directory, as with a container's volume, or this is Windows.
-        }
+                file,
+                Set.of(
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.READ,
+                        StandardOpenOption.WRITE),
+                ifNew);
     }
 
     /** Creates a directory and its missing parents, and syncs the new entries to disk. */
@@ -136,7 +135,7 @@ public final class FileDisk implements Disk, AutoCloseable {
 
     /** Returns the process that uses a data directory, if there is one. */
     public static Optional<ProcessHandle> user(Path directory) throws IOException {
-        Path file = directory.resolve("lock");
+        Path file = directory.resolve(DataDirectoryGuard.LOCK);
         if (!Files.exists(file)) {
             return Optional.empty();
         }
@@ -147,7 +146,7 @@ public final class FileDisk implements Disk, AutoCloseable {
 
     /** Returns the process that the lock file names, unless it has ended. */
     private static Optional<ProcessHandle> holder(FileChannel channel) throws IOException {
-        ByteBuffer text = ByteBuffer.allocate(20);
+        ByteBuffer text = ByteBuffer.allocate(DataDirectoryGuard.LOCK_BYTES);
         channel.read(text, 0);
         String pid =
                 new String(text.array(), 0, text.position(), StandardCharsets.US_ASCII).strip();
@@ -162,7 +161,7 @@ public final class FileDisk implements Disk, AutoCloseable {
     @Override
     public DiskFile open(String path) throws IOException {
         Path file = resolve(path);
-        return translating(() -> new OpenFile(file, channel(file)));
+        return translating(() -> new OpenFile(file, channel(file, guard.newFileAttributes())));
     }
 
     @Override
@@ -183,7 +182,7 @@ public final class FileDisk implements Disk, AutoCloseable {
 
     @Override
     public void createDirectories(String directory) throws IOException {
-        translating(() -> Files.createDirectories(resolve(directory)));
+        translating(() -> Files.createDirectories(resolve(directory), guard.newFolderAttributes()));
     }
 
     @Override

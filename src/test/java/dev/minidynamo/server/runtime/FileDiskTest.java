@@ -12,6 +12,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.net.URI;
@@ -97,6 +99,63 @@ class FileDiskTest {
     void nobodyElseMayLookIn() throws IOException {
         assertThat(Files.getPosixFilePermissions(directory.resolve("n1")))
                 .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+    }
+
+    @Test
+    void aSharedFolderKeepsItsPermissionsAndTheFilesOfTheNodeArePrivate() throws IOException {
+        Path shared = Files.createDirectory(directory.resolve("shared"));
+        Files.setPosixFilePermissions(shared, PosixFilePermissions.fromString("rwxrwxrwx"));
+        Files.writeString(shared.resolve("notes"), "of somebody else");
+
+        for (int start = 0; start < 2; start++) {
+            try (FileDisk inShared = FileDisk.open(shared)) {
+                inShared.createDirectories("kv");
+                inShared.open("ring").close();
+            }
+        }
+
+        assertThat(permissions(shared)).isEqualTo("rwxrwxrwx");
+        assertThat(permissions(shared.resolve("kv"))).isEqualTo("rwx------");
+        assertThat(permissions(shared.resolve("ring"))).isEqualTo("rw-------");
+    }
+
+    @Test
+    void anEmptyFolderIsClosedToOthers() throws IOException {
+        Path empty = Files.createDirectory(directory.resolve("empty"));
+        Files.setPosixFilePermissions(empty, PosixFilePermissions.fromString("rwxr-xr-x"));
+
+        FileDisk.open(empty).close();
+
+        assertThat(permissions(empty)).isEqualTo("rwx------");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lock", "clock", "node.json", "kv/manifest", "hints/n2/todo"})
+    void aFileOfTheUserIsNotOverwritten(String name) throws IOException {
+        Path shared = directory.resolve("shared");
+        Files.createDirectories(shared.resolve(name).getParent());
+        Path file = Files.writeString(shared.resolve(name), "mine");
+
+        assertThatThrownBy(() -> FileDisk.open(shared))
+                .hasMessageContaining("\"" + Path.of(name).getName(0) + "\", which a node would");
+
+        assertThat(file).hasContent("mine");
+        assertThat(shared.toFile().list()).hasSize(1);
+    }
+
+    @Test
+    void aBackupWithoutALockFileOpens() throws IOException {
+        Path backup = directory.resolve("backup");
+        Files.createFile(Files.createDirectories(backup.resolve("kv")).resolve("0000000001.seg"));
+        Files.writeString(backup.resolve("clock"), "of a node");
+
+        try (FileDisk restored = FileDisk.open(backup)) {
+            assertThat(restored.exists("clock")).isTrue();
+        }
+    }
+
+    private static String permissions(Path path) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
     }
 
     @Test
