@@ -9,6 +9,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.json.JsonMapper;
+
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -24,6 +28,10 @@ public final class ExportCommand implements Callable<Integer> {
 
     /** The number of keys between two checks for output errors. */
     private static final int UNCHECKED = 1000;
+
+    /** Windows PowerShell decodes a program's output by a code page, which only ASCII survives. */
+    private static final ObjectWriter ASCII =
+            JsonMapper.shared().writer().with(JsonWriteFeature.ESCAPE_NON_ASCII);
 
     @Mixin private final ClientOptions.OfKeys client = new ClientOptions.OfKeys();
 
@@ -70,8 +78,8 @@ public final class ExportCommand implements Callable<Integer> {
 
     private void write(@Nullable ExportRecord line) {
         if (line != null) {
-            String text = AbstractClientCommand.forOutput().writeValueAsString(line) + "\n";
-            System.out.writeBytes(text.getBytes(StandardCharsets.UTF_8));
+            String text = ASCII.writeValueAsString(line) + "\n";
+            System.out.writeBytes(text.getBytes(StandardCharsets.US_ASCII));
             progress.keys(++written);
             if (written % UNCHECKED == 0) {
                 requireWritten();

@@ -17,6 +17,7 @@ import java.io.PrintStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -39,13 +40,9 @@ class ExportIT extends CommandLineFixture {
     }
 
     private String exported(RealCluster cluster, String prefix) {
-        return exported(cluster, prefix, StandardCharsets.UTF_8);
-    }
-
-    private String exported(RealCluster cluster, String prefix, Charset output) {
         PrintStream before = System.out;
         ByteArrayOutputStream lines = new ByteArrayOutputStream();
-        System.setOut(new PrintStream(lines, false, output));
+        System.setOut(new PrintStream(lines, false, StandardCharsets.UTF_8));
         try {
             assertThat(run("export", url(cluster), "--prefix=" + prefix))
                     .as(err.toString())
@@ -74,17 +71,23 @@ class ExportIT extends CommandLineFixture {
                 {"keyEncoded":"all%2F%FE%00","valueBase64":"//4A"}
                 """;
         assertThat(take(from, lines)).as(err.toString()).isZero();
-        assertThat(exported(from, "all/")).isEqualTo(lines);
+        String escaped = lines.replace("é", "\\u00E9").replace("😀", "\\uD83D\\uDE00");
+        assertThat(exported(from, "all/")).isEqualTo(escaped);
         assertThat(take(to, exported(from, "all/"))).isZero();
-        assertThat(exported(to, "all/")).isEqualTo(lines);
+        assertThat(exported(to, "all/")).isEqualTo(escaped);
     }
 
     /** On Windows what a program prints is read in an old encoding and saved in another one. */
     @Test
-    void whereTheOutputIsNotUtf8NoCharacterCanBeSpoilt() throws IOException {
-        assertThat(take(from, "{\"key\":\"café\",\"value\":\"😀\"}\n")).isZero();
-        assertThat(exported(from, "caf", Charset.forName("IBM850")))
-                .isEqualTo("{\"key\":\"caf\\u00E9\",\"value\":\"\\uD83D\\uDE00\"}\n");
+    void anExportSurvivesWindowsPowerShell() throws IOException {
+        assertThat(take(from, "{\"key\":\"café\",\"value\":\"Zoë\"}\n")).isZero();
+        byte[] printed = exported(from, "caf").getBytes(StandardCharsets.UTF_8);
+        String decoded = new String(printed, Charset.forName("IBM850"));
+        Path saved = Files.writeString(folder.resolve("saved"), decoded, StandardCharsets.UTF_16);
+
+        assertThat(run("import", url(to), saved.toString())).isZero();
+
+        assertThat(to.get("n1", "caf%C3%A9")).isEqualTo("Zoë");
     }
 
     @Test
