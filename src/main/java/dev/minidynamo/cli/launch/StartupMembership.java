@@ -92,7 +92,9 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
 
     private static StartupMembership joining(
             NodeId id, Settings settings, TlsSettings tls, ConfigurableEnvironment files) {
-        ClusterConfig file = NodesFile.naming(id, settings.config(), files);
+        // The default cluster may have moved to other ports, so its members know better.
+        boolean usual = NodesFile.isDefault(settings.config());
+        ClusterConfig file = usual ? null : NodesFile.naming(id, settings.config(), files);
         Membership known = NodeDataFolders.ring(settings.dataOf(id));
         if (known != null) {
             ClusterConfig cluster =
@@ -103,11 +105,11 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
         try {
             found = ask(settings.seeds(), tls.http(settings), TIMEOUT);
         } catch (CommandException nobody) {
-            if (file == null) {
+            ClusterConfig first = usual ? defaultNamedBySeeds(id, settings, files) : file;
+            if (first == null) {
                 throw nobody;
             }
-            return new StartupMembership(
-                    file, file.member(id), false); // the first node of a new cluster
+            return new StartupMembership(first, first.member(id), false);
         }
         ClusterConfig cluster = found.config();
         Member self = self(id, cluster, settings, files);
@@ -120,6 +122,25 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
                     "a new name, because the node at " + self.address() + " already has this one");
         }
         return new StartupMembership(cluster, self, !member);
+    }
+
+    /**
+     * Returns the default cluster in nodes.json if it contains the node, and if {@code --join}
+     * names one of its ports on this machine. Otherwise the user means another cluster, and the
+     * result is null.
+     */
+    private static @Nullable ClusterConfig defaultNamedBySeeds(
+            NodeId id, Settings settings, ConfigurableEnvironment files) {
+        ClusterConfig file = NodesFile.naming(id, settings.config(), files);
+        if (file == null) {
+            return null;
+        }
+        List<Integer> ports =
+                file.nodes().stream().map(node -> HostPort.parse(node.address()).port()).toList();
+        boolean named =
+                settings.seeds().stream()
+                        .anyMatch(seed -> ports.contains(seed.port()) && seed.loopback());
+        return named ? file : null;
     }
 
     /**

@@ -5,14 +5,12 @@ import dev.minidynamo.store.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.core.env.AbstractEnvironment;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
-
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
-import tools.jackson.databind.json.JsonMapper;
+import org.springframework.util.PlaceholderResolutionException;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,26 +18,17 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Pattern;
 
 /**
  * Reads {@code nodes.json}. Its fields have the lowest precedence of all settings, so the
  * environment can override them. Their names are not case-sensitive.
  */
 public final class NodesFile {
-
-    private static final Pattern FIELD =
-            Pattern.compile(
-                    "cluster|vnodes|n|r|w|siblings(\\[\\d+])?"
-                            + "|nodes(\\[\\d+](\\.(id|addr|zone|agent))?)?");
-    private static final String FIELDS =
-            "cluster, nodes (each with id, addr, zone, agent), vnodes, n, r, w, siblings";
-    private static final JsonMapper JSON = new JsonMapper();
 
     public static final String NAME = "nodes.json";
 
@@ -114,10 +103,10 @@ public final class NodesFile {
     }
 
     /**
-     * Returns the cluster in the file. If there is no {@code nodes.json}, or it is as {@code init}
-     * writes it (see {@link #isDefault}), returns a default cluster. The default cluster has {@code
-     * size} nodes, unless a flag sets the number. Adds the fields of the cluster to the Spring
-     * environment.
+     * Returns the cluster in the file. If there is no {@code nodes.json}, or it describes the
+     * default cluster (see {@link #isDefault}), returns a default cluster. The default cluster has
+     * {@code size} nodes, unless a flag sets the number. Adds the fields of the cluster to the
+     * Spring environment.
      */
     public static ClusterConfig read(
             Settings settings, int size, ConfigurableEnvironment environment) {
@@ -158,12 +147,12 @@ public final class NodesFile {
     }
 
     /**
-     * Returns the cluster in the file. Returns null if the file is missing, if it is as {@code
-     * init} writes it (see {@link #isDefault}), or if it does not contain the node.
+     * Returns the cluster in the file. Returns null if the file is missing, or if it does not
+     * contain the node.
      */
     public static @Nullable ClusterConfig naming(
             NodeId node, String file, ConfigurableEnvironment environment) {
-        if (isDefault(file) || !Files.exists(Path.of(file))) {
+        if (!Files.exists(Path.of(file))) {
             return null;
         }
         ClusterConfig cluster = read(file, environment);
@@ -173,30 +162,54 @@ public final class NodesFile {
     private static ClusterConfig parse(
             String file, byte[] json, ConfigurableEnvironment environment) {
         try {
-            Map<String, Object> fields = fields(json);
-            if (fields.isEmpty()) {
-                throw new IllegalArgumentException("the file is empty");
-            }
-            environment.getPropertySources().addLast(new MapPropertySource(file, fields));
-            return SettingsBinder.bind(environment, Fields.class).checked();
-        } catch (CommandException e) {
-            throw new CommandException(file + ": " + e.sentence());
+            return bind(file, json, environment);
         } catch (IllegalArgumentException e) {
+            if (alone(json) != null) {
+                throw new CommandException(
+                        "%s. %s is valid, but a flag, an environment variable or application.yaml overrides it."
+                                .formatted(e.getMessage(), file));
+            }
             throw new CommandException(file + ": " + e.getMessage() + ".");
         }
     }
 
+    /** Throws an {@link IllegalArgumentException} with a message for the user. */
+    private static ClusterConfig bind(
+            String file, byte[] json, ConfigurableEnvironment environment) {
+        Map<String, Object> properties = new HashMap<>();
+        NodesFileParser.parse(json)
+                .forEach(
+                        (name, value) -> properties.put(SettingsBinder.PREFIX + "." + name, value));
+        environment.getPropertySources().addLast(new MapPropertySource(file, properties));
+        try {
+            return SettingsBinder.bind(environment, Fields.class).checked();
+        } catch (CommandException e) {
+            throw new IllegalArgumentException(e.sentence().replaceFirst("\\.$", ""), e);
+        } catch (BindException e) {
+            if (e.getCause() instanceof PlaceholderResolutionException unset) {
+                throw new IllegalArgumentException(
+                        "the variable " + unset.getPlaceholder() + " is not set", e);
+            }
+            throw e;
+        }
+    }
+
+    /** Returns the cluster that a file describes without other settings; null if it is invalid. */
+    private static @Nullable ClusterConfig alone(byte[] json) {
+        try {
+            return bind(NAME, json, new AbstractEnvironment() {});
+        } catch (IllegalArgumentException invalid) {
+            return null;
+        }
+    }
+
     /**
-     * Whether the cluster is the default one: there is no {@code nodes.json}, or it is exactly as
-     * {@code init} writes it without flags.
+     * Whether the cluster is the default one: there is no {@code nodes.json}, or it describes the
+     * cluster that {@code init} writes without flags.
      */
     public static boolean isDefault(String file) {
-        if (!file.equals(NAME)) {
-            return false;
-        }
         try {
-            String text = Files.readString(Path.of(file));
-            return text.equals(new DefaultCluster(DefaultCluster.SIZE, null).json());
+            return file.equals(NAME) && describesDefault(Files.readAllBytes(Path.of(file)));
         } catch (NoSuchFileException e) {
             return true;
         } catch (IOException e) {
@@ -204,53 +217,22 @@ public final class NodesFile {
         }
     }
 
+    static boolean describesDefault(byte[] json) {
+        ClusterConfig cluster = alone(json);
+        if (cluster == null) {
+            return false;
+        }
+        List<ClusterConfig.Member> sorted =
+                cluster.nodes().stream()
+                        .sorted(Comparator.comparing(node -> node.id().value()))
+                        .toList();
+        String usual = new DefaultCluster(DefaultCluster.SIZE, null).json();
+        return cluster.withNodes(sorted).equals(alone(usual.getBytes(StandardCharsets.UTF_8)));
+    }
+
     /** Returns the flag that makes a child process use this cluster. */
     public static String flag(String file, ClusterConfig cluster) {
         return isDefault(file) ? "--nodes=" + cluster.nodes().size() : "--config=" + file;
-    }
-
-    /** Returns the values of the file by names such as {@code dynamo.nodes[0].id}. */
-    private static Map<String, Object> fields(byte[] json) {
-        Map<String, Object> fields = new HashMap<>();
-        try (JsonParser parser = JSON.createParser(json)) {
-            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-                if (token.isScalarValue() && token != JsonToken.VALUE_NULL) {
-                    String name = name(parser.streamReadContext().pathAsPointer().toString());
-                    Object before =
-                            fields.put(SettingsBinder.PREFIX + "." + name, parser.getString());
-                    if (before != null) {
-                        throw new IllegalArgumentException(
-                                "the field \"" + name + "\" occurs twice");
-                    }
-                }
-            }
-            return fields;
-        } catch (JacksonException e) {
-            throw new IllegalArgumentException(
-                    "invalid JSON at line %d, column %d; %s"
-                            .formatted(
-                                    e.getLocation().getLineNr(),
-                                    e.getLocation().getColumnNr(),
-                                    e.getOriginalMessage().contains("UTF-8")
-                                            ? "the text is not UTF-8"
-                                            : "check for a missing or extra comma, quote or"
-                                                    + " bracket"),
-                    e);
-        }
-    }
-
-    /** Converts {@code /nodes/0/ID} to {@code nodes[0].id}. */
-    private static String name(String pointer) {
-        String name =
-                pointer.toLowerCase(Locale.ROOT)
-                        .replaceAll("/(\\d+)", "[$1]")
-                        .replace('/', '.')
-                        .replaceFirst("^\\.", "");
-        if (!FIELD.matcher(name).matches()) {
-            throw new IllegalArgumentException(
-                    "the field \"" + name + "\" is unknown; the fields are " + FIELDS);
-        }
-        return name;
     }
 
     /**

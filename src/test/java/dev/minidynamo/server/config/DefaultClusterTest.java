@@ -12,8 +12,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.mock.env.MockEnvironment;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 class DefaultClusterTest {
 
@@ -45,7 +47,6 @@ class DefaultClusterTest {
 
     @Test
     void itIsWhatTheRepositorysOwnFileSays() throws IOException {
-        assertThat(Path.of("nodes.json")).hasContent(new DefaultCluster(3, null).json());
         assertThat(NodesFile.isDefault("nodes.json")).isTrue();
     }
 
@@ -55,5 +56,36 @@ class DefaultClusterTest {
                 .hasMessage("nodes is \"10\"; it must be a whole number from 1 to 9.");
         assertThatThrownBy(() -> new DefaultCluster(3, 65_530))
                 .hasMessage("port is \"65530\"; it must be a whole number from 1 to 65526.");
+    }
+
+    @Test
+    void whatAFileMeansDecidesWhetherItIsTheDefault() {
+        String usual = new DefaultCluster(3, null).json();
+        String reordered =
+                """
+                {"N": 3, "w": 2, "r": 2, "vnodes": "64", "siblings": ["cart/"], "cluster": "demo",
+                 "nodes": [{"addr": "127.0.0.1:9003", "id": "n3", "zone": ""},
+                           {"addr": "127.0.0.1:9001", "id": "n1", "agent": null},
+                           {"addr": "127.0.0.1:9002", "id": "n2"}]}
+                """;
+
+        assertThat(
+                        List.of(
+                                usual.replace("\n", "\r\n"),
+                                usual.replaceAll("\\s", ""),
+                                "\uFEFF" + usual,
+                                reordered))
+                .allMatch(DefaultClusterTest::describesDefault);
+        assertThat(
+                        List.of(
+                                usual.replace("\"r\": 2", "\"r\": 1"),
+                                usual.replace("9003", "9004"),
+                                usual.replace("cart/", "list/"),
+                                usual + "}"))
+                .noneMatch(DefaultClusterTest::describesDefault);
+    }
+
+    private static boolean describesDefault(String json) {
+        return NodesFile.describesDefault(json.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -34,6 +34,10 @@ class NodesFileTest {
             "the fields are cluster, nodes (each with id, addr, zone, agent), vnodes, n, r, w,"
                     + " siblings.";
 
+    private static final String LIST =
+            "nodes must be a list of objects, such as [{\"id\": \"n1\", \"addr\":"
+                    + " \"127.0.0.1:9001\"}].";
+
     @TempDir private Path folder;
 
     private ClusterConfig read(String text) throws IOException {
@@ -123,20 +127,31 @@ class NodesFileTest {
                 "{'nodes':[{'id':'n1','addr':':9001'}],'vnodes':1,'n':1,'r':1,'w':1}|nodes[0].addr"
                         + " is \"0.0.0.0:9001\"; it must be an address that other nodes can reach,"
                         + " such as 127.0.0.1:9001.",
-                "{'nodes':5,'vnodes':1,'n':1,'r':1,'w':1}|nodes must not be a single value; see"
-                        + " docs/using.md.",
-                "{'nodes':[5],'vnodes':1,'n':1,'r':1,'w':1}|nodes[0] must not be a single value;"
-                        + " see docs/using.md.",
+                "{'nodes':5}|LIST",
+                "{'nodes':['h:1']}|LIST",
+                "{'nodes':N1}|LIST",
+                "{'nodes':{'n1':'h:1'}}|LIST",
+                "{'nodes':[{},N1]}|nodes[0] is empty; remove it.",
+                "{'siblings':['a','']}|siblings[1] is empty; remove it.",
+                "{'siblings':{'a':1}}|siblings must be a list of texts, such as [\"cart/\"].",
+                "{'n':[1]}|n must be a single value, not a list or an object.",
+                "{'nodes':[{'addr':{'host':'h'}}]}|nodes[0].addr must be a single value, not a list"
+                        + " or an object.",
+                "{'dynamo':{'n':1}}|the field \"dynamo\" is unknown; FIELDS",
+                "{'nodes':[{'id':'n1','addr':'${HOST}:1'}]}|the variable HOST is not set.",
                 "{'nodes':[N1],'vnodes':1,'n':1.5,'r':1,'w':1}|n is \"1.5\"; it must be a whole"
                         + " number.",
                 "{'nodes':[N1],'vnodes':1,'n':1,'w':1}|r is missing.",
                 "``|the file is empty.",
-                "[1]|the field \"[0]\" is unknown; FIELDS",
+                "[1]|the file must be an object in { }; FIELDS",
                 "{'n':1,'N':2}|the field \"n\" occurs twice.",
             })
     void aMistakeGetsASentenceWithFieldValueAndWhatIsAccepted(String text, String sentence) {
         String json = text.replace("N1", N1).replace("N2", N2);
-        String full = sentence.replace("ADDRESS", ADDRESS).replace("FIELDS", FIELDS);
+        String full =
+                sentence.replace("ADDRESS", ADDRESS)
+                        .replace("FIELDS", FIELDS)
+                        .replace("LIST", LIST);
         assertThatThrownBy(() -> read(json))
                 .isInstanceOf(CommandException.class)
                 .hasMessage(folder.resolve("nodes.json") + ": " + full);
@@ -183,5 +198,36 @@ class NodesFileTest {
         Path file = Files.writeString(folder.resolve("nodes.json"), TWO.replace('\'', '"'));
         MockEnvironment environment = new MockEnvironment().withProperty("dynamo.r", "2");
         assertThat(NodesFile.read(file.toString(), environment).r()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "\"n\": 3 // replicas|JSON does not allow comments",
+                "# replicas|JSON does not allow comments",
+                "'n': 3|names and texts need straight double quotes (\")",
+                "“n”: 3|names and texts need straight double quotes (\")",
+                "\"n\":\u00A03|the line has a non-breaking space; use an ordinary one",
+                "<<<<<<< HEAD|the line is the mark of a merge conflict",
+                "\"n\": 03|a number must not begin with 0",
+                "\"cluster\": \"a\\q\"|a backslash in a text must be written twice",
+                "\"cluster\": \"it's #1\" \"n\": 3|check for a missing or extra comma, quote or"
+                        + " bracket",
+            })
+    void aUsualSlipIsNamed(String line, String reason) {
+        assertThatThrownBy(() -> read(("{\r\n" + line + "\r\n}").getBytes(StandardCharsets.UTF_8)))
+                .hasMessageContaining("invalid JSON at line 2, ")
+                .hasMessageEndingWith("; " + reason + ".");
+    }
+
+    @Test
+    void aValidFileIsNotBlamedForASettingFromElsewhere() throws IOException {
+        Path file = Files.writeString(folder.resolve("nodes.json"), TWO.replace('\'', '"'));
+        MockEnvironment environment = new MockEnvironment().withProperty("dynamo.r", "5");
+
+        assertThatThrownBy(() -> NodesFile.read(file.toString(), environment))
+                .hasMessageStartingWith("r is 5; it must be 1 to 2. " + file + " is valid, but ");
     }
 }
