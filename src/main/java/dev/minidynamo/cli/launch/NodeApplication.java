@@ -57,6 +57,8 @@ public final class NodeApplication {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeApplication.class);
     private static final String HELD_PORT = "heldPort";
+
+    /** The time that a node whose parent has ended has to stop after its drain. */
     private static final Duration HALT_AFTER = Duration.ofSeconds(5);
 
     private NodeApplication() {}
@@ -104,7 +106,11 @@ public final class NodeApplication {
         ClusterConfig cluster = place.cluster();
         NodeId self = place.self().id();
         if (settings.supervised()) {
-            Thread.ofPlatform().name("agent-watch").daemon().start(() -> endWith(System.in));
+            Duration haltAfter = settings.drain().plus(HALT_AFTER);
+            Thread.ofPlatform()
+                    .name("agent-watch")
+                    .daemon()
+                    .start(() -> endWith(System.in, haltAfter));
         } else if (!cluster.quorumsOverlap()) {
             LOG.warn(NodeProcessLauncher.overlapWarning(cluster));
         }
@@ -185,10 +191,10 @@ public final class NodeApplication {
 
     /**
      * Ends this process when the pipe from its parent process closes. The system closes the pipe
-     * even if the parent process is killed. If an orderly shutdown takes longer than {@link
-     * #HALT_AFTER}, halts the process; nodes recover from that.
+     * even if the parent process is killed. If an orderly shutdown takes longer than {@code
+     * haltAfter}, halts the process; nodes recover from that.
      */
-    private static void endWith(InputStream pipe) {
+    private static void endWith(InputStream pipe, Duration haltAfter) {
         try {
             pipe.transferTo(OutputStream.nullOutputStream());
         } catch (IOException e) {
@@ -197,7 +203,7 @@ public final class NodeApplication {
         Thread ending =
                 Thread.ofPlatform().daemon().start(() -> System.exit(CommandException.UNAVAILABLE));
         try {
-            ending.join(HALT_AFTER);
+            ending.join(haltAfter);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

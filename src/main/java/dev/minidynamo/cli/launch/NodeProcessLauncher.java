@@ -100,7 +100,8 @@ final class NodeProcessLauncher {
         return new NodeLaunchSpec(
                 node.id(),
                 node.address(),
-                () -> NodeCommandLine.ofThisProgram(settings.heap(), arguments));
+                () -> NodeCommandLine.ofThisProgram(settings.heap(), arguments),
+                settings.drain());
     }
 
     /** Starts all planned nodes. Without a planner, no nodes can be added later. */

@@ -40,7 +40,9 @@ public final class NodeProcess implements NodeProcessControl {
     /** Exit statuses above this value mean that a signal ended the process. */
     private static final int SIGNALS = 128;
 
+    /** The time that a node has to stop after its drain. */
     private static final Duration GRACE = Duration.ofSeconds(8);
+
     private static final Duration OBSERVE = Duration.ofSeconds(5);
 
     /** The objects that a process needs; {@code log} receives each line of its output. */
@@ -121,7 +123,7 @@ public final class NodeProcess implements NodeProcessControl {
         if (current != null) {
             if (view.state() != ProcessState.PAUSED) {
                 askToEnd(current);
-                boolean _ = hasEnded(current, GRACE);
+                boolean _ = hasEnded(current, plan.drain().plus(GRACE));
             }
             endForcibly(current);
         }
@@ -134,7 +136,7 @@ public final class NodeProcess implements NodeProcessControl {
     private static void askToEnd(Process current) {
         try {
             if (current.supportsNormalTermination()) {
-                current.destroy();
+                current.toHandle().destroy(); // Process.destroy() would also close the pipes
             } else {
                 current.getOutputStream().close();
             }

@@ -5,6 +5,7 @@ import dev.minidynamo.client.NodeClient.Response;
 import dev.minidynamo.store.model.ClusterConfig;
 
 import java.io.IOException;
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.function.Consumer;
 
@@ -83,8 +84,12 @@ final class RemoteNodeControl implements NodeProcessControl {
         try {
             return http.send(method, agent, "/agent/nodes/" + id() + rest, null, timeout);
         } catch (IOException e) {
-            throw new ControlException(
-                    "The agent of " + id() + " at " + agent + " does not answer.", e);
+            boolean mayBeBusy = e instanceof HttpTimeoutException && method.equals("POST");
+            String what =
+                    mayBeBusy
+                            ? " has not answered yet. It may be waiting for the drain of its node."
+                            : " does not answer.";
+            throw new ControlException("The agent of " + id() + " at " + agent + what, e);
         }
     }
 

@@ -29,4 +29,23 @@ class ShutdownDrainIT {
             assertThat(cluster.process("n1").exitStatus()).isEqualTo(143);
         }
     }
+
+    /** The drain is longer than the time that a node has to stop without one. */
+    @Test
+    void aSupervisorWaitsForTheWholeDrain() {
+        try (RealCluster cluster = RealCluster.of(1).flags("--drain=9s").startWithDashboard()) {
+            ProcessHandle node = cluster.processOf("n1").orElseThrow();
+
+            long began = System.nanoTime();
+            node.parent().orElseThrow().destroy();
+
+            cluster.await(
+                    "n1 has served for most of its drain",
+                    () -> {
+                        assertThat(cluster.put("n1", "key", "value")).isEqualTo(204);
+                        return System.nanoTime() - began > 8_300_000_000L;
+                    });
+            cluster.await("n1 has ended", () -> !node.isAlive());
+        }
+    }
 }
