@@ -15,13 +15,13 @@ import org.springframework.web.bind.annotation.RestController;
 public record ReplayNotesController(NodeNotes notes, EventLoopCaller loop) {
 
     /**
-     * Returns the notes that the reader does not know yet.
+     * Returns the first page of the notes that the reader does not know yet.
      *
      * @param process the process of the last note that the reader knows
      * @param after the number of this note
      */
     @GetMapping("/notes")
-    ResponseEntity<String> since(
+    ResponseEntity<byte[]> since(
             @RequestParam(defaultValue = "0") long process,
             @RequestParam(defaultValue = "0") long after) {
         ReplayNoteBuffer buffer = notes.buffer();

@@ -12,10 +12,18 @@ import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.teaching.replay.capture.Note;
 import dev.minidynamo.teaching.replay.capture.ReplayNotePage;
 
+import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.json.JsonMapper;
+
+import java.io.ByteArrayOutputStream;
 
 /** Converts the notes of a node to JSON and back. Their messages keep all their fields. */
 public final class ReplayNotesJson {
+    /**
+     * The size at which a page ends; the reader then asks for the next one. As JSON, all notes of a
+     * node can take many times the memory that they take in its buffer.
+     */
+    public static final int FULL_BYTES = 1 << 20;
 
     private static final JsonMapper MAPPER =
             JsonMapping.MAPPER
@@ -29,8 +37,23 @@ public final class ReplayNotesJson {
 
     private ReplayNotesJson() {}
 
-    public static String write(ReplayNotePage page) {
-        return MAPPER.writeValueAsString(page);
+    /** Writes a page, up to the first note with which it has {@link #FULL_BYTES}. */
+    public static byte[] write(ReplayNotePage page) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (JsonGenerator json = MAPPER.createGenerator(bytes)) {
+            json.writeStartObject()
+                    .writeNumberProperty("process", page.process())
+                    .writeNumberProperty("nowMicros", page.nowMicros())
+                    .writeArrayPropertyStart("entries");
+            for (ReplayNotePage.Entry entry : page.entries()) {
+                json.writePOJO(entry).flush();
+                if (bytes.size() >= FULL_BYTES) {
+                    break;
+                }
+            }
+            json.writeEndArray().writeEndObject();
+        }
+        return bytes.toByteArray();
     }
 
     /** Reads a page; throws {@code JacksonException} if it is not valid. */

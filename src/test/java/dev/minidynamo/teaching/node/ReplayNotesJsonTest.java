@@ -20,7 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 
 class ReplayNotesJsonTest {
 
@@ -61,7 +63,9 @@ class ReplayNotesJsonTest {
         Note holds = new Note.Holds(KEY, null, List.of(new Note.Hint(N2, VERSION, null)));
         ReplayNotePage page =
                 new ReplayNotePage(1, 2, List.of(new ReplayNotePage.Entry(3, 4, holds)));
-        String json = ReplayNotesJson.write(page).replace("\"siblings\":null", "\"later\":1");
+        String json =
+                new String(ReplayNotesJson.write(page), StandardCharsets.UTF_8)
+                        .replace("\"siblings\":null", "\"later\":1");
         assertThat(json).contains("later");
         assertThat(ReplayNotesJson.read(json.getBytes(StandardCharsets.UTF_8))).isEqualTo(page);
     }
@@ -71,9 +75,36 @@ class ReplayNotesJsonTest {
     void aNoteIsReadAsItWasWritten(Note note) {
         ReplayNotePage page =
                 new ReplayNotePage(1, 2, List.of(new ReplayNotePage.Entry(3, 4, note)));
-        assertThat(
-                        ReplayNotesJson.read(
-                                ReplayNotesJson.write(page).getBytes(StandardCharsets.UTF_8)))
-                .isEqualTo(page);
+        assertThat(ReplayNotesJson.read(ReplayNotesJson.write(page))).isEqualTo(page);
+    }
+
+    @Test
+    void manyLargeNotesArriveInPagesOfLimitedSize() {
+        List<Cell.Live> values =
+                LongStream.rangeClosed(1, 100)
+                        .mapToObj(i -> new Cell.Live(new Version(i, N2, 7), new byte[60], "", 0))
+                        .toList();
+        Siblings cart =
+                new Siblings(
+                        Siblings.NOTHING, values.stream().map(Cell.Live::version).toList(), values);
+        List<ReplayNotePage.Entry> all =
+                LongStream.rangeClosed(1, 200)
+                        .mapToObj(
+                                i -> new ReplayNotePage.Entry(i, i, new Note.Copied(KEY, N2, cart)))
+                        .toList();
+        int oneNote = ReplayNotesJson.write(new ReplayNotePage(1, 2, all.subList(199, 200))).length;
+
+        List<ReplayNotePage.Entry> read = new ArrayList<>();
+        int pages = 0;
+        byte[] json;
+        do {
+            json = ReplayNotesJson.write(new ReplayNotePage(1, 2, all.subList(read.size(), 200)));
+            assertThat(json.length).isLessThan(ReplayNotesJson.FULL_BYTES + oneNote);
+            read.addAll(ReplayNotesJson.read(json).entries());
+            pages++;
+        } while (json.length >= ReplayNotesJson.FULL_BYTES);
+
+        assertThat(pages).isGreaterThan(2);
+        assertThat(read).isEqualTo(all);
     }
 }

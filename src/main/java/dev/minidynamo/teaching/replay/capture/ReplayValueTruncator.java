@@ -120,6 +120,8 @@ final class ReplayValueTruncator {
                 switch (note) {
                     case Note.Sent(_, _, _, Request.Write write) -> write.cell();
                     case Note.Received(_, _, _, Request.Write write) -> write.cell();
+                    case Note.Sent(_, _, _, Request.Update update) -> update.change();
+                    case Note.Received(_, _, _, Request.Update update) -> update.change();
                     case Note.Heard(_, _, Reply.Found(Cell found)) -> found;
                     case Note.Replied(_, _, Reply.Found(Cell found)) -> found;
                     case Note.Copied copied -> copied.cell();

@@ -44,6 +44,9 @@ public final class ReplayNotesPoller {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Duration TIMEOUT = Duration.ofMillis(700);
 
+    /** Ends a read of a node that takes notes faster than they are read; a kill waits for it. */
+    private static final int MAX_PAGES = 8;
+
     /** The time after which a node that takes no notes is asked again. */
     private static final long ASK_AGAIN_MILLIS = 30_000;
 
@@ -128,20 +131,10 @@ public final class ReplayNotesPoller {
             return;
         }
         synchronized (locks.computeIfAbsent(node.id(), _ -> new Object())) {
-            ReplayNoteArchive.Mark mark = archive.mark(node.id());
-            String path = "/notes?process=" + mark.process() + "&after=" + mark.sequence();
-            long askedAt = nowMicros();
             try {
-                Response answer = http.send("GET", node.address(), path, null, TIMEOUT);
-                long answered = nowMicros();
-                if (answer.ok()) {
-                    ReplayNotePage page = ReplayNotesJson.read(answer.bytes());
-                    CollectedReplayNotes.Reading reading =
-                            new CollectedReplayNotes.Reading(askedAt, page.nowMicros(), answered);
-                    archive.add(node.id(), page, reading);
-                    withoutNotes.remove(node.id());
-                } else if (answer.status() == HttpStatus.NOT_FOUND.value()) {
-                    withoutNotes.put(node.id(), now);
+                boolean full = true;
+                for (int page = 0; full && page < MAX_PAGES; page++) {
+                    full = readPage(node);
                 }
             } catch (IOException e) {
                 LOG.debug("{} did not send its notes.", node.id(), e); // it may be down
@@ -150,6 +143,28 @@ public final class ReplayNotesPoller {
                 withoutNotes.put(node.id(), now);
             }
         }
+    }
+
+    /** Reads the next page of a node's notes, and returns whether it was full. */
+    private boolean readPage(NodeProcessView node) throws IOException {
+        ReplayNoteArchive.Mark mark = archive.mark(node.id());
+        String path = "/notes?process=" + mark.process() + "&after=" + mark.sequence();
+        long askedAt = nowMicros();
+        Response answer = http.send("GET", node.address(), path, null, TIMEOUT);
+        long answered = nowMicros();
+        if (!answer.ok()) {
+            if (answer.status() == HttpStatus.NOT_FOUND.value()) {
+                withoutNotes.put(node.id(), System.currentTimeMillis());
+            }
+            return false;
+        }
+        ReplayNotePage page = ReplayNotesJson.read(answer.bytes());
+        archive.add(
+                node.id(),
+                page,
+                new CollectedReplayNotes.Reading(askedAt, page.nowMicros(), answered));
+        withoutNotes.remove(node.id());
+        return answer.bytes().length >= ReplayNotesJson.FULL_BYTES;
     }
 
     private static long nowMicros() {
