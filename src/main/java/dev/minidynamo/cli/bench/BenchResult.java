@@ -10,6 +10,7 @@ import java.util.TreeMap;
  *
  * @param missing the number of reads of keys that did not exist
  * @param corrected whether latency was measured from the scheduled time (open loop)
+ * @param stillRising whether a closed loop was clearly faster in its second half than in its first
  */
 public record BenchResult(
         double seconds,
@@ -19,7 +20,13 @@ public record BenchResult(
         Latency all,
         Latency reads,
         Latency writes,
-        boolean corrected) {
+        boolean corrected,
+        boolean stillRising) {
+    /** Between the halves of a run of warm nodes, the rate differs by less than this factor. */
+    private static final double MIN_RISE = 1.1;
+
+    /** In a shorter run, a single pause of the garbage collector would look like a rise. */
+    private static final double MIN_SECONDS_FOR_RISE = 2;
 
     /**
      * Latencies in microseconds.
@@ -51,7 +58,10 @@ public record BenchResult(
         }
     }
 
-    static BenchResult of(LoadRun run, Map<String, Long> errors, double seconds) {
+    /**
+     * @param rise the rate in the second half of the run, divided by that in the first
+     */
+    static BenchResult of(LoadRun run, Map<String, Long> errors, double seconds, double rise) {
         Histogram all = run.reads.copy();
         all.add(run.writes);
         boolean open = run.options.rate > 0;
@@ -67,7 +77,8 @@ public record BenchResult(
                 Latency.of(all, expected),
                 Latency.of(run.reads, expected),
                 Latency.of(run.writes, expected),
-                open);
+                open,
+                !open && seconds >= MIN_SECONDS_FOR_RISE && rise > MIN_RISE);
     }
 
     public double throughput() {

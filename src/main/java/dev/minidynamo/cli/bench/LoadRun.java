@@ -131,12 +131,13 @@ public final class LoadRun {
         pace.start();
         List<LoadClient> clients = startClients();
         double seconds;
+        double rise;
         try {
-            watch("warming up", options.warmUp);
+            double _ = watch("warming up", options.warmUp);
             pace.start();
             phase = Phase.MEASURE;
             long from = System.nanoTime();
-            watch("measuring", options.duration);
+            rise = watch("measuring", options.duration);
             seconds = (System.nanoTime() - from) / 1e9;
             long late = clients.stream().filter(LoadClient::isLate).count();
             if (late > 0) {
@@ -150,7 +151,7 @@ public final class LoadRun {
                 client.hangUp();
             } while (!client.join(Duration.ofMillis(50)));
         }
-        return BenchResult.of(this, errors, seconds);
+        return BenchResult.of(this, errors, seconds, rise);
     }
 
     private static void requireKnown(URI target) {
@@ -188,25 +189,34 @@ public final class LoadRun {
         return clients;
     }
 
-    private void watch(String what, Duration time) throws InterruptedException {
+    /**
+     * Reports progress for a time, and returns the ratio of the rates in its second and first half.
+     */
+    private double watch(String what, Duration time) throws InterruptedException {
         long from = System.nanoTime();
         long before = done.sum();
         long beforeFailed = failed.sum();
         long millis = time.toMillis();
         long passed = 0;
+        double firstHalfRate = 0;
+        double rate = 0;
         while (passed < millis) {
-            Thread.sleep(Math.min(millis - passed, STEP_MILLIS));
+            boolean firstHalf = passed < millis / 2;
+            Thread.sleep(Math.min((firstHalf ? millis / 2 : millis) - passed, STEP_MILLIS));
             passed = (System.nanoTime() - from) / 1_000_000;
             double seconds = passed / 1e3;
+            rate = (done.sum() - before) / seconds;
+            firstHalfRate = firstHalf ? rate : firstHalfRate;
             String text =
                     "%-10s %3.0f of %d s   %,10.0f op/s   %,d errors"
                             .formatted(
                                     what,
                                     seconds,
                                     time.toSeconds(),
-                                    (done.sum() - before) / seconds,
+                                    rate,
                                     failed.sum() - beforeFailed);
             progress.accept(text, (double) passed / millis);
         }
+        return (2 * rate - firstHalfRate) / firstHalfRate;
     }
 }

@@ -218,6 +218,12 @@ public final class BenchCommand extends AbstractClientCommand {
                                 result.errorCount(),
                                 result.missing()));
         result.errors().forEach((reason, count) -> line("         " + count + " × " + reason));
+        if (result.stillRising()) {
+            line(
+                    "         The rate was still rising, as it does while Java compiles the nodes'"
+                            + " code.");
+            line("         Run again with --no-load, or use a longer --warm-up.");
+        }
     }
 
     private void row(String name, double throughput, BenchResult.Latency latency) {

@@ -6,6 +6,7 @@ import dev.minidynamo.cli.bench.KeyValueStub;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import tools.jackson.databind.json.JsonMapper;
@@ -15,6 +16,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntUnaryOperator;
 
 /** The commands that talk to a node that runs already. */
 class ClientCommandsTest extends CommandLineFixture {
@@ -221,6 +224,23 @@ class ClientCommandsTest extends CommandLineFixture {
                 .contains(" 0 reads of missing keys");
         assertOneSentence(
                 "the keys stay for runs with --no-load; delete them with bench --remove.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200, 0, true", "0, 200, false"})
+    void aMeasurementSaysIfItsRateWasStillRising(int earlyMillis, int laterMillis, boolean rising)
+            throws IOException {
+        // The first request only checks the address; the next five take half of the run if slow.
+        IntUnaryOperator changingSpeed =
+                n -> {
+                    LockSupport.parkNanos((n <= 6 ? earlyMillis : laterMillis) * 1_000_000L);
+                    return 0;
+                };
+        try (KeyValueStub stub = new KeyValueStub(changingSpeed)) {
+            String flags = "--no-load --workload=W --connections=1 --warm-up=0 --duration=2s";
+            assertThat(run(("bench --url=" + stub.uri() + " " + flags).split(" "))).isZero();
+        }
+        assertThat(out.toString().contains("The rate was still rising")).isEqualTo(rising);
     }
 
     @Test
