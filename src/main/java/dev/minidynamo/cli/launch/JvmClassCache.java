@@ -1,5 +1,7 @@
 package dev.minidynamo.cli.launch;
 
+import dev.minidynamo.dashboard.process.JavaOptionVariables;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.util.FileSystemUtils;
@@ -15,7 +17,9 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Java's cache of the classes that a node loads (JEP 483), which halves the time of a start. It
@@ -34,6 +38,9 @@ record JvmClassCache(Path jar) {
     static final List<String> FOR_ANY_PROCESSOR =
             List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching");
 
+    /** Whether Java has accepted a cache together with the options in the environment. */
+    private static final Map<Path, Boolean> FITS_ENVIRONMENT = new ConcurrentHashMap<>();
+
     /** Returns the file, which is valid only for this build of Java and its garbage collector. */
     Path file() {
         int java =
@@ -46,31 +53,58 @@ record JvmClassCache(Path jar) {
     }
 
     /**
-     * Returns the Java options that use the cache, or none if it does not exist yet. If other
-     * options make it invalid, such as a heap above 32 GiB, Java starts without it.
+     * Returns the Java options that use the cache, or none if it does not exist yet. If it is
+     * damaged, or other options make it invalid, such as a heap above 32 GiB, Java starts without
+     * it. But some options in the environment, such as {@code -Xshare:off}, would end the start. So
+     * if there are any, Java is tried with them first.
      */
     List<String> options() {
-        return Files.exists(file())
-                ? List.of("-XX:AOTCache=" + file(), "-Xlog:aot=off")
-                : List.of();
+        Map<String, String> variables = JavaOptionVariables.ofNodes();
+        boolean usable =
+                Files.exists(file())
+                        && (variables.isEmpty()
+                                || FITS_ENVIRONMENT.computeIfAbsent(
+                                        file(), _ -> isAccepted(variables)));
+        return usable ? optionsOfFile() : List.of();
     }
 
-    /** Creates the cache in the background, unless it exists. Nodes can start without it. */
+    private List<String> optionsOfFile() {
+        return List.of("-XX:AOTCache=" + file(), "-XX:+VerifySharedSpaces", "-Xlog:aot=off");
+    }
+
+    /** Whether Java starts with the cache and these environment variables. */
+    boolean isAccepted(Map<String, String> variables) {
+        List<String> arguments = new ArrayList<>(optionsOfFile());
+        arguments.addAll(List.of("-XX:AOTMode=on", "-cp", jar.toString(), "-version"));
+        ProcessBuilder java = java(arguments).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        java.environment().putAll(variables);
+        try {
+            return succeeds(java);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Calls {@link #create} in the background. Nodes can start without the cache. */
     void createLater() {
         Runnable creation =
                 () -> {
                     try {
                         create();
-                    } catch (IOException | InterruptedException e) {
+                    } catch (IOException e) {
                         LOG.debug("The start cache was not created.", e);
                     }
                 };
         Thread.ofPlatform().name("start-cache").daemon().start(creation);
     }
 
-    /** Creates the cache unless it exists. Takes about as long as five starts of a node. */
-    void create() throws IOException, InterruptedException {
-        if (Files.exists(file())) {
+    /**
+     * Creates the cache, unless there is one that Java accepts. Java rejects it, for example, if a
+     * copy of the home folder has changed the dates of the jars. Takes about as long as five starts
+     * of a node.
+     */
+    void create() throws IOException {
+        if (Files.exists(file()) && isAccepted(Map.of())) {
             return;
         }
         Path scratch =
@@ -98,38 +132,47 @@ record JvmClassCache(Path jar) {
         }
     }
 
-    /** Runs Java at a low priority, without the settings in the user's folder and environment. */
-    private void run(Path folder, List<String> options, List<String> arguments)
-            throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>();
+    /** Runs one step of the creation at a low priority, in a folder without the user's settings. */
+    private void run(Path folder, List<String> options, List<String> arguments) throws IOException {
+        List<String> all = new ArrayList<>(FOR_ANY_PROCESSOR);
+        all.add("-XX:AOTConfiguration=start.config");
+        all.addAll(options);
+        all.addAll(List.of("-jar", jar.toString()));
+        all.addAll(arguments);
+        Path log = folder.resolve("log");
+        ProcessBuilder java = java(all).directory(folder.toFile()).redirectOutput(log.toFile());
         if (Files.isExecutable(NICE)) {
-            command.add(NICE.toString());
+            java.command().addFirst(NICE.toString());
         }
+        if (!succeeds(java)) {
+            throw new IOException("Java failed: " + Files.readString(log));
+        }
+    }
+
+    /** Returns a command that runs Java as for a node, without the user's environment. */
+    private static ProcessBuilder java(List<String> arguments) {
+        List<String> command = new ArrayList<>();
         command.add(NodeCommandLine.java());
         command.addAll(
                 NodeCommandLine.jvmFlags("256m", Runtime.getRuntime().availableProcessors()));
-        command.addAll(FOR_ANY_PROCESSOR);
-        command.add("-XX:AOTConfiguration=start.config");
-        command.addAll(options);
-        command.addAll(List.of("-jar", jar.toString()));
         command.addAll(arguments);
-        Path log = folder.resolve("log");
-        ProcessBuilder builder =
-                new ProcessBuilder(command)
-                        .directory(folder.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(log.toFile());
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment()
                 .keySet()
                 .removeIf(name -> !name.matches("(?i)LANG|LC_.*|SystemRoot|TE?MP"));
-        Process process = builder.start();
+        return builder;
+    }
+
+    private static boolean succeeds(ProcessBuilder command) throws IOException {
+        Process process = command.start();
         try {
             Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
-            if (!process.waitFor(TIMEOUT) || process.exitValue() != 0) {
-                throw new IOException("Java failed: " + Files.readString(log));
-            }
+            return process.waitFor(TIMEOUT) && process.exitValue() == 0;
         } catch (IllegalStateException e) {
             throw new IOException("this process is ending", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
         } finally {
             process.destroyForcibly();
         }

@@ -3,14 +3,19 @@ package dev.minidynamo.cli.launch;
 import com.sun.management.OperatingSystemMXBean;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.util.unit.DataSize;
 
 import java.io.File;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /**
@@ -22,6 +27,7 @@ import java.util.regex.Pattern;
  */
 final class NodeCommandLine {
 
+    private static final Logger LOG = LoggerFactory.getLogger(NodeCommandLine.class);
     private static final int MANY_PROCESSORS = 8;
 
     /**
@@ -48,6 +54,9 @@ final class NodeCommandLine {
             ManagementFactory.getRuntimeMXBean().getInputArguments();
     private static final InheritedSystemProperties PROPERTIES =
             new InheritedSystemProperties(OPTIONS);
+
+    /** The unpacked jar from which a node was started last, by its original class path. */
+    private static final Map<String, Path> LAST_COMPLETE = new ConcurrentHashMap<>();
 
     private NodeCommandLine() {}
 
@@ -88,20 +97,36 @@ final class NodeCommandLine {
 
     /**
      * Returns the options that run the program which is on the class path {@code original} now; it
-     * may have been replaced by a new version. If that cannot be unpacked, they run the program on
-     * the class path {@code own}.
+     * may have been replaced by a new version. If that is incomplete or cannot be unpacked, they
+     * run the last complete version, or else the program on the class path {@code own}.
      */
     static List<String> program(String original, String own) {
         Path jar = UnpackedProgramCache.unpackedJar(original);
         if (jar == null) {
-            return own.endsWith(".jar") && !own.contains(File.pathSeparator)
-                    ? List.of("-jar", own)
-                    : List.of("-cp", own, UnpackedProgramLoader.class.getName());
+            jar = LAST_COMPLETE.get(original);
+            if (jar == null || !Files.exists(jar)) {
+                boolean deleted = isJar(own) && !Files.exists(Path.of(own));
+                return withoutCache(deleted ? original : own);
+            }
+            LOG.warn(
+                    "The program is incomplete, as after a failed build, or cannot be unpacked. The"
+                            + " node starts from the last complete one.");
         }
+        LAST_COMPLETE.put(original, jar);
         UnpackedProgramCache.keep(jar);
         List<String> options = new ArrayList<>(new JvmClassCache(jar).options());
         options.addAll(List.of("-jar", jar.toString()));
         return options;
+    }
+
+    private static List<String> withoutCache(String classPath) {
+        return isJar(classPath)
+                ? List.of("-jar", classPath)
+                : List.of("-cp", classPath, UnpackedProgramLoader.class.getName());
+    }
+
+    private static boolean isJar(String classPath) {
+        return classPath.endsWith(".jar") && !classPath.contains(File.pathSeparator);
     }
 
     /** Returns the Java options of a node. */

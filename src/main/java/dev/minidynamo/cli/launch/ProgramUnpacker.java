@@ -1,6 +1,7 @@
 package dev.minidynamo.cli.launch;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.asm.ClassReader;
 
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
@@ -21,6 +22,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
@@ -38,6 +40,10 @@ final class ProgramUnpacker implements Closeable {
 
     private static final String CLASSES = "BOOT-INF/classes/";
     private static final String LIBRARIES = "BOOT-INF/lib/";
+    private static final String OWN_PACKAGES = "dev/minidynamo/";
+
+    /** The tag of a class in the constant pool of a class file (JVMS §4.4.1). */
+    private static final int CONSTANT_CLASS = 7;
 
     /** A file that names a class of Spring Boot's loader, which the plain jar does not contain. */
     private static final String LOADER = "META-INF/services/java.nio.file.spi.FileSystemProvider";
@@ -168,8 +174,46 @@ final class ProgramUnpacker implements Closeable {
         return UUID.nameUUIDFromBytes(all.toString().getBytes(StandardCharsets.UTF_8)).toString();
     }
 
-    /** Writes the plain jar and the libraries into an empty folder. */
+    /** Whether the classes that start the program are there. A build deletes them first. */
+    boolean hasMainClasses() {
+        return Stream.of(UnpackedProgramLoader.class.getName(), UnpackedProgramLoader.APPLICATION)
+                .allMatch(name -> classes.containsKey(name.replace('.', '/') + ".class"));
+    }
+
+    /**
+     * Fails if a class uses one that is missing. A compiler that fails writes only some classes.
+     */
+    private void requireAllClasses() throws IOException {
+        for (Map.Entry<String, Content> file : classes.entrySet()) {
+            if (file.getKey().startsWith(OWN_PACKAGES) && file.getKey().endsWith(".class")) {
+                for (String used : classesUsedBy(file.getValue())) {
+                    if (used.startsWith(OWN_PACKAGES) && !classes.containsKey(used + ".class")) {
+                        throw new IOException(used + " has not been compiled");
+                    }
+                }
+            }
+        }
+    }
+
+    private static List<String> classesUsedBy(Content classFile) throws IOException {
+        try (InputStream in = classFile.opener().open()) {
+            ClassReader reader = new ClassReader(in);
+            char[] buffer = new char[reader.getMaxStringLength()];
+            return IntStream.range(1, reader.getItemCount())
+                    .map(reader::getItem)
+                    .filter(offset -> offset > 0 && reader.readByte(offset - 1) == CONSTANT_CLASS)
+                    .mapToObj(offset -> reader.readUTF8(offset, buffer))
+                    .toList();
+        } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+            throw new IOException("a class is still being written", e);
+        }
+    }
+
+    /** Writes the plain jar and the libraries into an empty folder, if the program is complete. */
     void writeTo(Path folder) throws IOException {
+        if (packed == null) {
+            requireAllClasses();
+        }
         for (Map.Entry<String, Content> library : libraries.entrySet()) {
             try (OutputStream out = Files.newOutputStream(folder.resolve(library.getKey()))) {
                 library.getValue().writeTo(out);

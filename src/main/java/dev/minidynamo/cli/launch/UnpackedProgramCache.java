@@ -45,12 +45,14 @@ record UnpackedProgramCache(Path root) {
 
     /**
      * Returns the plain jar of the program on this class path, and unpacks it first if necessary.
-     * Returns null if the program is a plain jar already, if it cannot be read, or if there is no
-     * place for it.
+     * Returns null if the program is a plain jar already, if it is incomplete or cannot be read, or
+     * if there is no place for it.
      */
     static @Nullable Path unpackedJar(String classPath) {
         try (ProgramUnpacker files = ProgramUnpacker.read(classPath)) {
-            return files == null ? null : unpackAnywhere(files).resolve(ProgramUnpacker.JAR);
+            return files == null || !files.hasMainClasses()
+                    ? null
+                    : unpackAnywhere(files).resolve(ProgramUnpacker.JAR);
         } catch (IOException e) {
             return null;
         }

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Set;
+import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
 /**
@@ -12,6 +14,7 @@ import java.util.stream.Stream;
  * soon, so they run from the original.
  */
 final class UnpackedProgramLoader {
+    static final String APPLICATION = "dev.minidynamo.MiniDynamoApplication";
 
     private static final String CLASS_PATH = "java.class.path";
 
@@ -28,8 +31,11 @@ final class UnpackedProgramLoader {
                 startsServer(args) ? UnpackedProgramCache.unpackedJar(originalClassPath()) : null;
         ClassLoader classes =
                 jar == null ? UnpackedProgramLoader.class.getClassLoader() : switchTo(jar);
+        if (startsServer(args)) {
+            keepJarsOpen(classes);
+        }
         Thread.currentThread().setContextClassLoader(classes);
-        Class.forName("dev.minidynamo.MiniDynamoApplication", true, classes)
+        Class.forName(APPLICATION, true, classes)
                 .getMethod("main", String[].class)
                 .invoke(null, (Object) args);
     }
@@ -59,5 +65,18 @@ final class UnpackedProgramLoader {
         URL.setURLStreamHandlerFactory(null);
         return new URLClassLoader(
                 new URL[] {jar.toUri().toURL()}, ClassLoader.getPlatformClassLoader());
+    }
+
+    /**
+     * Opens all jars now, so that the server goes on working if the user empties the cache folder.
+     * Java opens a jar a second time for the first resource that is read from it, and keeps it
+     * open.
+     */
+    private static void keepJarsOpen(ClassLoader classes) throws IOException {
+        for (URL manifest : Collections.list(classes.getResources(JarFile.MANIFEST_NAME))) {
+            if (manifest.toString().startsWith("jar:file:")) {
+                manifest.openConnection().connect();
+            }
+        }
     }
 }

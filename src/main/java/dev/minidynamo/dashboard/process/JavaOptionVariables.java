@@ -1,5 +1,6 @@
 package dev.minidynamo.dashboard.process;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -8,7 +9,7 @@ import java.util.regex.Pattern;
  * The environment variables from which every Java process takes options. The nodes inherit them
  * from the process that starts them.
  */
-final class JavaOptionVariables {
+public final class JavaOptionVariables {
 
     private static final List<String> VARIABLES =
             List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
@@ -23,6 +24,14 @@ final class JavaOptionVariables {
                     "(?<!\\S)(-agentlib:jdwp|-Xrunjdwp|-Dcom\\.sun\\.management\\.|-XX:[+-]Use\\w*GC\\b)\\S*");
 
     private JavaOptionVariables() {}
+
+    /** Returns the variables that a node gets from this process. */
+    public static Map<String, String> ofNodes() {
+        Map<String, String> variables = new HashMap<>(System.getenv());
+        variables.keySet().retainAll(VARIABLES);
+        prepare(variables);
+        return variables;
+    }
 
     /** Removes the options that would keep a node from starting. */
     static void prepare(Map<String, String> environment) {

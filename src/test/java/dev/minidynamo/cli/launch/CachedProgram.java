@@ -21,7 +21,7 @@ public final class CachedProgram {
             Path jar = Objects.requireNonNull(UnpackedProgramCache.unpackedJar(packed));
             try {
                 new JvmClassCache(jar).create();
-            } catch (IOException | InterruptedException e) {
+            } catch (IOException e) {
                 throw new IllegalStateException("The start cache was not created.", e);
             }
             options = NodeCommandLine.program(packed, packed);

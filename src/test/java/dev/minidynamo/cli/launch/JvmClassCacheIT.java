@@ -2,14 +2,22 @@ package dev.minidynamo.cli.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.system.support.RealCluster;
+import dev.minidynamo.system.support.RealProcess;
+
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 class JvmClassCacheIT {
 
@@ -33,5 +41,51 @@ class JvmClassCacheIT {
         assertThat(output.lines())
                 .anyMatch(line -> line.startsWith("Mini Dynamo "))
                 .anyMatch(line -> line.endsWith(".MainCommand source: shared objects file"));
+    }
+
+    @Test
+    void anOptionInTheEnvironmentThatExcludesTheCacheDoesNotFailAStart() {
+        CachedProgram.options(); // the cache exists, as at a second start
+        try (RealCluster cluster =
+                RealCluster.of(1)
+                        .jar(RealProcess.jar())
+                        .environment("JAVA_TOOL_OPTIONS", "-Xshare:auto")
+                        .startWithDashboard()) {
+            assertThat(cluster.put("n1", "a", "v")).isEqualTo(204);
+        }
+    }
+
+    @Test
+    void aHarmlessOptionInTheEnvironmentKeepsTheCache() {
+        JvmClassCache cache = new JvmClassCache(Path.of(CachedProgram.options().getLast()));
+
+        assertThat(cache.isAccepted(Map.of("JAVA_TOOL_OPTIONS", "-Duser.timezone=UTC"))).isTrue();
+    }
+
+    @Test
+    @Tag("thorough") // creates the cache twice
+    void aDamagedCacheIsLeftOutAndCreatedAgain(@TempDir Path folder) throws Exception {
+        JvmClassCache cache;
+        try (ProgramUnpacker files = ProgramUnpacker.read(RealProcess.jar().toString())) {
+            Path program = UnpackedProgramCache.open(folder).unpack(files);
+            cache = new JvmClassCache(program.resolve(ProgramUnpacker.JAR));
+        }
+        cache.create();
+        try (FileChannel file = FileChannel.open(cache.file(), StandardOpenOption.WRITE)) {
+            file.write(ByteBuffer.allocate(4 << 20), file.size() / 3);
+        }
+        List<String> program = new ArrayList<>(cache.options());
+        program.addAll(List.of("-jar", cache.jar().toString()));
+        List<String> flags =
+                NodeCommandLine.jvmFlags("256m", Runtime.getRuntime().availableProcessors());
+
+        RealProcess java =
+                RealProcess.start(
+                        flags, program, List.of("--version"), Map.of(), folder.resolve("log"));
+        assertThat(java.exitStatus()).isZero();
+        assertThat(cache.isAccepted(Map.of())).isFalse();
+
+        cache.create();
+        assertThat(cache.isAccepted(Map.of())).isTrue();
     }
 }

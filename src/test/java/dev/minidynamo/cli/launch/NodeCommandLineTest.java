@@ -16,8 +16,10 @@ class NodeCommandLineTest {
     @Test
     void aProgramThatCannotBeUnpackedLeavesTheOneThatRuns(@TempDir Path folder) throws IOException {
         String halfCopied = Files.write(folder.resolve("x.jar"), new byte[100]).toString();
-        assertThat(NodeCommandLine.program(halfCopied, "own.jar"))
-                .containsExactly("-jar", "own.jar");
+        String own = Files.createFile(folder.resolve("own.jar")).toString();
+        assertThat(NodeCommandLine.program(halfCopied, own)).containsExactly("-jar", own);
+        assertThat(NodeCommandLine.program(halfCopied, "deleted.jar"))
+                .containsExactly("-jar", halfCopied);
         assertThat(NodeCommandLine.program(halfCopied, "classes"))
                 .containsExactly("-cp", "classes", UnpackedProgramLoader.class.getName());
     }

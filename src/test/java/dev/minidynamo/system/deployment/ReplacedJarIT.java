@@ -12,8 +12,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
-/** A jar that is overwritten while a cluster runs from it, as {@code cp} does it. */
+/** A jar that is overwritten, or a cache folder that is emptied, while a cluster runs from it. */
 class ReplacedJarIT {
 
     @Test
@@ -35,6 +36,37 @@ class ReplacedJarIT {
             }
             cluster.restart("n1");
             assertThat(cluster.get("n1", "hello")).isEqualTo("world");
+        }
+    }
+
+    @Test
+    void everythingIsServedAfterTheCacheFolderWasEmptied(@TempDir Path folder) throws IOException {
+        Path cache = folder.resolve("cache");
+        try (RealCluster cluster =
+                RealCluster.of(1)
+                        .jar(RealProcess.jar())
+                        .environment("XDG_CACHE_HOME", cache.toString())
+                        .startWithDashboard()) {
+            // Unlike a delete, this does not race with the process that creates the start cache.
+            Files.move(cache, folder.resolve("trash"));
+
+            for (String path :
+                    List.of(
+                            "/swagger-ui.html",
+                            "/swagger-ui/swagger-ui-bundle.js",
+                            "/v3/api-docs",
+                            "/actuator/prometheus")) {
+                assertThat(status(cluster, cluster.url("n1") + path)).as(path).isEqualTo(200);
+            }
+            for (String path :
+                    List.of(
+                            "/keys",
+                            "/simulate",
+                            "/js/simulate/sandbox.html",
+                            "/actuator/prometheus")) {
+                assertThat(status(cluster, cluster.dashboardUrl() + path)).as(path).isEqualTo(200);
+            }
+            cluster.restart("n1");
         }
     }
 
