@@ -1,4 +1,5 @@
-# Runs the README's test command for each push and pull request. The other workflows call it with the profile "thorough".
+# Runs the README's test command and docker compose up for each push and pull request.
+# The other workflows call it with the profile "thorough".
 name: Tests
 on:
   push:
@@ -29,3 +30,11 @@ jobs:
       - run: .ci/lint
       - run: .ci/test-mvnw
       - run: ./mvnw -B -ntp -DrequirePrograms ${{ inputs.thorough && '-Pthorough' || '' }} verify
+  compose:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+      - run: .ci/test-compose
+        env:
+          COMPOSE_TEST_REQUIRED: "true"
