@@ -11,6 +11,7 @@ info:
     a bare `+` is refused. A parameter that is not listed is refused too.
 
     If a node requires no token, it accepts only the host names of its cluster, and no requests from pages of other web sites.
+    A request with a transfer coding other than `chunked` gets 501.
   license:
     name: MIT
     identifier: MIT
