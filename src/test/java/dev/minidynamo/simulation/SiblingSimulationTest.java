@@ -39,6 +39,9 @@ public class SiblingSimulationTest {
     /** Whatever does not take away more copies than a write is sure to have. */
     static final Set<FaultKind> FAULTS = faults();
 
+    private static final Set<FaultKind> WITHOUT_LOST_FOLDERS =
+            EnumSet.complementOf(EnumSet.copyOf(PlanQueries.LOST_FOLDERS));
+
     private static Set<FaultKind> faults() {
         EnumSet<FaultKind> faults = EnumSet.allOf(FaultKind.class);
         faults.remove(FaultKind.OTHER_RING);
@@ -48,11 +51,15 @@ public class SiblingSimulationTest {
     /**
      * Generates a plan for keys that keep siblings. In every second one, disks and links have
      * different speeds. In every tenth one, a key gets more values than it may have. The seeds of
-     * small limits have the same plans as with ordinary keys.
+     * small limits and of operators have the same plans as with ordinary keys, unless these lose W
+     * folders: S1 has no excuse for that.
      */
     public static SimulationPlan scenario(long seed) {
         if (seed >= SmallLimitsPlanGenerator.FIRST_SEED) {
-            return PlanGenerator.of(seed);
+            SimulationPlan plan = PlanGenerator.of(seed);
+            return PlanQueries.lostFolders(plan) < plan.spec().w()
+                    ? plan
+                    : PlanGenerator.of(seed, WITHOUT_LOST_FOLDERS);
         }
         SimulationPlan drawn = seed % 2 == 0 ? withSpeeds(seed) : PlanGenerator.of(seed, FAULTS);
         return seed % 10 == 3 ? filled(drawn) : drawn;

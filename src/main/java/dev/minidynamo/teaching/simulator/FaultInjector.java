@@ -1,5 +1,6 @@
 package dev.minidynamo.teaching.simulator;
 
+import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.teaching.simulator.PlanStep.Fault;
 import dev.minidynamo.teaching.simulator.SimNode.End;
 
@@ -12,6 +13,10 @@ import java.util.function.LongConsumer;
 public final class FaultInjector {
 
     private static final int BLOCK = 256;
+
+    /** The files of a backup besides the segments of the log; see {@code docs/operating.md}. */
+    private static final List<String> BACKED_UP =
+            List.of("clock", "ring", "earlier", "kv/manifest", "kv/complete");
 
     private final SimCluster cluster;
     private final SimNetwork.Links links;
@@ -37,8 +42,11 @@ public final class FaultInjector {
             case RESTART_STORM -> storm(millis);
             case PAUSE, LONG_PAUSE -> node.pause(millis);
             case WIPE -> wipe(node, millis);
-            case OLD_BACKUP -> backup(node, millis);
-            case OTHER_RING -> otherRing(node, millis);
+            case OLD_BACKUP -> restoreAfter(millis, node, node.copyOfDisk());
+            case MANUAL_BACKUP -> restoreAfter(millis, node, backUpByTheManual(node));
+            case OTHER_RING -> useFile(node, cluster.spec.otherConfig(a), millis);
+            case WRONG_FILE -> useFile(node, cluster.spec.shrunkConfig(amount), millis);
+            case LATE_START -> node.startLate();
             case COMPACT -> compact(node);
             case ISOLATE -> split(1L << a, millis);
             case SPLIT -> split(amount, millis);
@@ -122,8 +130,17 @@ public final class FaultInjector {
         node.disk().lose();
     }
 
-    private void backup(SimNode node, long millis) {
+    private static SimDisk backUpByTheManual(SimNode node) {
         SimDisk copy = node.copyOfDisk();
+        copy.paths().stream()
+                .filter(path ->
+                        !BACKED_UP.contains(path)
+                                && !(path.startsWith("kv/") && path.endsWith(".seg")))
+                .forEach(copy::remove);
+        return copy;
+    }
+
+    private void restoreAfter(long millis, SimNode node, SimDisk copy) {
         undoAfter(
                 millis,
                 () -> {
@@ -131,16 +148,17 @@ public final class FaultInjector {
                     cluster.trace.add(32, node.index, () -> node.id + " gets its old backup");
                     node.endFor(End.KILL, 200);
                     node.replaceDisk(copy);
+                    cluster.observer().restored(node);
                 });
     }
 
-    private void otherRing(SimNode node, long millis) {
-        node.otherFile = true;
+    private void useFile(SimNode node, ClusterConfig file, long millis) {
+        node.wrongFile = file;
         node.endFor(End.KILL, 100);
         undoAfter(
                 millis,
                 () -> {
-                    node.otherFile = false;
+                    node.wrongFile = null;
                     node.endFor(End.KILL, 100);
                 });
     }

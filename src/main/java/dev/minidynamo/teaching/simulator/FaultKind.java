@@ -95,7 +95,19 @@ public enum FaultKind {
      * The next job of a worker takes {@code amount} milliseconds longer. The fault's {@code other}
      * selects the worker: for the store's log, for the hints, or for work in the background.
      */
-    LATE_JOB(FaultGroup.DISKS);
+    LATE_JOB(FaultGroup.DISKS),
+    /** The node starts for the first time. Until then, nothing else starts it. */
+    LATE_START(FaultGroup.PROCESSES),
+    /**
+     * For some time, the node has a {@code nodes.json} with the nodes whose bits are set in {@code
+     * amount}.
+     */
+    WRONG_FILE(FaultGroup.PROCESSES),
+    /**
+     * Like {@link #OLD_BACKUP}, but the copy has only the files that the manual tells operators to
+     * copy.
+     */
+    MANUAL_BACKUP(FaultGroup.DISKS);
 
     /** The group in which users can select this fault. */
     public final FaultGroup group;

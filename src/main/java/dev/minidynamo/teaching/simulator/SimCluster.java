@@ -50,6 +50,11 @@ public final class SimCluster {
         for (int i = 0; i < spec.nodes(); i++) {
             nodes.add(new SimNode(this, i, random.split()));
         }
+        for (PlanStep step : plan.steps()) {
+            if (step instanceof PlanStep.Fault fault && fault.kind() == FaultKind.LATE_START) {
+                nodes.get(fault.node()).late = true;
+            }
+        }
     }
 
     /** Sets the observer that receives all further events. */

@@ -53,6 +53,9 @@ public interface SimClusterListener {
     /** Called when a disk is destroyed or replaced, or when its reads begin to fail. */
     default void destroyed(SimNode node) {}
 
+    /** Called after {@link #destroyed} if the new disk is a backup. */
+    default void restored(SimNode node) {}
+
     /** Called when a write goes to the wrong place in its file but reports success. */
     default void misdirected(SimNode node) {}
 

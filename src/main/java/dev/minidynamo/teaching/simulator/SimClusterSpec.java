@@ -162,6 +162,15 @@ public record SimClusterSpec(
         return config((1L << nodes) - 1, new PlanStep.Copies(vnodes + 1 + index, n, r, w));
     }
 
+    /** Returns a configuration with these members, and with N, R and W lowered to their number. */
+    ClusterConfig shrunkConfig(long members) {
+        int count = Long.bitCount(members);
+        return config(
+                members,
+                new PlanStep.Copies(
+                        vnodes, Math.min(n, count), Math.min(r, count), Math.min(w, count)));
+    }
+
     ClusterConfig config(long bits, PlanStep.Copies copies) {
         List<ClusterConfig.Member> members = new ArrayList<>();
         for (int i = 0; i < nodes; i++) {

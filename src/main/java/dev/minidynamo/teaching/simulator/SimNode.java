@@ -40,7 +40,13 @@ public final class SimNode {
     SimWorker hints;
     SimWorker background;
     boolean ready;
-    boolean otherFile;
+
+    /** The {@code nodes.json} that the node has instead of the cluster's, or null. */
+    @Nullable ClusterConfig wrongFile;
+
+    /** Whether the node waits for its {@link FaultKind#LATE_START}. */
+    boolean late;
+
     private boolean newcomer;
     private boolean gone;
     private int file;
@@ -120,7 +126,7 @@ public final class SimNode {
     // ---- life and death
 
     public void boot() {
-        if (!process.ended() || gone || !isNamed()) {
+        if (!process.ended() || gone || late || !isNamed()) {
             return;
         }
         bootedNanos = cluster.loop.nowNanos();
@@ -164,6 +170,11 @@ public final class SimNode {
         boot();
     }
 
+    void startLate() {
+        late = false;
+        bootUnlessHeldDown();
+    }
+
     /** Removes the node permanently, together with its data. */
     void takeAway() {
         cluster.observer().removed(this);
@@ -175,11 +186,15 @@ public final class SimNode {
         end(End.EXIT);
     }
 
+    boolean isGone() {
+        return gone;
+    }
+
     private ClusterConfig nodesFile() {
         if (newcomer) {
             return cluster.spec.config(cluster.spec.firstMembers() | 1L << index);
         }
-        return otherFile ? cluster.spec.otherConfig(index) : cluster.file(file);
+        return wrongFile == null ? cluster.file(file) : wrongFile;
     }
 
     /**
@@ -333,14 +348,15 @@ public final class SimNode {
     void heal() {
         heldDownUntilMillis = 0;
         healed = true;
+        late = false;
         clock.correct();
         faults.clear();
         disk.setCapacityBytes(Long.MAX_VALUE);
         disk.setSyncMillis(0);
         workers().forEach(worker -> worker.delayNext(0));
         disk.crashAtOperation(Long.MAX_VALUE);
-        if (otherFile || file < cluster.newestFile()) {
-            otherFile = false;
+        if (wrongFile != null || file < cluster.newestFile()) {
+            wrongFile = null;
             file = cluster.newestFile();
             end(End.KILL);
         }

@@ -6,6 +6,7 @@ import dev.minidynamo.store.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Comparator;
 import java.util.List;
 
 /** A simulated operator, who adds and removes nodes until the ring has the intended members. */
@@ -96,7 +97,13 @@ public final class SimOperator {
                         .filter(node -> now.contains(node.id) && !isWished(node))
                         .toList();
         List<SimNode> dead =
-                leaving.stream().filter(node -> node.node() == null).limit(spare).toList();
+                leaving.stream()
+                        .filter(node -> node.node() == null)
+                        .sorted(
+                                Comparator.comparing(
+                                        node -> !node.isGone())) // They cannot come back.
+                        .limit(spare)
+                        .toList();
         if (!dead.isEmpty()) {
             dead.forEach(SimNode::takeAway);
             return now.without(dead.stream().map(node -> node.id).toArray(NodeId[]::new));

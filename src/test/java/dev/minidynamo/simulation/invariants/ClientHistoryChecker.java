@@ -19,6 +19,7 @@ import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimClients;
 import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimNodeOptions;
 
@@ -268,7 +269,10 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
         if (outcome instanceof ReadOutcome.NotFound && cell == null) {
             Version held = operation.heldEverywhere;
             InvariantViolation.check(
-                    held == null || mayBeReaped(operation.key, held) || lostPower(operation),
+                    held == null
+                            || mayBeReaped(operation.key, held)
+                            || lostPower(operation)
+                            || comesFromHiddenLoss(outcome),
                     "P3",
                     () -> "never there, though all owners held " + held + ": " + operation);
         }
@@ -280,6 +284,16 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
 
     private boolean mayBeReaped(Key key, Version version) {
         return monitor.versions().isDeadSince(key, version, SimNodeOptions.GRACE_MILLIS - 1_500);
+    }
+
+    /** Whether a node has answered that cannot know that it has lost data. */
+    private boolean comesFromHiddenLoss(ReadOutcome outcome) {
+        return PlanQueries.hidesLostData(cluster.plan)
+                && outcome.replicas().stream()
+                        .filter(one -> one.answer() == Kind.MISSING)
+                        .anyMatch(one ->
+                                monitor.isLost(
+                                        cluster.nodes.get(SimClusterSpec.index(one.node()))));
     }
 
     private void check(RecordedOperation operation, Cell cell, ReadOutcome outcome) {

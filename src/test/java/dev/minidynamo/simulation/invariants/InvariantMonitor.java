@@ -73,6 +73,11 @@ public final class InvariantMonitor implements SimClusterListener {
         destroyed(node, List.of());
     }
 
+    @Override
+    public void restored(SimNode node) {
+        lostWrites.restored(node);
+    }
+
     private void destroyed(SimNode node, List<Version> shownBefore) {
         stores.destroyed(node);
         durability.destroyed(node, shownBefore);
@@ -216,6 +221,7 @@ public final class InvariantMonitor implements SimClusterListener {
 
     /** Called after every event. */
     public void afterEvent() {
+        stamps.afterEvent();
         stores.afterEvent();
         unsynced().afterEvent();
         lostWrites.afterEvent();

@@ -14,6 +14,7 @@ import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimNodeOptions;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,7 @@ import java.util.TreeSet;
  *   <li>I3: in the end the owners hold what was acknowledged, and what was read. What was read but
  *       never acknowledged is owed only while some disk that holds it is whole: no store can bring
  *       back what was on destroyed disks alone, and P1 speaks of acknowledged writes.
+ *   <li>I1: if all folders are lost, the owners hold in the end what the restored backups held.
  *   <li>I4: a hint that is no longer held was taken by its target, or its loss was reported; one
  *       for a node that was taken out of the ring was taken by its holder.
  * </ul>
@@ -48,6 +50,8 @@ public final class LostWriteChecker {
     private final int n;
     private final KnownCopyTracker acknowledged;
     private final Map<Key, Version> gone = new TreeMap<>();
+    private final BitSet restoring = new BitSet();
+    private final Map<Key, Version> inBackups = new TreeMap<>();
     private final TreeSet<Key> onlyHinted = new TreeSet<>();
     private final Map<Hinted, Version> hints = new LinkedHashMap<>();
 
@@ -90,7 +94,20 @@ public final class LostWriteChecker {
         hints.merge(hint, write.cell().version(), ClientHistoryChecker::higher);
     }
 
+    void restored(SimNode node) {
+        restoring.set(node.index, PlanQueries.lostFolders(cluster.plan) == cluster.nodes.size());
+    }
+
     void opened(SimNode node, Node running) {
+        if (restoring.get(node.index)) {
+            restoring.clear(node.index);
+            cluster.keys.forEach(key ->
+                    inBackups.compute(
+                            key,
+                            (_, known) ->
+                                    ClientHistoryChecker.higher(
+                                            known, running.store().version(key))));
+        }
         running.hints().onLoss((target, key, loss) -> lost(node, target, key, loss));
         if (monitor.unsynced().possible()) {
             lookAtAll();
@@ -168,7 +185,9 @@ public final class LostWriteChecker {
     Version owed(Key key) {
         Version version = monitor.history().surfaced(key);
         Version lost = gone.get(key);
-        return lost != null && lost.compareTo(version) >= 0 ? acknowledged(key) : version;
+        boolean isGone = lost != null && lost.compareTo(version) >= 0;
+        return ClientHistoryChecker.higher(
+                isGone ? acknowledged(key) : version, inBackups.get(key));
     }
 
     /** I1 for the keys of which no store holds what was acknowledged. */

@@ -1,5 +1,6 @@
 package dev.minidynamo.simulation.invariants;
 
+import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.teaching.simulator.PlanQueries;
@@ -16,6 +17,9 @@ final class TimestampChecker {
 
     private final SimCluster cluster;
     private final long[] last;
+
+    /** The highest time on the hybrid clock of a node that knew at most half of the clocks. */
+    private long trustedUpToMillis;
 
     /**
      * Whether a node that had to trust its own clock has given out a version from the future. Once
@@ -48,15 +52,27 @@ final class TimestampChecker {
         return nowMillis() - version.wallMillis();
     }
 
-    /** Whether a node has to trust its own clock, because it does not know most of the others. */
-    private static boolean trustsItself(SimNode node, Version version) {
-        return version.writer().equals(node.id)
-                && node.last().failureDetector().knownClocks() <= 0.5;
+    /**
+     * Notes which nodes have to trust their own clocks. This is decided when a version is given
+     * out: by the time a store has it, its writer may know the other clocks, and the other nodes
+     * follow its hybrid clock even if no store ever has it.
+     */
+    void afterEvent() {
+        long limit = Version.timestampOf(nowMillis() + DRIFT_MILLIS);
+        for (SimNode node : cluster.nodes) {
+            Node running = node.opened();
+            if (running != null
+                    && running.hlc().last() > limit
+                    && running.failureDetector().knownClocks() <= 0.5) {
+                trustedUpToMillis =
+                        Math.max(trustedUpToMillis, running.hlc().last() >>> Version.COUNTER_BITS);
+            }
+        }
     }
 
     void notFromTheFuture(SimNode node, Key key, Version version) {
         long ahead = -ageMillis(version);
-        anyTrustedItself |= ahead > DRIFT_MILLIS && trustsItself(node, version);
+        anyTrustedItself |= ahead > DRIFT_MILLIS && version.wallMillis() <= trustedUpToMillis;
         InvariantViolation.check(
                 ahead <= DRIFT_MILLIS
                         || anyTrustedItself

@@ -3,6 +3,7 @@ package dev.minidynamo.simulation.support;
 import dev.minidynamo.simulation.SiblingSimulationTest;
 import dev.minidynamo.simulation.invariants.InvariantViolation;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
+import dev.minidynamo.teaching.simulator.generator.OperatorPlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.SmallLimitsPlanGenerator;
 
@@ -14,8 +15,10 @@ public enum SeedKind {
     BACKUPS(PlanGenerator.BACKUPS),
     SPEEDS(PlanGenerator.SPEEDS),
     TIGHT(SmallLimitsPlanGenerator.FIRST_SEED),
+    OPERATORS(OperatorPlanGenerator.FIRST_SEED),
     CARTS(0),
-    TIGHT_CARTS(SmallLimitsPlanGenerator.FIRST_SEED);
+    TIGHT_CARTS(SmallLimitsPlanGenerator.FIRST_SEED),
+    OPERATOR_CARTS(OperatorPlanGenerator.FIRST_SEED);
 
     /** The number of seeds of each kind. */
     public static final long RANGE = 1_000_000_000;
@@ -31,7 +34,7 @@ public enum SeedKind {
     }
 
     private boolean usesCarts() {
-        return this == CARTS || this == TIGHT_CARTS;
+        return this == CARTS || this == TIGHT_CARTS || this == OPERATOR_CARTS;
     }
 
     /** Runs a seed; returns the broken promise, or null. */

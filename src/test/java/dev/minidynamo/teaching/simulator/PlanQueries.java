@@ -4,11 +4,18 @@ import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.model.SiblingLimits;
 
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What tests have to know of a plan. */
 public final class PlanQueries {
+
+    /** The faults that replace the folder of a node. */
+    public static final Set<FaultKind> LOST_FOLDERS =
+            Set.of(FaultKind.WIPE, FaultKind.OLD_BACKUP, FaultKind.MANUAL_BACKUP);
 
     private PlanQueries() {}
 
@@ -27,6 +34,31 @@ public final class PlanQueries {
     /** Whether a fault of this kind is among the steps. */
     public static boolean has(SimulationPlan plan, FaultKind kind) {
         return faults(plan).anyMatch(fault -> fault.kind() == kind);
+    }
+
+    /** Returns the number of nodes whose folder is wiped or replaced by a backup. */
+    public static long lostFolders(SimulationPlan plan) {
+        return faults(plan)
+                .filter(fault -> LOST_FOLDERS.contains(fault.kind()))
+                .map(PlanStep.Fault::node)
+                .distinct()
+                .count();
+    }
+
+    /**
+     * Whether a node may count in reads although it has lost data (P13): W folders are lost, or all
+     * nodes restart together with a snapshot, so that none remembers what the node had.
+     */
+    public static boolean hidesLostData(SimulationPlan plan) {
+        Map<Long, Long> killedAt =
+                faults(plan)
+                        .filter(fault -> fault.kind() == FaultKind.KILL)
+                        .collect(
+                                Collectors.groupingBy(
+                                        PlanStep.Fault::atMillis, Collectors.counting()));
+        return lostFolders(plan) >= plan.spec().w()
+                || (has(plan, FaultKind.OLD_BACKUP)
+                        && killedAt.containsValue((long) plan.spec().nodes()));
     }
 
     /** Whether P3 has the request served. */

@@ -95,6 +95,14 @@ final class ClientRequestGenerator {
         }
     }
 
+    /** Adds reads, writes and deletes through any nodes, in a span of time. */
+    void addMix(long fromMillis, int millis) {
+        for (int i = 20 + random.nextInt(40); i > 0; i--) {
+            long at = fromMillis + random.nextInt(millis);
+            add(at, verb(at, 40, 20), any(), 0, 0);
+        }
+    }
+
     /** Adds writes through a node shortly before and after its restart. */
     void addWritesAround(long atMillis, int node) {
         for (int i = 0; i < 3; i++) {

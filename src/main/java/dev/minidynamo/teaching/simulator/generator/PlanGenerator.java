@@ -1,6 +1,9 @@
 package dev.minidynamo.teaching.simulator.generator;
 
 import static dev.minidynamo.teaching.simulator.FaultKind.*;
+import static dev.minidynamo.teaching.simulator.FaultKind.LATE_START;
+import static dev.minidynamo.teaching.simulator.FaultKind.MANUAL_BACKUP;
+import static dev.minidynamo.teaching.simulator.FaultKind.WRONG_FILE;
 import static dev.minidynamo.teaching.simulator.generator.PlanTheme.*;
 
 import dev.minidynamo.store.storage.wal.SyncMode;
@@ -43,7 +46,9 @@ public final class PlanGenerator {
                     OLD_BACKUP);
 
     /** Faults that are never drawn at random, but only added on purpose. */
-    private static final Set<FaultKind> ADDED = EnumSet.of(FILLED_BY_HINTS, LATE_MESSAGE, LATE_JOB);
+    private static final Set<FaultKind> ADDED =
+            EnumSet.of(
+                    FILLED_BY_HINTS, LATE_MESSAGE, LATE_JOB, LATE_START, WRONG_FILE, MANUAL_BACKUP);
 
     private static final Set<FaultKind> ENDS_PROCESS = EnumSet.of(KILL, POWER_LOSS);
 
@@ -94,6 +99,9 @@ public final class PlanGenerator {
      * can be of any kind.
      */
     public static SimulationPlan of(long seed, Set<FaultKind> menu) {
+        if (seed >= OperatorPlanGenerator.FIRST_SEED) {
+            return OperatorPlanGenerator.of(seed, menu);
+        }
         return seed >= SmallLimitsPlanGenerator.FIRST_SEED
                 ? SmallLimitsPlanGenerator.of(seed, menu)
                 : new PlanGenerator(seed).generate(menu);

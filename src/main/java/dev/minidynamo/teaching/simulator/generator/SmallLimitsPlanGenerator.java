@@ -148,7 +148,7 @@ public final class SmallLimitsPlanGenerator {
                 }
             }
             fault(
-                    at + random.nextInt((int) millis),
+                    at + random.nextInt((int) Math.min(millis, spec.activeMillis() - at)),
                     FaultKind.KILL,
                     another(spec, slow),
                     0,

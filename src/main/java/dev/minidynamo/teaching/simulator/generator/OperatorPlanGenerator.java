@@ -1,0 +1,328 @@
+package dev.minidynamo.teaching.simulator.generator;
+
+import static dev.minidynamo.teaching.simulator.FaultKind.COMPACT;
+import static dev.minidynamo.teaching.simulator.FaultKind.CUT;
+import static dev.minidynamo.teaching.simulator.FaultKind.DUPLICATE;
+import static dev.minidynamo.teaching.simulator.FaultKind.ISOLATE;
+import static dev.minidynamo.teaching.simulator.FaultKind.KILL;
+import static dev.minidynamo.teaching.simulator.FaultKind.LATE_START;
+import static dev.minidynamo.teaching.simulator.FaultKind.LOSS;
+import static dev.minidynamo.teaching.simulator.FaultKind.MANUAL_BACKUP;
+import static dev.minidynamo.teaching.simulator.FaultKind.OLD_BACKUP;
+import static dev.minidynamo.teaching.simulator.FaultKind.PAUSE;
+import static dev.minidynamo.teaching.simulator.FaultKind.SLOW_LINK;
+import static dev.minidynamo.teaching.simulator.FaultKind.WIPE;
+import static dev.minidynamo.teaching.simulator.FaultKind.WRONG_FILE;
+
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.storage.wal.SyncMode;
+import dev.minidynamo.teaching.simulator.FaultKind;
+import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.PlanStep.Verb;
+import dev.minidynamo.teaching.simulator.SimCluster;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
+import dev.minidynamo.teaching.simulator.SimNetwork;
+import dev.minidynamo.teaching.simulator.SimNodeOptions;
+import dev.minidynamo.teaching.simulator.SimRandom;
+import dev.minidynamo.teaching.simulator.SimulationPlan;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Generates the plans in which an operator acts. The operator chooses any N, R and W, starts nodes
+ * in any order and with long delays, and does one of the things in {@link Action}.
+ *
+ * <p>Unlike other plans, these may destroy W disks and more. Their requests are then sloppy,
+ * because P5 does not hold.
+ */
+public final class OperatorPlanGenerator {
+
+    /** The first seed of these plans. */
+    public static final long FIRST_SEED = 6_000_000_000L;
+
+    /** Long enough for tombstones to be removed meanwhile. */
+    private static final int MAX_DELAY_MILLIS = (int) SimNodeOptions.GRACE_MILLIS + 10_000;
+
+    /** The time by which nodes that start together have met, and have taken some writes. */
+    private static final int SETTLED_MILLIS = 4_000;
+
+    private enum Action {
+        /** Starts a new cluster. */
+        START,
+        /** Adds nodes to {@code nodes.json}, and restarts all. */
+        GROW,
+        /** Starts one node with a wrong file, an old one, or the default that stands for none. */
+        USE_WRONG_FILE,
+        /** Restarts a node whose network comes up late, while another one is dead. */
+        RESTART_BESIDE_DEAD_NODE,
+        /**
+         * Restores a recent backup of a node, which at first reaches only a peer that was cut off.
+         */
+        RESTORE_BESIDE_CUT_OFF_NODE,
+        /** Restores a backup of any age, while the other nodes keep their folders. */
+        RESTORE_BESIDE_CURRENT_FOLDERS,
+        /** Restores backups of any age after all folders were lost. */
+        RESTORE_BESIDE_EMPTY_FOLDERS
+    }
+
+    private final SimRandom random;
+    private final Set<FaultKind> menu;
+    private final List<PlanStep> steps = new ArrayList<>();
+    private final int keys;
+    private int nodes;
+    private int spares;
+    private int n;
+    private int r;
+    private int w;
+    private boolean strictHolds = true;
+
+    private OperatorPlanGenerator(long seed, Set<FaultKind> menu) {
+        this.random = new SimRandom(seed);
+        this.menu = menu;
+        keys = 1 + random.nextInt(16);
+        nodes = 3 + random.nextInt(4);
+        boolean usual = random.nextInt(3) == 0;
+        n = usual ? 3 : 1 + random.nextInt(Math.min(nodes, 5));
+        r = usual ? 2 : 1 + random.nextInt(n);
+        w = usual ? 2 : 1 + random.nextInt(n);
+    }
+
+    /** Generates a plan without the faults that {@code menu} lacks. */
+    static SimulationPlan of(long seed, Set<FaultKind> menu) {
+        OperatorPlanGenerator generator = new OperatorPlanGenerator(seed, menu);
+        SimClusterSpec spec =
+                switch (Action.values()[(int) (seed % Action.values().length)]) {
+                    case START -> generator.start();
+                    case GROW -> generator.grow();
+                    case USE_WRONG_FILE -> generator.useWrongFile();
+                    case RESTART_BESIDE_DEAD_NODE -> generator.restartBesideDeadNode();
+                    case RESTORE_BESIDE_CUT_OFF_NODE -> generator.restoreBesideCutOffNode();
+                    case RESTORE_BESIDE_CURRENT_FOLDERS -> generator.restoreBesideCurrentFolders();
+                    case RESTORE_BESIDE_EMPTY_FOLDERS -> generator.restoreBesideEmptyFolders();
+                };
+        generator.steps.sort(Comparator.comparingLong(PlanStep::atMillis));
+        return new SimulationPlan(seed, spec, generator.steps);
+    }
+
+    // ---- the actions
+
+    private SimClusterSpec start() {
+        for (int node = 0; node < nodes; node++) {
+            fault(delay(), LATE_START, node, 0, 0, 0);
+        }
+        return finish(0, MAX_DELAY_MILLIS);
+    }
+
+    private SimClusterSpec grow() {
+        int first = Math.max(n, 3);
+        nodes = first + 1 + random.nextInt(7 - first);
+        spares = nodes - first;
+        long all = (1L << nodes) - 1;
+        long at = SETTLED_MILLIS + random.nextInt(4_000);
+        if (random.nextInt(2) == 0) { // The cluster has had a change before.
+            steps.add(new PlanStep.NewRing(SETTLED_MILLIS, (1L << first + 1) - 1, 0));
+            first++;
+            at += SETTLED_MILLIS;
+        }
+        steps.add(new PlanStep.NewRing(at, all, 0));
+        boolean newOnesFirst = random.nextInt(2) == 0;
+        long oldOnesMillis = delay();
+        for (int node = 0; node < nodes; node++) {
+            long millis = newOnesFirst ? (node < first ? oldOnesMillis : 0) : delay();
+            fault(at - 1, KILL, node, 0, millis + random.nextInt(1_000), 0);
+        }
+        strictHolds = !mayStartAlone(all, first);
+        return finish(at, at + MAX_DELAY_MILLIS);
+    }
+
+    /**
+     * Whether a new node finds W new owners for each of its partitions. It cannot tell this from
+     * the first start of a cluster, and so answers without the data of the old nodes (P5).
+     */
+    private boolean mayStartAlone(long members, int firstNewNode) {
+        Ring ring = SimCluster.ring(spec(0).config(members));
+        Predicate<NodeId> isNew = node -> SimClusterSpec.index(node) >= firstNewNode;
+        return ring.nodes().stream()
+                .filter(isNew)
+                .anyMatch(node ->
+                        ring.preferenceLists().stream()
+                                .filter(list -> list.isPrimary(node))
+                                .allMatch(list ->
+                                        list.primaries().stream().filter(isNew).count() >= w));
+    }
+
+    private SimClusterSpec useWrongFile() {
+        int node = random.nextInt(nodes);
+        long members =
+                switch (random.nextInt(3)) {
+                    case 0 -> 0;
+                    case 1 -> 0b111; // the default, or the file from before the cluster has grown
+                    default -> random.nextInt(1 << nodes);
+                };
+        long at = SETTLED_MILLIS + random.nextInt(4_000);
+        fault(at, WRONG_FILE, node, 0, 3_000 + delay(), members | 1L << node);
+        if (w > 1 && random.nextInt(3) == 0) { // on a new machine
+            fault(at, WIPE, node, 0, 100, 0);
+            strictHolds = false; // It takes itself for a new cluster until it meets the others.
+        }
+        if (random.nextInt(2) == 0) {
+            restartAll(at);
+        }
+        return finish(at, at + 3_000 + MAX_DELAY_MILLIS);
+    }
+
+    /** Only the requests at the end must succeed (P3), so there are no other faults. */
+    private SimClusterSpec restartBesideDeadNode() {
+        useUsualQuorums();
+        int dead = random.nextInt(nodes);
+        int restarted = another(dead);
+        long at = SETTLED_MILLIS + random.nextInt(4_000);
+        long down = 100 + random.nextInt(5_000);
+        long connected = at + down + random.nextInt(8_000);
+        SimClusterSpec spec = spec(connected + 20_000);
+        fault(
+                SETTLED_MILLIS,
+                random.nextInt(2) == 0 ? KILL : ISOLATE,
+                dead,
+                0,
+                spec.activeMillis(),
+                0);
+        fault(at, KILL, restarted, 0, down, 0);
+        fault(at, ISOLATE, restarted, 0, connected - at, 0);
+        ClientRequestGenerator requests =
+                new ClientRequestGenerator(random, PlanTheme.ANYTHING, spec, steps);
+        for (int key = 0; key < keys; key++) {
+            requests.addServed(SETTLED_MILLIS - 1_000, Verb.PUT, restarted, key, true);
+            requests.addServed(
+                    connected + 15_000 + random.nextInt(3_000), Verb.GET, another(dead), key, true);
+        }
+        return spec;
+    }
+
+    /** The node can notice that it lacks data only once it meets a peer that has seen more. */
+    private SimClusterSpec restoreBesideCutOffNode() {
+        useUsualQuorums();
+        nodes = 3;
+        int cutOff = random.nextInt(nodes);
+        int restored = another(cutOff);
+        int informed = nodes - cutOff - restored;
+        long at = SETTLED_MILLIS + 4_000 + random.nextInt(4_000);
+        long connected = at + random.nextInt(9_000);
+        fault(SETTLED_MILLIS, ISOLATE, cutOff, 0, at - SETTLED_MILLIS, 0);
+        fault(SETTLED_MILLIS, anyBackup(), restored, 0, at - SETTLED_MILLIS, 0);
+        fault(at, ISOLATE, informed, 0, connected - at, 0);
+        SimClusterSpec spec = spec(connected + 3_000);
+        ClientRequestGenerator requests =
+                new ClientRequestGenerator(random, PlanTheme.ANYTHING, spec, steps);
+        requests.addAll();
+        requests.addReads(at, (int) (spec.activeMillis() - at));
+        return spec;
+    }
+
+    private SimClusterSpec restoreBesideCurrentFolders() {
+        long copied = random.nextInt(2 * SETTLED_MILLIS);
+        long at = copied + 1_000 + delay() + delay();
+        int node = random.nextInt(nodes);
+        fault(copied, anyBackup(), node, 0, at - copied, 0);
+        if (random.nextInt(2) == 0) {
+            restartAll(at - 1);
+            strictHolds = false; // Nobody remembers that the node had more data (P13).
+        } else if (random.nextInt(2) == 0) {
+            fault(at - 1, CUT, node, another(node), delay(), 0);
+        }
+        strictHolds &= w > 1;
+        return finish(at, at + MAX_DELAY_MILLIS);
+    }
+
+    private SimClusterSpec restoreBesideEmptyFolders() {
+        long at = SETTLED_MILLIS + delay() + delay();
+        int first = random.nextInt(nodes);
+        FaultKind backup = anyBackup();
+        for (int node = 0; node < nodes; node++) {
+            if (node == first || (backup == MANUAL_BACKUP && random.nextInt(3) == 0)) {
+                long copied = SETTLED_MILLIS + random.nextInt((int) at - SETTLED_MILLIS + 1);
+                fault(copied, backup, node, 0, at - copied, 0);
+            } else {
+                fault(at, WIPE, node, 0, 100, 0);
+            }
+        }
+        restartAll(at - 1);
+        strictHolds = false;
+        return finish(at, at + MAX_DELAY_MILLIS);
+    }
+
+    // ---- their parts
+
+    private void useUsualQuorums() {
+        n = 3;
+        r = 2;
+        w = 2;
+    }
+
+    /** Stops all nodes, and starts them in any order. */
+    private void restartAll(long atMillis) {
+        for (int node = 0; node < nodes; node++) {
+            fault(atMillis, KILL, node, 0, 300 + delay(), 0);
+        }
+    }
+
+    /** Returns a delay that is as often below three seconds as it is long. */
+    private int delay() {
+        return random.nextInt(random.nextInt(2) == 0 ? 3_000 : MAX_DELAY_MILLIS);
+    }
+
+    private FaultKind anyBackup() {
+        return random.nextInt(2) == 0 ? OLD_BACKUP : MANUAL_BACKUP;
+    }
+
+    /**
+     * Adds a few faults that destroy nothing, and requests: at the beginning and after the action.
+     */
+    private SimClusterSpec finish(long actionMillis, long endMillis) {
+        SimClusterSpec spec = spec(endMillis + 2_000);
+        FaultKind[] kinds = {KILL, PAUSE, ISOLATE, LOSS, DUPLICATE, SLOW_LINK, COMPACT};
+        for (int faults = random.nextInt(4); faults > 0; faults--) {
+            int node = random.nextInt(nodes);
+            FaultKind kind = kinds[random.nextInt(kinds.length)];
+            long at = SETTLED_MILLIS + random.nextInt((int) endMillis - SETTLED_MILLIS);
+            fault(at, kind, node, another(node), 100 + random.nextInt(4_000), random.nextInt(50));
+        }
+        ClientRequestGenerator requests =
+                new ClientRequestGenerator(random, PlanTheme.ANYTHING, spec, steps);
+        requests.addMix(0, 3 * SETTLED_MILLIS);
+        requests.addMix(actionMillis, (int) (endMillis - actionMillis));
+        return spec;
+    }
+
+    private SimClusterSpec spec(long activeMillis) {
+        return new SimClusterSpec(
+                nodes,
+                spares,
+                n,
+                r,
+                w,
+                strictHolds ? SimClusterSpec.Traffic.MIXED : SimClusterSpec.Traffic.SLOPPY,
+                keys,
+                activeMillis,
+                new SimNetwork.Rates(0, 5, 0, 100, 300 + random.nextInt(2) * 4_000),
+                SimClusterSpec.Comparison.ALWAYS,
+                SyncMode.ALWAYS,
+                SimClusterSpec.DEFAULT_VNODES,
+                false);
+    }
+
+    private void fault(long at, FaultKind kind, int node, int other, long millis, long amount) {
+        if (menu.contains(kind)) {
+            steps.add(new PlanStep.Fault(at, kind, node, other, millis, amount));
+        }
+    }
+
+    private int another(int node) {
+        return (node + 1 + random.nextInt(nodes - 1)) % nodes;
+    }
+}
