@@ -11,3 +11,14 @@ jobs:
     uses: ./.github/workflows/tests.yml
     with:
       thorough: true
+  fresh-seeds:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: ./mvnw -B -ntp test -Dtest=FreshSeedsTest -Ddynamo.minutes=60

@@ -1,0 +1,31 @@
+package dev.minidynamo.store.hints;
+
+import dev.minidynamo.store.storage.IndexEntry;
+import dev.minidynamo.store.storage.IndexEntryPage;
+
+import java.util.function.Consumer;
+
+/** Cells that an old folder may have to drop: the hints for one target, or the copies. */
+public interface DroppableCells {
+
+    /** Whether a cell from before a time is still on its way to the disk, and so on no page. */
+    boolean isWritingBefore(long millis);
+
+    /**
+     * Returns a page of the cells that were written before a time.
+     *
+     * @param fromLeaf 0 for the first page, then {@link IndexEntryPage#nextLeaf} of the previous
+     *     page
+     * @param limit the approximate number of cells; a leaf of the Merkle tree is never split
+     *     between pages
+     */
+    IndexEntryPage writtenBefore(long millis, int fromLeaf, int limit);
+
+    /**
+     * Removes a cell whose value may have been deleted on the other nodes.
+     *
+     * @param dropped gets true once the cell is removed and cannot come back; false if it was not
+     *     removed
+     */
+    void drop(IndexEntry cell, Consumer<Boolean> dropped);
+}

@@ -1,0 +1,47 @@
+package dev.minidynamo.simulation.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.simulation.support.SimScript;
+import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.teaching.simulator.FaultInjector;
+import dev.minidynamo.teaching.simulator.FaultKind;
+import dev.minidynamo.teaching.simulator.PlanStep;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+
+/**
+ * P13, P5. CutOffStartTest.anOldBackupDoesNotCountUntilItWasCompared, except that the restored n1
+ * reaches n3 at its start. So what CUT_OFF waits for is not guaranteed anyway.
+ */
+class BackupPassesWithOnePeerTest {
+
+    @Test
+    void anOldBackupDoesNotCount() {
+        SimScript script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
+        script.cluster.observe(new SimClusterListener() {});
+        Key key = SimClusterSpec.key(0);
+        script.run(1_000);
+        new FaultInjector(script.cluster)
+                .inject(new PlanStep.Fault(0, FaultKind.OLD_BACKUP, 0, 0, 5_000, 0));
+        script.run(100);
+        List.of(0, 1).forEach(other -> script.cut(2, other));
+        assertThat(script.put(0, key, 2, QuorumMode.STRICT))
+                .isInstanceOf(WriteOutcome.Written.class);
+        script.run(4_500);
+        script.cut(0, 1);
+        script.run(500); // n1 is down now
+        script.join(0, 2);
+        script.run(6_000);
+
+        assertThat(script.get(0, key, 2, QuorumMode.STRICT).getClass())
+                .isNotEqualTo(ReadOutcome.NotFound.class);
+    }
+}

@@ -1,0 +1,45 @@
+package dev.minidynamo.simulation.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.simulation.support.SimScript;
+import dev.minidynamo.store.coordinator.QuorumMode;
+import dev.minidynamo.store.coordinator.ReadOutcome;
+import dev.minidynamo.store.coordinator.WriteOutcome;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.storage.wal.SyncMode;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
+import dev.minidynamo.teaching.simulator.SimNode;
+
+import org.junit.jupiter.api.Test;
+
+/**
+ * P5 with sync=interval. n3 misses a write, and n2 loses power once. n1 is up and has the write on
+ * its disk; it only answers 20 ms later than n3.
+ */
+class StrictReadAfterAPowerLossTest {
+
+    @Test
+    void aStrictReadFindsAnAcknowledgedWrite() {
+        SimScript script =
+                new SimScript(
+                        3, 3, 2, 2, SimClusterSpec.Comparison.SELDOM, new SyncMode.Interval(100));
+        script.cluster.observe(new SimClusterListener() {});
+        int missed = 0;
+        for (int i = 0; i < 10; i++) {
+            Key key = SimClusterSpec.key(i);
+            script.cluster.network.links().slow(0, 1, 20);
+            script.cut(1, 2);
+            assertThat(script.put(1, key, 2, QuorumMode.STRICT))
+                    .isInstanceOf(WriteOutcome.Written.class);
+            script.node(1).endFor(SimNode.End.POWER_LOSS, 100);
+            script.join(1, 2);
+            script.run(600);
+            ReadOutcome read = script.get(1, key, 2, QuorumMode.STRICT);
+            missed += read instanceof ReadOutcome.NotFound && read.rounds().strict() ? 1 : 0;
+            script.run(7_030);
+        }
+        assertThat(missed).as("strict reads with 404, of ten").isZero();
+    }
+}
