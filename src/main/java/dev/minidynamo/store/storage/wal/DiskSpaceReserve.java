@@ -28,6 +28,9 @@ public final class DiskSpaceReserve {
 
     private static final long PROBE_MILLIS = 1000;
 
+    /** The space that logs leave for the small files of the node, unless the reserve is tiny. */
+    private static final long SMALL_FILES_BYTES = 256 << 10;
+
     /**
      * The number of random bytes that the file repeats. It is a prime number, so that no two blocks
      * of the file are equal, and a file system cannot save space by storing equal blocks once.
@@ -134,6 +137,17 @@ public final class DiskSpaceReserve {
     // ---- on a worker
 
     /**
+     * Checks that a log may grow on a disk that is short of space. If deletes and compaction took
+     * the last of it, the node could not write its clock file, and so could not coordinate writes.
+     */
+    void requireRoomFor(long bytes) throws IOException {
+        long kept = Math.min(SMALL_FILES_BYTES, options.reserveBytes() / 4);
+        if (bytes > 0 && disk.usableBytes() < bytes + kept) {
+            throw new DiskFullException("the disk is full");
+        }
+    }
+
+    /**
      * Creates the reserve if it is missing.
      *
      * @param wasFull whether the disk has refused a write. If so, a test file is written too,
@@ -148,6 +162,9 @@ public final class DiskSpaceReserve {
         }
         boolean roomy = !wasFull || isFilled(path + ".tmp", room);
         disk.delete(path + ".tmp");
+        if (!roomy && missing > 0) { // It counts as released, so no urgent write would delete it.
+            disk.delete(path);
+        }
         disk.syncDirectory(options.directory());
         return roomy;
     }

@@ -86,8 +86,11 @@ final class LogWriter {
     /**
      * Writes a batch, in a new segment if {@code rotate} is set. {@link RecordFrame} explains the
      * watermark.
+     *
+     * @param spaceShort whether the batch lives on the space of the {@link DiskSpaceReserve}
      */
-    Outcome write(List<Waiting> batch, long watermark, boolean rotate) throws IOException {
+    Outcome write(List<Waiting> batch, long watermark, boolean rotate, boolean spaceShort)
+            throws IOException {
         SegmentReader begun = null;
         List<Runnable> written = new ArrayList<>();
         ByteBuffer records;
@@ -98,7 +101,11 @@ final class LogWriter {
                 begun = rotate();
             }
             records = encode(batch, watermark, written);
-            grow(offset + records.limit());
+            if (spaceShort) {
+                reserve.requireRoomFor(offset + records.limit() - allocated);
+            } else {
+                grow(offset + records.limit());
+            }
             active.write(offset, records);
             syncNanos = options.sync() instanceof SyncMode.Always ? sync() : 0;
         } catch (DiskFullException full) {

@@ -304,8 +304,9 @@ public final class SegmentedLog {
         long watermark = rotate ? end.sequence() : durable.sequence();
         List<Runnable> rotated = List.copyOf(afterRotation);
         afterRotation.clear();
+        boolean spaceShort = space.isShort();
         worker.submit(
-                () -> writer.write(batch, watermark, rotate),
+                () -> writer.write(batch, watermark, rotate, spaceShort),
                 outcome -> written(batch, rotated, outcome),
                 this::fail);
     }
