@@ -9,6 +9,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
@@ -45,6 +46,12 @@ public final class DotChainCache {
         if (before != null) {
             put(key, change.apply(before));
         }
+    }
+
+    /** Stops counting the hints of these keys, because one of their owners is back. */
+    void forgetHints(Predicate<Key> ofKeys) {
+        byKey.replaceAll((key, chains) ->
+                chains.hasHints() && ofKeys.test(key) ? chains.withoutHints() : chains);
     }
 
     /**

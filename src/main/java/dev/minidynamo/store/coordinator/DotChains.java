@@ -30,6 +30,13 @@ import java.util.List;
 public record DotChains(int firstNumber, int begun, List<Chain> all) {
 
     /**
+     * How many chains are kept, for each value that a key may have. Each value and each write under
+     * way needs a chain of its own, and a node works on up to 512 requests. With fewer chains, a
+     * busy key would forget them all the time, and each new one is an entry of its vector.
+     */
+    private static final int CHAINS_PER_VALUE = 10;
+
+    /**
      * One chain of writes.
      *
      * @param last the last write of the chain
@@ -102,7 +109,7 @@ public record DotChains(int firstNumber, int begun, List<Chain> all) {
      * that {@link #hasRoomForHint} counts are kept.
      */
     DotChains limitedBy(SiblingLimits limits) {
-        if (all.size() <= limits.maxValues() + limits.maxValues() / 3) {
+        if (all.size() <= CHAINS_PER_VALUE * limits.maxValues()) {
             return this;
         }
         List<Chain> kept = new ArrayList<>(all);
@@ -147,6 +154,20 @@ public record DotChains(int firstNumber, int begun, List<Chain> all) {
                                         : one)
                         .toList();
         return new DotChains(firstNumber, begun, now);
+    }
+
+    /** Notes that an owner can take the hints, so that they no longer count as waiting. */
+    DotChains withoutHints() {
+        return new DotChains(
+                firstNumber,
+                begun,
+                all.stream()
+                        .map(one -> new Chain(one.last, one.replaced, one.replacing, null))
+                        .toList());
+    }
+
+    boolean hasHints() {
+        return all.stream().anyMatch(one -> one.hintedBytes != null);
     }
 
     /** Finds out which last writes have been replaced on W owners, whose copies are given. */

@@ -1,5 +1,6 @@
 package dev.minidynamo.store.coordinator;
 
+import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
@@ -53,6 +54,12 @@ public class QuorumCoordinator {
 
     public void start() {
         latencyTimer = ports.scheduler().every(LATENCY_WINDOW_MILLIS, counters::rollLatencies);
+        ports.failureDetector()
+                .onChange((peer, liveness) -> {
+                    if (liveness == FailureDetector.Liveness.UP) {
+                        chains.forgetHints(key -> ring.preferenceList(key).isPrimary(peer));
+                    }
+                });
     }
 
     /** Stops the checks for silent replicas. Requests that are under way continue to their end. */

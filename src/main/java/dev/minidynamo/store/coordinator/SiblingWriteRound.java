@@ -67,6 +67,8 @@ final class SiblingWriteRound extends WriteRound {
         if (hints == Hints.UNDECIDED) {
             if (participants.stream().anyMatch(RoundParticipant::hasStored)) {
                 hints = Hints.ALLOWED;
+                chains.update(
+                        operation.key, known -> known.hasHints() ? known.withoutHints() : known);
             } else if (conflict == null
                     && participants.stream().allMatch(SiblingWriteRound::isOut)) {
                 hints = decideAlone();

@@ -23,6 +23,8 @@ import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -32,16 +34,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * P14, without any failure and with the options of production. Clients write one and the same value
- * to a cart, as a load generator does. A coordinator keeps 133 chains, and 100 of them hold equal
- * values. With more clients than the rest it forgets chains all the time, and each new one is an
- * entry of the vector. With 16 or 64 clients it stays below 300 entries.
+ * P14, without any failure and with the options of production. Many clients write one and the same
+ * value to a cart, as a load generator does. The coordinator must keep a chain for each of them,
+ * because each new chain is an entry of the vector.
  */
+@Execution(ExecutionMode.CONCURRENT)
 class BusyCartOutgrowsItsVectorTest {
 
     private final Key cart = Key.utf8(SimClusterSpec.SIBLINGS + "ann");
     private final Map<String, Integer> outcomes = new TreeMap<>();
-    private final int writes = Integer.getInteger("writes", 1_500);
+    private static final int WRITES = 1_500;
     private int begun;
     private int ended;
     private String refusal = "";
@@ -52,27 +54,20 @@ class BusyCartOutgrowsItsVectorTest {
         SimCluster cluster = production();
         cluster.nodes.forEach(SimNode::boot);
         while (cluster.loop.runNextUntil(6_000_000_000L)) {}
-        long startedMillis = cluster.loop.nowMillis();
-        long realNanos = System.nanoTime();
 
         for (int client = 0; client < clients; client++) {
             write(cluster);
         }
-        while (ended < writes && cluster.loop.runNextUntil(Long.MAX_VALUE)) {}
+        while (ended < WRITES && cluster.loop.runNextUntil(Long.MAX_VALUE)) {}
 
         Cell held = ((Reply.Found) cluster.nodes.getFirst().node().store().read(cart)).cell();
         assertThat(Siblings.of(held).seen().size())
-                .as(
-                        "entries after %s in %d simulated and %d real ms %s",
-                        outcomes,
-                        cluster.loop.nowMillis() - startedMillis,
-                        (System.nanoTime() - realNanos) / 1_000_000,
-                        refusal)
+                .as("entries after %s %s", outcomes, refusal)
                 .isLessThan(300);
     }
 
     private void write(SimCluster cluster) {
-        if (begun++ >= writes) {
+        if (begun++ >= WRITES) {
             return;
         }
         SimNode node = cluster.nodes.getFirst();

@@ -13,13 +13,16 @@ import dev.minidynamo.teaching.simulator.SimClusterListener;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.util.List;
 
 /**
- * P14. The coordinator's count of values that wait as hints is never reset. They were delivered and
- * merged long ago, but in the next split it refuses the first write.
+ * P14. In a split, a coordinator sends as many hints as fill a cart. They are delivered and merged,
+ * so they must not count in the next split.
  */
+@Execution(ExecutionMode.CONCURRENT)
 class StaleCountOfHintedValuesTest {
 
     @Test
