@@ -2,6 +2,7 @@ package dev.minidynamo.store;
 
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.membership.RingGossip;
+import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.NodeEnvironment;
@@ -11,8 +12,11 @@ import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.protocol.Transport;
+import dev.minidynamo.store.replica.Replica;
 import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.storage.PurgeHorizon;
 
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -46,7 +50,11 @@ final class LocalOrRemoteTransport implements Transport {
     private Parts parts;
 
     /** The parts of the node that the transport calls. */
-    record Parts(RequestHandler handler, FailureDetector failureDetector, RingGossip rings) {}
+    record Parts(
+            RequestHandler handler,
+            FailureDetector failureDetector,
+            RingGossip rings,
+            PurgeHorizon horizon) {}
 
     LocalOrRemoteTransport(NodeId self, NodeEnvironment ports, Ring ring) {
         this.ring = ring;
@@ -65,7 +73,12 @@ final class LocalOrRemoteTransport implements Transport {
     }
 
     void intercept(UnaryOperator<RequestHandler> interceptor) {
-        parts = new Parts(interceptor.apply(parts.handler), parts.failureDetector, parts.rings);
+        parts =
+                new Parts(
+                        interceptor.apply(parts.handler),
+                        parts.failureDetector,
+                        parts.rings,
+                        parts.horizon);
     }
 
     /** A pending request. It is answered exactly once, at the latest when it times out. */
@@ -162,7 +175,7 @@ final class LocalOrRemoteTransport implements Transport {
                         call.answerIfLate(reply);
                         parts.rings.exchange(call.to, () -> sendAgain(call, reply));
                     } else {
-                        call.answer(reply);
+                        call.answer(hasOutdatedCell(call.to, reply) ? Replica.OUTDATED : reply);
                     }
                 };
         remote.send(call.to, call.request, call.priority, timeoutMillis, heard);
@@ -176,6 +189,18 @@ final class LocalOrRemoteTransport implements Transport {
         return !call.request.isAboutTheRing()
                 && !(reply instanceof Reply.Refused || reply instanceof Reply.Failed)
                 && parts.failureDetector.peer(call.to).ringFingerprint() != call.fingerprint;
+    }
+
+    /**
+     * Whether a reply contains a value that may have been deleted. A repair would bring it back.
+     */
+    private boolean hasOutdatedCell(NodeId from, Reply reply) {
+        return switch (reply) {
+            case Reply.Found(Cell cell) -> parts.horizon.isOutdated(from, cell);
+            case Reply.Cells(List<Reply.KeyCell> cells) ->
+                    cells.stream().anyMatch(one -> parts.horizon.isOutdated(from, one.cell()));
+            default -> false;
+        };
     }
 
     private void sendAgain(Call call, Reply refusal) {

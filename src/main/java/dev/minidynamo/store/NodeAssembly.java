@@ -42,7 +42,11 @@ public class NodeAssembly {
 
     /** Opens the files and builds the node, but does not start it. */
     public final void assemble(Consumer<Node> assembled, Consumer<IOException> failed) {
-        Ring ring = new Ring(ring(RingGossip.lastRing(ports.disk(), options.cluster())));
+        Ring ring =
+                new Ring(
+                        ring(
+                                RingGossip.lastRing(
+                                        ports.disk(), options.store(), options.cluster())));
         LocalOrRemoteTransport transport = new LocalOrRemoteTransport(options.self(), ports, ring);
         WalStore.open(
                 ports,
@@ -109,7 +113,9 @@ public class NodeAssembly {
                         new NodeEventLog(ports),
                         ports.clock().wallMillis());
         RequestHandler handler = handler(node::handle, store, hints);
-        transport.connect(new LocalOrRemoteTransport.Parts(handler, own.failureDetector(), rings));
+        transport.connect(
+                new LocalOrRemoteTransport.Parts(
+                        handler, own.failureDetector(), rings, store.horizon()));
         return node;
     }
 

@@ -99,10 +99,17 @@ public final class NodeEventLog {
     }
 
     private void note(Node node) {
-        String other = node.rings().nodesFile.difference(node.ring().members());
+        String refusal = node.rings().fileRefusal();
+        String other =
+                refusal.isEmpty()
+                        ? node.rings().nodesFile.difference(node.ring().members())
+                        : refusal;
         if (!other.equals(otherFile)) {
             otherFile = other;
             add("nodes_file", other.isEmpty() ? "nodes.json names the members." : other);
+            if (!refusal.isEmpty()) {
+                ports.progress().accept(refusal);
+            }
         }
         lostHints.forEach((lost, hints) ->
                 add(

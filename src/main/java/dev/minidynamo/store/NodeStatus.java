@@ -14,6 +14,7 @@ import java.util.List;
  *
  * @param ringFingerprint in hexadecimal; nodes with different fingerprints refuse each other's
  *     requests
+ * @param nodesFileRefusal the reason why the node's {@code nodes.json} is refused, or empty
  */
 public record NodeStatus(
         NodeId node,
@@ -28,6 +29,7 @@ public record NodeStatus(
         AntiEntropyStatus antiEntropy,
         CoordinatorStatus coordinator,
         FailureDetectorStatus failureDetector,
+        String nodesFileRefusal,
         List<NodeEvent> events) {
 
     /**

@@ -123,7 +123,7 @@ public final class TimestampGuard implements VersionSource {
 
     @Override
     public boolean knowsMajority() {
-        return failureDetector.knownClocks() > 0.5;
+        return failureDetector.knowsMostClocks();
     }
 
     @Override

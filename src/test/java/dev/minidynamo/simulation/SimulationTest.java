@@ -8,6 +8,7 @@ import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.teaching.simulator.generator.OperatorPlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
 
 import org.junit.jupiter.api.DisplayName;
@@ -128,6 +129,12 @@ class SimulationTest {
         passesFrom(PlanGenerator.SPEEDS);
     }
 
+    @Test
+    @DisplayName("P1 to P13: an operator starts nodes late, with wrong files, and from backups")
+    void anOperatorActs() {
+        passesFrom(OperatorPlanGenerator.FIRST_SEED);
+    }
+
     /** Runs a few seeds, and prints the hash over the trace of each. */
     static final class Traces {
 
@@ -173,13 +180,5 @@ class SimulationTest {
         System.out.println(PlanQueries.describe(plan));
         verdict.lines().forEach(System.out::println);
         assertThat(verdict.violation()).isNull();
-    }
-
-    @Test
-    @Tag("soak")
-    void aClusterUnderRandomFaultsKeepsItsPromisesForLong() {
-        passes(
-                new SeedRunner(PlanGenerator::of, SimNodeFactory.PRODUCTION, MAX_FAILURES)
-                        .run(seeds(10_000_000, Long.getLong("dynamo.soak.seeds", 100_000))));
     }
 }

@@ -2,8 +2,8 @@ package dev.minidynamo.server.admin;
 
 import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.server.http.ProblemException;
+import dev.minidynamo.store.Node;
 import dev.minidynamo.store.ports.Scheduler;
-import dev.minidynamo.store.storage.WalStore;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -19,11 +19,11 @@ public class HealthController {
     private static final long TIMEOUT_MILLIS = 1000;
 
     private final EventLoopCaller loop;
-    private final @Nullable WalStore store;
+    private final @Nullable Node node;
 
-    HealthController(Scheduler loop, ObjectProvider<WalStore> store) {
+    HealthController(Scheduler loop, ObjectProvider<Node> node) {
         this.loop = new EventLoopCaller(loop, TIMEOUT_MILLIS);
-        this.store = store.getIfAvailable();
+        this.node = node.getIfAvailable();
     }
 
     /** Answers {@code ok} if the event loop, which does all the work, runs a task in time. */
@@ -42,8 +42,13 @@ public class HealthController {
     }
 
     private String condition() {
-        return store != null && store.status().isMemoryShort()
-                ? "ok, but the memory for keys is nearly full; increase the setting heap"
-                : "ok";
+        if (node == null) {
+            return "ok";
+        }
+        if (node.store().status().isMemoryShort()) {
+            return "ok, but the memory for keys is nearly full; increase the setting heap";
+        }
+        String refusal = node.rings().fileRefusal();
+        return refusal.isEmpty() ? "ok" : "ok, but " + refusal;
     }
 }

@@ -143,6 +143,17 @@ record NodeHealthIndicators(NodeStatusSampler samples) {
         });
     }
 
+    /** Whether the node's {@code nodes.json} is one that the ring may follow. */
+    @Bean
+    HealthIndicator nodesFileHealthIndicator() {
+        return by(sample -> {
+            String refusal = sample.status().nodesFileRefusal();
+            return refusal.isEmpty()
+                    ? Health.up().build()
+                    : Health.down().withDetail("why", refusal).build();
+        });
+    }
+
     private static Health.Builder upIf(boolean well) {
         return well ? Health.up() : Health.down();
     }

@@ -1,5 +1,7 @@
 package dev.minidynamo.server.replication;
 
+import dev.minidynamo.store.protocol.Horizon;
+
 import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
@@ -32,7 +34,8 @@ import javax.net.ssl.SSLSocket;
  */
 public final class HttpConnection implements AutoCloseable {
 
-    public record Response(int status, byte[] body) {}
+    /** An answer; {@code horizon} is the value of its {@link HorizonHeader}, or null. */
+    public record Response(int status, byte[] body, @Nullable String horizon) {}
 
     private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
 
@@ -128,15 +131,23 @@ public final class HttpConnection implements AutoCloseable {
     }
 
     /**
-     * Sends a POST and reads the answer. {@code head} must end with {@code Content-Length:},
-     * because the length of the body follows it.
+     * Sends a POST and reads the answer. {@code head} is the request line and the headers that
+     * never change, each with its line end.
      */
-    Response post(byte[] head, byte[] body) throws IOException {
-        byte[] length = (body.length + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII);
-        byte[] message = Arrays.copyOf(head, head.length + length.length + body.length);
-        System.arraycopy(length, 0, message, head.length, length.length);
-        System.arraycopy(body, 0, message, head.length + length.length, body.length);
-        return exchange(message);
+    Response post(byte[] head, @Nullable Horizon horizon, byte[] body) throws IOException {
+        String horizonLine =
+                horizon == null
+                        ? ""
+                        : HorizonHeader.NAME + ": " + HorizonHeader.format(horizon) + "\r\n";
+        byte[] rest =
+                (horizonLine + "Content-Length: " + body.length + "\r\n\r\n")
+                        .getBytes(StandardCharsets.US_ASCII);
+        return exchange(
+                ByteBuffer.allocate(head.length + rest.length + body.length)
+                        .put(head)
+                        .put(rest)
+                        .put(body)
+                        .array());
     }
 
     /** Sends a complete request, which must not be a HEAD request, and reads the answer. */
@@ -162,7 +173,7 @@ public final class HttpConnection implements AutoCloseable {
             }
         } while (answer.status < 200 || !answer.complete);
         reusable = answer.keepsOpen && !read.hasRemaining();
-        return new Response(answer.status, answer.whole());
+        return new Response(answer.status, answer.whole(), answer.horizon);
     }
 
     /** The part of an answer that has been read. */
@@ -174,12 +185,14 @@ public final class HttpConnection implements AutoCloseable {
         private int promised;
         private int length;
         private boolean complete = true;
+        private @Nullable String horizon;
         private @Nullable String problem;
 
         void begin() {
             body = new byte[0];
             promised = MAX_RESPONSE_BYTES;
             length = 0;
+            horizon = null;
             complete = false;
         }
 
@@ -196,6 +209,8 @@ public final class HttpConnection implements AutoCloseable {
             } else if (field.getHeader() == HttpHeader.CONTENT_LENGTH) {
                 expect(field.getLongValue());
                 promised = (int) Math.min(promised, field.getLongValue());
+            } else if (field.is(HorizonHeader.NAME)) {
+                horizon = field.getValue();
             }
         }
 

@@ -64,7 +64,7 @@ final class PeerConnection {
         String token = secret == null ? "" : "Authorization: Bearer " + secret + "\r\n";
         this.head =
                 ("POST /internal/batch HTTP/1.1\r\nHost: %s\r\n%s%s: %s\r\n"
-                                + "Content-Type: application/octet-stream\r\nContent-Length: ")
+                                + "Content-Type: application/octet-stream\r\n")
                         .formatted(address, token, HttpTransport.PROCESS, THIS_PROCESS)
                         .getBytes(StandardCharsets.UTF_8);
     }
@@ -87,7 +87,7 @@ final class PeerConnection {
             long now = System.nanoTime();
             List<RequestBatch.Item> items = requests.stream().map(one -> one.leftAt(now)).toList();
             byte[] body = BatchCodec.encode(new RequestBatch(header, items));
-            HttpConnection.Response response = open.post(head, body);
+            HttpConnection.Response response = open.post(head, header.horizon(), body);
             lastUseNanos = System.nanoTime();
             if (!open.reusable()) {
                 disconnect();
@@ -162,6 +162,9 @@ final class PeerConnection {
                         "%s answered %d requests with %d replies"
                                 .formatted(peer, requests, replies.size()));
             }
+            answer =
+                    new BatchAnswer.Replies(
+                            from.withHorizon(HorizonHeader.parse(response.horizon())), replies);
         }
         return new Result.Answered(answer, sentBytes, response.body().length);
     }

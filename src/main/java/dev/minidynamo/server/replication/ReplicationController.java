@@ -9,7 +9,9 @@ import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.BatchAdmissionCheck;
 import dev.minidynamo.store.protocol.BatchAnswer;
 import dev.minidynamo.store.protocol.BatchCodec;
+import dev.minidynamo.store.protocol.BatchHeader;
 import dev.minidynamo.store.protocol.BatchHeaderExchange;
+import dev.minidynamo.store.protocol.Horizon;
 import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.store.protocol.MalformedMessageException;
 import dev.minidynamo.store.protocol.Reply;
@@ -65,15 +67,14 @@ public record ReplicationController(
 
     @PostMapping("/internal/batch")
     CompletableFuture<BufferedResponse> batch(RawRequest request) {
-        String process =
-                Objects.requireNonNullElse(request.headers().get(HttpTransport.PROCESS), "");
+
         CompletableFuture<BufferedResponse> answer = new CompletableFuture<>();
-        loop.execute(() -> attempt(request.body(), process, answer::complete));
+        loop.execute(() -> attempt(request, answer::complete));
         return answer;
     }
 
-    private void attempt(byte[] body, String process, Consumer<BufferedResponse> send) {
-        if (!loop.attempt(() -> answer(body, process, send))) {
+    private void attempt(RawRequest request, Consumer<BufferedResponse> send) {
+        if (!loop.attempt(() -> answer(request, send))) {
             send.accept(ProblemException.bug().answer());
         }
     }
@@ -82,10 +83,18 @@ public record ReplicationController(
      * Answers 200 with the encoded replies, even if requests fail, or 400 if the body is not a
      * valid batch.
      */
-    private void answer(byte[] body, String process, Consumer<BufferedResponse> answer) {
+    private void answer(RawRequest request, Consumer<BufferedResponse> answer) {
+        String process =
+                Objects.requireNonNullElse(request.headers().get(HttpTransport.PROCESS), "");
+        Horizon horizon = HorizonHeader.parse(request.headers().get(HorizonHeader.NAME));
         Collector collector;
         try {
-            collector = new Collector(BatchCodec.decodeRequests(body), process, answer);
+            RequestBatch batch = BatchCodec.decodeRequests(request.body());
+            collector =
+                    new Collector(
+                            new RequestBatch(batch.header().withHorizon(horizon), batch.items()),
+                            process,
+                            answer);
         } catch (MalformedMessageException e) {
             answer.accept(ProblemException.badRequest(String.valueOf(e.getMessage())).answer());
             return;
@@ -188,7 +197,13 @@ public record ReplicationController(
 
         void finish(BatchAnswer whole) {
             byte[] body = BatchCodec.encode(whole, MAX_BYTES);
-            answer.accept(new BufferedResponse(200).body("application/octet-stream", body));
+            BufferedResponse response =
+                    new BufferedResponse(200).body("application/octet-stream", body);
+            if (whole instanceof BatchAnswer.Replies(BatchHeader header, var _)
+                    && header.horizon() != null) {
+                response.header(HorizonHeader.NAME, HorizonHeader.format(header.horizon()));
+            }
+            answer.accept(response);
         }
     }
 }

@@ -21,8 +21,8 @@ import java.util.Objects;
  *     owners
  * @param waitsFor the members that are down, and from which the node may need data for these
  *     partitions
- * @param buriedAsReaped the number of values that the node deleted because they had been deleted
- *     elsewhere and the tombstones had already been removed
+ * @param buriedAsReaped the number of old copies that the node dropped, because its folder was from
+ *     before a removal of tombstones
  * @param strays the number of copies that the node no longer owns
  * @param straysHandedOver the number of copies that the node no longer owned and has handed over to
  *     their owners since it started

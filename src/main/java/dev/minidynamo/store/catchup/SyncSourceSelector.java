@@ -4,7 +4,6 @@ import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.model.NodeId;
-import dev.minidynamo.store.protocol.RecordCountWatermark;
 
 import java.util.List;
 import java.util.Set;
@@ -28,12 +27,6 @@ import java.util.function.Predicate;
  * UnfinishedRingChanges}).
  */
 final class SyncSourceSelector {
-
-    /**
-     * The time for which all reachable owners must have been up before a node that was down for
-     * long may catch up without the unreachable owners.
-     */
-    private static final long ALONE_MILLIS = 10_000;
 
     private final RepairStoreAndPeerAccess node;
     private final StartupReadEligibility start;
@@ -108,9 +101,7 @@ final class SyncSourceSelector {
      * allows.
      *
      * <p>If this node has data, W owners, including this node, must have been up for a while, and
-     * all of them must be in the same situation. Either all were down for long and have to catch
-     * up. Or all have just restarted, so that none of them knows how much data this node had
-     * before.
+     * all of them must have to catch up, for example because all were down for long.
      *
      * @param compared whether this node has been, or will be, compared with an owner
      */
@@ -124,22 +115,28 @@ final class SyncSourceSelector {
                                     .allMatch(o ->
                                             compared.test(o)
                                                     || peers.peer(o).isBlank()
-                                                    || peers.peer(o).neverAnswered());
-            case AWAY -> areEnough(up, compared, ALONE_MILLIS) && wereBehind.containsAll(up);
-            case CUT_OFF ->
-                    areEnough(up, compared, StartupReadEligibility.ASKING_MILLIS)
-                            && up.stream().noneMatch(this::remembersThisNode);
+                                                    || hasNotStarted(o, up));
+            case AWAY ->
+                    up.size() + 1 >= writeQuorum()
+                            && up.stream()
+                                    .allMatch(o ->
+                                            peers.upMillis(o)
+                                                    >= StartupReadEligibility.SILENT_PEER_MILLIS)
+                            && up.stream().allMatch(compared)
+                            && wereBehind.containsAll(up);
             default -> false;
         };
     }
 
-    private boolean areEnough(List<NodeId> up, Predicate<NodeId> compared, long upMillis) {
-        return up.size() + 1 >= writeQuorum()
-                && up.stream().allMatch(o -> peers.upMillis(o) >= upMillis)
-                && up.stream().allMatch(compared);
-    }
-
-    private boolean remembersThisNode(NodeId peer) {
-        return !RecordCountWatermark.NONE.equals(peers.peer(peer).markSeen());
+    /**
+     * Whether an owner seems never to have started. One that is only silent may have the data, so
+     * it gets some time after the other owners have answered.
+     */
+    private boolean hasNotStarted(NodeId owner, List<NodeId> up) {
+        return peers.peer(owner).neverAnswered()
+                && (peers.peer(owner).refusesConnections()
+                        || up.stream()
+                                .allMatch(o ->
+                                        peers.upMillis(o) >= StartupReadEligibility.ASKING_MILLIS));
     }
 }

@@ -15,7 +15,9 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The earlier rings whose changes are unfinished: some member still has to copy partitions from
@@ -69,10 +71,12 @@ public final class UnfinishedRingChanges {
         return onDisk || !rings.isEmpty();
     }
 
-    /** Whether there is such a ring, and all their members are still in the cluster. */
-    boolean haveAllMembers() {
-        return !isEmpty()
-                && rings.stream().allMatch(r -> node.ring().nodes().containsAll(r.nodes()));
+    /** Returns the members of these rings that are no longer in the cluster. */
+    public Set<NodeId> formerMembers() {
+        Set<NodeId> former = new TreeSet<>();
+        rings.forEach(ring -> former.addAll(ring.nodes()));
+        former.removeIf(node::isMember);
+        return former;
     }
 
     /** Adds the ring before a change. */

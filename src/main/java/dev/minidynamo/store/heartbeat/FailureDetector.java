@@ -205,6 +205,14 @@ public class FailureDetector {
         return (double) clocks(clock.wallMillis()).length / (peers.size() + 1);
     }
 
+    /**
+     * Whether more than half of the ring's clocks are known, so that {@link #clusterMillis} is
+     * reliable.
+     */
+    public boolean knowsMostClocks() {
+        return knownClocks() > 0.5;
+    }
+
     /** Returns this node's clock and the known clocks of its peers, in ascending order. */
     private long[] clocks(long ownMillis) {
         long now = clock.monotonicNanos();

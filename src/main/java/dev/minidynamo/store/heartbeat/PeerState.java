@@ -119,6 +119,11 @@ public final class PeerState {
         return !everHeard && failedSinceHeard;
     }
 
+    /** Whether connections to the peer have been refused repeatedly since its last answer. */
+    public boolean refusesConnections() {
+        return refusals >= REFUSALS_MEAN_DOWN;
+    }
+
     /** Records that the peer has answered, whatever the answer was. */
     void heard(long nowNanos) {
         everHeard = true;
@@ -178,7 +183,7 @@ public final class PeerState {
     boolean judge(long nowNanos) {
         long silent = silentMillis(nowNanos);
         Liveness now = Liveness.UP;
-        if (refusals >= REFUSALS_MEAN_DOWN || silent >= DOWN_AFTER_MILLIS) {
+        if (refusesConnections() || silent >= DOWN_AFTER_MILLIS) {
             now = Liveness.DOWN;
         } else if (!everHeard || failedSinceHeard || silent >= SUSPECT_AFTER_MILLIS) {
             now = Liveness.SUSPECT;

@@ -289,7 +289,7 @@ public final class HintManager {
         return logs;
     }
 
-    public List<HandoffCellSource> all() {
+    public List<DroppableCells> all() {
         return List.copyOf(targets.values());
     }
 

@@ -7,6 +7,10 @@ import dev.minidynamo.store.ring.Ring;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
 /**
  * A change of the ring by a new {@code nodes.json}, with which an operator restarts every node.
  *
@@ -35,6 +39,41 @@ public record NodesFileRingChange(ClusterConfig file, long fingerprint) {
         return now.leaving() != null || config.equals(now.config())
                 ? null
                 : new Membership(now.changes() + 1, config, null, now.ofFiles());
+    }
+
+    /**
+     * Returns a sentence for the operator if the ring must not follow this file; otherwise an empty
+     * string.
+     *
+     * <p>A file removes members at once, without their data, and a write may be on only W of them
+     * (P1). So it removes that many only if they are down, which means that their data is lost
+     * anyway. It never removes most members: they may just not have started yet, and the few that
+     * stay may be the only ones with this file.
+     *
+     * @param formerMembers the nodes that were removed before, and whose data the others have yet
+     *     to replace
+     */
+    String refusal(Membership now, Set<NodeId> formerMembers, Predicate<NodeId> isUp) {
+        Membership next = next(now);
+        List<NodeId> members = now.config().ids();
+        List<NodeId> removed =
+                members.stream().filter(member -> next != null && !next.contains(member)).toList();
+        if (removed.isEmpty()) {
+            return "";
+        }
+        boolean losesData =
+                removed.size() + formerMembers.size() >= now.config().w()
+                        && removed.stream().anyMatch(isUp);
+        if (!losesData && 2 * removed.size() <= members.size()) {
+            return "";
+        }
+        return "nodes.json is refused, because it would remove "
+                + removed
+                + (losesData
+                        ? " with data that only they may hold"
+                        : ", which are most of the members")
+                + ". This node goes on with the cluster's ring. Correct the file, or remove members"
+                + " with the command \"nodes remove\".";
     }
 
     /**

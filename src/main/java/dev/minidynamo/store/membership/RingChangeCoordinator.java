@@ -285,28 +285,37 @@ public final class RingChangeCoordinator {
 
     /**
      * Changes to the ring of {@code nodes.json} if all members that stay have the same file.
-     * Members that joined without a file have no say in {@code r} and {@code w}.
+     * Members that joined without a file have no say in {@code r} and {@code w}. The leader may be
+     * one of them, so the first member that the file lists asks for the change.
      *
-     * <p>New members wait until the previous change has ended. It may never end while a dead member
-     * is part of the ring, so the members that the file lacks are then removed first.
+     * <p>New members wait until the previous change has ended, and all members have caught up. This
+     * may never happen while a dead member is part of the ring, so the members that the file lacks
+     * are then removed first.
      */
     private void followFiles(Membership now) {
         NodesFileRingChange file = gossip.nodesFile;
         Membership next = file.next(now);
-        if (next == null || !mayOrder(next)) {
+        List<NodeId> listed =
+                now.staying().stream().filter(file.file().ids()::contains).sorted().toList();
+        if (next == null
+                || ordering
+                || listed.indexOf(self) != 0
+                || !gossip.fileRefusal().isEmpty()) {
             return;
         }
         Predicate<Reply> sameFile =
                 reply -> reply instanceof Reply.Prepared is && file.agreesWith(is.ofFile(), now);
         prepare(
-                now.staying().stream().filter(file.file().ids()::contains).toList(),
+                listed,
                 replies -> {
                     if (replies.values().stream().allMatch(sameFile) && members().equals(now)) {
-                        Membership step =
+                        boolean unfinished =
                                 gossip.isChanging()
-                                        ? NodesFileRingChange.removalFirst(now, next)
-                                        : next;
-                        order(step, lacksAMember(step), _ -> {});
+                                        || !listed.stream()
+                                                .allMatch(gossip.own.failureDetector()::mayAnswer);
+                        Membership step =
+                                unfinished ? NodesFileRingChange.removalFirst(now, next) : next;
+                        change(step, _ -> {});
                     }
                 });
     }

@@ -3,6 +3,7 @@ package dev.minidynamo.store.model;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -20,6 +21,15 @@ import java.util.stream.Collectors;
  */
 public record Membership(
         long epoch, ClusterConfig config, @Nullable NodeId leaving, boolean ofFiles) {
+
+    /**
+     * Orders rings by their epoch. Two different rings have the epoch 0 if empty nodes have started
+     * a cluster of their own, with a wrong file or before the others were up. Then the ring with
+     * more members is the later one, so that such nodes cannot push the others out.
+     */
+    public static final Comparator<Membership> BY_AGE =
+            Comparator.comparingLong(Membership::epoch)
+                    .thenComparingInt(one -> one.epoch == 0 ? one.config.nodes().size() : 0);
 
     /**
      * Returns the ring that a {@code nodes.json} describes. The cluster has not agreed on it yet.

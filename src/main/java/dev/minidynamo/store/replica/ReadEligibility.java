@@ -27,8 +27,8 @@ public enum ReadEligibility {
     /** The node has just started, and has yet to learn from its peers if it had more data. */
     UNCHECKED,
     /**
-     * The node reached none of its peers when it started, so its data may be an old backup. It
-     * answers sloppy reads.
+     * Some seconds after its start, the node has still not heard all peers that may run, so its
+     * data may be an old backup. It answers sloppy reads.
      */
     CUT_OFF,
     /** The node started without data, and has not yet been synchronised. */

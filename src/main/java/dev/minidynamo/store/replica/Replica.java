@@ -3,6 +3,7 @@ package dev.minidynamo.store.replica;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.SiblingLimits;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
@@ -10,6 +11,7 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.storage.IndexEntry;
+import dev.minidynamo.store.storage.PurgeHorizon;
 import dev.minidynamo.store.storage.WalStore;
 import dev.minidynamo.store.version.CellMerge;
 import dev.minidynamo.store.version.LastWriteWinsRule;
@@ -36,14 +38,25 @@ public record Replica(
         VersionSource stamps,
         SiblingLimits siblingLimits) {
 
+    /**
+     * The reply instead of a value that may have been deleted; see {@link PurgeHorizon#isOutdated}.
+     */
+    public static final Reply OUTDATED =
+            new Reply.Refused(
+                    Reason.STALE_MESSAGE, "the value is from before a removal of tombstones");
+
     static final Reply DISK_HANGS =
             new Reply.Refused(Reason.OVERLOADED, "the disk does not answer");
     static final Reply MAY_NOT_ANSWER =
             new Reply.Refused(Reason.NOT_SYNCHRONISED, "this replica has not caught up yet");
 
     /** Stores a cell, or a hint; replies once it is durable. */
-    public void write(Request.Write write, Consumer<Reply> onReply) {
-        if (stamps.isTooFarAhead(write.cell().version())) {
+    public void write(NodeId from, Request.Write write, Consumer<Reply> onReply) {
+        if (store.horizon().isOutdated(from, write.cell())) {
+            onReply.accept(OUTDATED);
+        } else if (wouldMixWithOutdatedCells(write.cell())) {
+            onReply.accept(MAY_NOT_ANSWER);
+        } else if (stamps.isTooFarAhead(write.cell().version())) {
             onReply.accept(
                     new Reply.Refused(
                             Reason.CLOCK_AHEAD, "the timestamp is ahead of the majority's clocks"));
@@ -62,6 +75,18 @@ public record Replica(
         } else {
             apply(write, onReply);
         }
+    }
+
+    /**
+     * Whether a write has to wait until this node has dropped its outdated cells. An old value
+     * would be dropped with them, although it was acknowledged. Siblings would be merged with them,
+     * and keep them from being dropped.
+     */
+    private boolean wouldMixWithOutdatedCells(Cell cell) {
+        PurgeHorizon horizon = store.horizon();
+        return horizon.isBehind()
+                && (cell instanceof Siblings
+                        || cell.version().wallMillis() < horizon.highest().removed());
     }
 
     /**

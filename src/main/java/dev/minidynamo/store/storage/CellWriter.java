@@ -94,6 +94,10 @@ final class CellWriter {
         return false;
     }
 
+    boolean isWritingBefore(long millis) {
+        return queued.values().stream().anyMatch(one -> one.cell.version().wallMillis() < millis);
+    }
+
     /** Returns the newest cell of a key that is still being written, or null. */
     @Nullable Cell queued(Key key) {
         QueuedCell newest = queued.get(key);

@@ -172,6 +172,11 @@ public final class IndexedCellLog {
                 || cellWriter.holdsOlderThan(key, delete);
     }
 
+    /** Whether a cell with a version from before a time is still being written. */
+    public boolean isWritingBefore(long millis) {
+        return cellWriter.isWritingBefore(millis);
+    }
+
     /** Returns the entry of a key in the index, or null. */
     public @Nullable IndexEntry meta(Key key) {
         Slot slot = index.find(key);

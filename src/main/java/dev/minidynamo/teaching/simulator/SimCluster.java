@@ -138,14 +138,14 @@ public final class SimCluster {
     }
 
     /**
-     * Returns the number of the newest ring that any node has had. Of two rings with the same
-     * epoch, the one that appeared later counts as newer.
+     * Returns the number of the newest ring that any node has had. Of two rings with the same age,
+     * the one that appeared later counts as newer.
      */
     public int newestRing() {
         nodes.forEach(SimNode::ring);
         int newest = 0;
         for (int ring = 1; ring < rings.size(); ring++) {
-            if (rings.get(ring).epoch() >= rings.get(newest).epoch()) {
+            if (Membership.BY_AGE.compare(rings.get(ring), rings.get(newest)) >= 0) {
                 newest = ring;
             }
         }

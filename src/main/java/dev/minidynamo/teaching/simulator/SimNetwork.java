@@ -3,6 +3,7 @@ package dev.minidynamo.teaching.simulator;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.protocol.BatchAnswer;
 import dev.minidynamo.store.protocol.BatchCodec;
+import dev.minidynamo.store.protocol.Horizon;
 import dev.minidynamo.store.protocol.MalformedMessageException;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
@@ -175,7 +176,10 @@ public final class SimNetwork {
             byte[] bytes = BatchCodec.encode(batch);
             cluster.trace.add(
                     1, Arrays.hashCode(bytes), () -> self.id + " -> " + to + "  " + request);
-            transmit(call, null, () -> arrive(call, bytes));
+            transmit(
+                    call,
+                    null,
+                    () -> arrive(call, bytes, self.sendsHorizon ? batch.header().horizon() : null));
         };
     }
 
@@ -234,15 +238,15 @@ public final class SimNetwork {
         return micros * 1000 + millis * NANOS;
     }
 
-    private void arrive(Call call, byte[] bytes) {
+    private void arrive(Call call, byte[] bytes, @Nullable Horizon horizon) {
         if (call.to.node() == null) {
             fail(call, Reply.Failure.UNREACHABLE, "connection refused");
         } else {
-            at(0, call.to.process(), () -> receive(call, bytes));
+            at(0, call.to.process(), () -> receive(call, bytes, horizon));
         }
     }
 
-    private void receive(Call call, byte[] bytes) {
+    private void receive(Call call, byte[] bytes, @Nullable Horizon horizon) {
         RequestBatch batch = read(bytes, BatchCodec::decodeRequests);
         BatchAnswer.Refusal refusal = call.to.admission().refusal(batch);
         if (refusal != null) {
@@ -250,7 +254,7 @@ public final class SimNetwork {
             return;
         }
         Node node = last(call.to);
-        node.observe(batch.header(), "");
+        node.observe(batch.header().withHorizon(horizon), "");
         Consumer<Reply> answer =
                 reply -> respond(call, new BatchAnswer.Replies(node.header(), List.of(reply)));
         RequestBatch.Item item = batch.items().getFirst();
@@ -303,13 +307,17 @@ public final class SimNetwork {
                 3,
                 Arrays.hashCode(bytes),
                 () -> call.from.id + " <- " + call.to.id + "  " + answer);
-        transmit(call, reply, () -> at(0, call.process, () -> answered(call, bytes)));
+        Horizon horizon =
+                call.to.sendsHorizon && answer instanceof BatchAnswer.Replies replies
+                        ? replies.header().horizon()
+                        : null;
+        transmit(call, reply, () -> at(0, call.process, () -> answered(call, bytes, horizon)));
     }
 
-    private static void answered(Call call, byte[] bytes) {
+    private static void answered(Call call, byte[] bytes, @Nullable Horizon horizon) {
         BatchAnswer answer = read(bytes, BatchCodec::decodeAnswer);
         if (answer instanceof BatchAnswer.Replies replies) {
-            last(call.from).observe(replies.header(), "");
+            last(call.from).observe(replies.header().withHorizon(horizon), "");
         }
         call.answer(replyIn(answer));
     }

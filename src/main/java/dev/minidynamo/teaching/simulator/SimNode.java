@@ -60,6 +60,9 @@ public final class SimNode {
     long bootedNanos;
     boolean everReady;
 
+    /** False if the node poses as one of an older release. */
+    boolean sendsHorizon = true;
+
     SimNode(SimCluster cluster, int index, SimRandom random) {
         this.cluster = cluster;
         this.index = index;

@@ -72,6 +72,7 @@ class ReadinessTrackerTest {
                         null,
                         null,
                         new FailureDetectorStatus(0, 0, peers),
+                        "",
                         List.of());
         return new NodeStatusSample(status, Map.of(), otherRings, true);
     }

@@ -12,13 +12,16 @@ import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.util.List;
 
 /**
- * P1 lists two kinds of writes that a long absence can lose. This is a third: the fallback is
- * absent, and the owner loses its disk. The fallback returns with the last copy, and drops it.
+ * P1. An owner and a fallback store a write. The owner loses its disk, and the fallback is away for
+ * longer than the grace. It returns with the last copy, and must keep it.
  */
+@Execution(ExecutionMode.CONCURRENT)
 class AbsentFallbackDropsTheLastCopyTest {
 
     @Test

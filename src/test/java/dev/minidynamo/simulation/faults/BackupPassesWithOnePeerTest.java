@@ -14,13 +14,16 @@ import dev.minidynamo.teaching.simulator.SimClusterListener;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.util.List;
 
 /**
- * P13, P5. CutOffStartTest.anOldBackupDoesNotCountUntilItWasCompared, except that the restored n1
- * reaches n3 at its start. So what CUT_OFF waits for is not guaranteed anyway.
+ * P5, P13. n1 starts from a snapshot, and reaches only n3, which was cut off and has seen nothing
+ * newer of it. n1 must wait for the silent n2.
  */
+@Execution(ExecutionMode.CONCURRENT)
 class BackupPassesWithOnePeerTest {
 
     @Test

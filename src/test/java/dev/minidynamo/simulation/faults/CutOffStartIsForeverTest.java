@@ -11,13 +11,16 @@ import dev.minidynamo.teaching.simulator.SimClusterListener;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * P3. n3 is dead. n1 restarts, and its network comes up a little later than its process. From then
- * on n1 and n2 are up and connected, so strict requests must succeed. 2,000 ms is the control.
+ * on n1 and n2 are up and connected, so strict requests must succeed.
  */
+@Execution(ExecutionMode.CONCURRENT)
 class CutOffStartIsForeverTest {
 
     @ParameterizedTest(name = "the network is {0} ms late")

@@ -67,6 +67,24 @@ class CutOffStartTest {
     }
 
     @Test
+    @DisplayName("A backup by the manual is recognised although no peer remembers the node")
+    void aBackupByTheManualNeedsNoPeerThatRemembersIt() {
+        new FaultInjector(script.cluster)
+                .inject(new PlanStep.Fault(0, FaultKind.MANUAL_BACKUP, 0, 0, 2_000, 0));
+        List.of(0, 1).forEach(other -> script.cut(2, other));
+        write();
+        script.node(1).endFor(SimNode.End.KILL, 30_000);
+        script.node(2).endFor(SimNode.End.KILL, 2_000);
+        script.run(2_100);
+        script.cluster.network.links().heal();
+        script.run(5_000);
+
+        assertThat(mayAnswer(0)).isEqualTo(ReadEligibility.AWAY);
+        assertThat(script.get(0, KEY, 2, QuorumMode.STRICT))
+                .isInstanceOf(ReadOutcome.Unavailable.class);
+    }
+
+    @Test
     @DisplayName("P3: the only node that is left answers sloppy reads after its restart")
     void theOnlyNodeThatIsLeftAnswersSloppyReads() {
         write();

@@ -78,8 +78,9 @@ class ExpiryTest {
                 assertThat(script.get(node, key, 2, mode)).isInstanceOf(ReadOutcome.NotFound.class);
             }
             assertThat(list(node)).isEmpty();
-            assertThat(count(node)).isZero();
         }
+        script.run(1_000); // The count changes once a second.
+        assertThat(List.of(count(0), count(1), count(2))).containsOnly(0L);
     }
 
     /** The node counts before it has heard the others' clocks. */

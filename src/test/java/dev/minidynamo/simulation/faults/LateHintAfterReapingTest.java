@@ -14,6 +14,8 @@ import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimNodeOptions;
 
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -24,6 +26,7 @@ import java.util.List;
  * delivery of this hint is late, but within the allowed age of messages; the second one succeeds.
  * The tombstone is removed at once, and then the first delivery arrives.
  */
+@Execution(ExecutionMode.CONCURRENT)
 class LateHintAfterReapingTest {
 
     @ParameterizedTest(name = "the owner is down for {0} ms")

@@ -14,6 +14,8 @@ import dev.minidynamo.teaching.simulator.SimClusterListener;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -21,8 +23,9 @@ import java.util.List;
 
 /**
  * P7. All nodes are stopped, and n1 is restored from an old backup. n2 starts some seconds before
- * the others, so it is CUT_OFF and fetches from n1, which is AWAY. 1,000 ms is the control.
+ * the others, and must not fetch the deleted value from n1.
  */
+@Execution(ExecutionMode.CONCURRENT)
 class OldBackupRepairsACutOffNodeTest {
 
     @ParameterizedTest(name = "n2 starts {0} ms earlier")

@@ -13,10 +13,13 @@ import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimClusterListener;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** P7. One node is restored from an old backup. Nothing else fails. W=2 is the control. */
+/** P7. One node is restored from an old backup. Nothing else fails. */
+@Execution(ExecutionMode.CONCURRENT)
 class OldBackupWithWOneTest {
 
     @ParameterizedTest(name = "r={0}, w={1}")

@@ -16,6 +16,8 @@ import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 import dev.minidynamo.teaching.simulator.SimNodeOptions;
 
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -23,10 +25,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * P7. The reaper asks all nodes once, so it overlooks a hint that moves meanwhile. The target of
- * the hint no longer owns the key. It confirms before the hint arrives, and the fallback confirms
- * after it has delivered it. This is the race that KeyCopySearch closes for pruning.
+ * P7. A hint moves while the reaper asks all nodes. Its target no longer owns the key, and confirms
+ * before the hint arrives. The fallback confirms after it has delivered the hint.
  */
+@Execution(ExecutionMode.CONCURRENT)
 class ReapingOvertakenByAHintTest {
 
     @ParameterizedTest(name = "the target is down for {0} ms")

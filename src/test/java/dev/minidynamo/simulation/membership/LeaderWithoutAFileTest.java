@@ -8,14 +8,16 @@ import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.util.List;
 
 /**
- * operating.md: r and w count "once every member that the file lists has the same r and w". Here
- * the member with the lowest name has joined without a file. Only it follows files, so nothing
- * happens.
+ * New r and w apply once every member that the file lists has them, even if the leader of changes
+ * has joined without a file.
  */
+@Execution(ExecutionMode.CONCURRENT)
 class LeaderWithoutAFileTest {
 
     @Test

@@ -13,6 +13,8 @@ import dev.minidynamo.teaching.simulator.SimClusterListener;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
 
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,10 +22,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * P1, without any failure. nodes.json grows from three to five nodes, and all are restarted
- * together. The new nodes have no log to replay, so they are up first, and acknowledge writes on
- * the ring of their file. Then they hold data, and may never join.
+ * P1, without any failure. nodes.json grows, and all nodes are restarted together. The new nodes
+ * have no log to replay, so they are up first, and acknowledge writes on the ring of their file.
+ * They must join with these writes.
  */
+@Execution(ExecutionMode.CONCURRENT)
 class NewNodesStartFirstTest {
 
     @ParameterizedTest(name = "{0} nodes; the old ones need {1} ms")

@@ -141,11 +141,22 @@ class OtherQuorumsTest {
 
     @ParameterizedTest(name = "n{0}")
     @CsvSource({"1, 1, 3", "3, 2, 2"})
-    @DisplayName("A node restored without the file of earlier rings has the same r and w as all")
+    @DisplayName(
+            "A node whose folder does not say which r and w were agreed comes to have those of all")
     void aNodeWithoutEarlierRingsHasTheSameRAndW(int node, int r, int w) {
         script.restart(List.of(node - 1), ALL, 3, 1, 3);
         script.node(node - 1).disk().remove("earlier");
+        script.node(node - 1).disk().remove("kv/horizon");
         script.run(1_000);
         assertThat(script.runUntil(() -> allHave(r, w), 30_000)).isTrue();
+    }
+
+    @Test
+    @DisplayName("P5: a node that has lost one file keeps the agreed r and w from its start on")
+    void aLostFileChangesNoQuorum() {
+        script.restart(List.of(0), ALL, 3, 1, 3);
+        script.node(0).disk().remove("earlier");
+        assertThat(script.runUntil(() -> script.node(0).node() != null, 1_000)).isTrue();
+        assertThat(allHave(2, 2)).isTrue();
     }
 }

@@ -52,7 +52,9 @@ class ExpiredCartValuesTest {
                             .adding(new Cell.Live(write, new byte[1], "a/b", expiry));
             Reply[] reply = {null};
             ahead.write(
-                    new Request.Write(cart, sent, Request.Cause.CLIENT, null), r -> reply[0] = r);
+                    SimClusterSpec.id(0),
+                    new Request.Write(cart, sent, Request.Cause.CLIENT, null),
+                    r -> reply[0] = r);
             assertThat(script.runUntil(() -> reply[0] != null, 1_000)).isTrue();
         }
         assertThat(((Reply.Found) real.store().read(cart)).cell())

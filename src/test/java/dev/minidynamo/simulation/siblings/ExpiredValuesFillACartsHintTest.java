@@ -15,6 +15,8 @@ import dev.minidynamo.teaching.simulator.SimClusterListener;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -23,8 +25,9 @@ import java.util.TreeMap;
 
 /**
  * P3, P14. Four nodes are split two against two. A client adds values that expire at once, so the
- * cart never has more than three. The fallback's hint keeps the expired ones, and fills up.
+ * cart never has more than three. The expired ones must not fill the fallback's hint.
  */
+@Execution(ExecutionMode.CONCURRENT)
 class ExpiredValuesFillACartsHintTest {
 
     @Test

@@ -6,6 +6,7 @@ import static dev.minidynamo.store.storage.StoreFixture.tombstone;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.protocol.Horizon;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.teaching.simulator.SimDisk;
 import dev.minidynamo.teaching.simulator.SimRandom;
@@ -21,6 +22,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The files of version 1 that are kept in {@code golden/store} are written and read as ever. */
 class GoldenDirectoryTest {
@@ -57,6 +59,8 @@ class GoldenDirectoryTest {
         fixture.store().persistClock(5, 6, () -> {});
         fixture.store().setSynchronised(true, () -> {});
         fixture.store().completePartitions().replace(COMPLETE, () -> {});
+        fixture.store().horizon().consentTo(8);
+        fixture.store().horizon().noteRemoval(7);
         fixture.loop.runFor(100);
         fixture.killProcess();
         return fixture;
@@ -65,10 +69,12 @@ class GoldenDirectoryTest {
     @Test
     void theSameCellsMakeTheSameFiles() throws IOException {
         StoreFixture fixture = written();
-        assertThat(fixture.disk.paths()).isEqualTo(FILES);
+        List<String> files =
+                Stream.concat(FILES.stream(), Stream.of("kv/horizon")).sorted().toList();
+        assertThat(fixture.disk.paths()).isEqualTo(files);
         TreeMap<String, String> now = new TreeMap<>();
         TreeMap<String, String> kept = new TreeMap<>();
-        for (String path : FILES) {
+        for (String path : files) {
             now.put(path, HexFormat.of().formatHex(fixture.disk.file(path).bytes()));
             kept.put(path, HexFormat.of().formatHex(golden(path)));
         }
@@ -98,6 +104,7 @@ class GoldenDirectoryTest {
                                             "text/plain",
                                             99)));
             assertThat(fixture.store().synchronised()).isTrue();
+            assertThat(fixture.store().horizon().own()).isEqualTo(Horizon.UNKNOWN);
             assertThat(fixture.store().lastAliveMillis()).isEqualTo(6);
             assertThat(fixture.store().completePartitions().known()).isEqualTo(COMPLETE);
             assertThat(fixture.store().status().start().notes()).isEmpty();

@@ -82,6 +82,11 @@ public final class SimNodeTools {
         node.pause(millis);
     }
 
+    /** Lets a node pose as one of an older release. */
+    public static void sendNoHorizon(SimNode node) {
+        node.sendsHorizon = false;
+    }
+
     /** Restarts one node with another file. */
     public static void restartWith(SimNode node, long members) {
         node.cluster.files.add(node.cluster.spec.config(members));
