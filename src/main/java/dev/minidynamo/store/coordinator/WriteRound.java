@@ -180,6 +180,9 @@ sealed class WriteRound extends RequestRound permits SiblingWriteRound {
         if (fallback != null) {
             participants.add(fallback);
             ask(fallback, hint);
+            if (failed.hasFailed() && !operation.isAnswered()) {
+                watch(); // The next check for silence may come too early for this request.
+            }
             return;
         }
         NodeId keeper = owner.equals(replicas.self()) ? anotherOwner() : replicas.self();

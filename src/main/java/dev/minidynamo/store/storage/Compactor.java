@@ -129,8 +129,13 @@ final class Compactor {
             end(refusal);
             return;
         }
-        if (cells.index.recordsIn(segment) == 0) {
+        long left = cells.index.liveBytesIn(segment);
+        if (left == 0) {
             drop();
+            return;
+        }
+        if (!cells.ports.space().mayCopy(left)) {
+            end(DISK_FULL);
             return;
         }
         List<Place> chunk = new ArrayList<>();

@@ -338,8 +338,7 @@ public final class IndexedCellLog {
     public LogSpaceMap layout() {
         LogSpaceMapBuilder layout = new LogSpaceMapBuilder(log);
         if (index.entries > MAX_LOCATED_RECORDS) {
-            long average = index.liveBytes / index.entries;
-            layout.addSegments(segment -> index.recordsIn(segment) * average);
+            layout.addSegments(index::liveBytesIn);
         } else {
             for (int leaf = index.nextLeaf(0);
                     leaf < KeyIndex.LEAVES;

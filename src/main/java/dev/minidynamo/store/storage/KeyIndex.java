@@ -38,7 +38,7 @@ final class KeyIndex {
     private final BitSet occupied = new BitSet(LEAVES);
     final WriterIdTable writers = new WriterIdTable();
     private final List<IndexChangeListener> listeners = new ArrayList<>();
-    private final Map<Long, Integer> recordsBySegment = new HashMap<>();
+    private final Map<Long, Long> liveBytesBySegment = new HashMap<>();
     private final ExpiriesPerSecond expiries = new ExpiriesPerSecond();
     private long entryBytes;
     long entries;
@@ -68,9 +68,9 @@ final class KeyIndex {
         return (int) (token >>> 48);
     }
 
-    /** Returns the number of records of a segment that the index points at. */
-    int recordsIn(long segment) {
-        return recordsBySegment.getOrDefault(segment, 0);
+    /** Returns the size of the records in a segment at which entries point. */
+    long liveBytesIn(long segment) {
+        return liveBytesBySegment.getOrDefault(segment, 0L);
     }
 
     /** Returns the number of entries with a value that has not expired. */
@@ -255,8 +255,10 @@ final class KeyIndex {
         }
         maxTimestamp = Math.max(maxTimestamp, slot.timestamp());
         liveBytes += (long) sign * slot.frameBytes();
-        recordsBySegment.merge(
-                LogPosition.segmentOf(slot.position()), sign, (a, b) -> a + b == 0 ? null : a + b);
+        liveBytesBySegment.merge(
+                LogPosition.segmentOf(slot.position()),
+                (long) sign * slot.frameBytes(),
+                (a, b) -> a + b == 0 ? null : a + b);
     }
 
     /** Points an entry at another copy of its record. */

@@ -13,6 +13,7 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.teaching.simulator.PlanQueries;
@@ -26,6 +27,7 @@ import dev.minidynamo.teaching.simulator.SimNodeOptions;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -72,7 +74,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
         this.cluster = cluster;
         this.monitor = monitor;
         this.clients = new SimClients(cluster, this);
-        this.deletes = new TombstoneOriginChecker(cluster, monitor);
+        this.deletes = new TombstoneOriginChecker(cluster);
         this.strict = new StrictHistoryChecker(monitor, operations);
     }
 
@@ -126,6 +128,12 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
         operation.deletedEverywhere = monitor.heldByAll().deleted(target.ring(), key);
         operation.stampFloor = monitor.stamps().lastOf(target);
         operations.put(request.id(), operation);
+        if (PlanQueries.mustBeServed(request)) {
+            cluster.nodes.stream()
+                    .filter(one -> one.node() != null)
+                    .forEach(one ->
+                            operation.hintLogs.put(one.id, one.node().hints().logs().keySet()));
+        }
         if (request.verb() == PlanStep.Verb.DELETE) {
             deletes.asked(operation);
         }
@@ -177,6 +185,8 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
 
     private void wrote(RecordedOperation operation, WriteOutcome outcome) {
         operation.written = outcome;
+        operation.waitedForHintLog =
+                outcome.replicas().stream().anyMatch(one -> isCreatingHintLog(operation, one));
         ended(operation);
         saysWhatItWas(operation, outcome.rounds().strict());
         if (outcome instanceof WriteOutcome.Written done) {
@@ -189,6 +199,20 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
                 strict.succeeded(operation);
             }
         }
+    }
+
+    /**
+     * The first hint for a node takes about ten syncs. On a slow disk, several such hints outlast a
+     * request.
+     */
+    private boolean isCreatingHintLog(RecordedOperation operation, ReplicaAnswer answer) {
+        SimNode node = cluster.nodes.get(SimClusterSpec.index(answer.node()));
+        Set<NodeId> logs = operation.hintLogs.get(node.id);
+        return answer.fallbackFor() != null
+                && logs != null
+                && !logs.contains(answer.fallbackFor())
+                && node.isSyncing()
+                && PlanQueries.hasSlowDiskThroughout(cluster.plan, node);
     }
 
     /** P5: all nodes that have agreed on a ring have the same r and w. */
@@ -375,6 +399,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
             InvariantViolation.check(
                     !PlanQueries.mustBeServed(operation.request)
                             || operation.acknowledged()
+                            || operation.waitedForHintLog
                             || operation.read instanceof ReadOutcome.Value
                             || (!operation.request.strict()
                                     && operation.read instanceof ReadOutcome.NotFound),

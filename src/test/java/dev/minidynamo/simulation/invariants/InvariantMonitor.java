@@ -237,6 +237,9 @@ public final class InvariantMonitor implements SimClusterListener {
                 history.sawPut(live);
             }
         }
+        if (request instanceof Request.ReapTombstones reap) {
+            stores.removalOrdered(from, reap);
+        }
         unsynced().asked(from, request);
     }
 

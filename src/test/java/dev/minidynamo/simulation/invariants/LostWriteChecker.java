@@ -11,7 +11,6 @@ import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
-import dev.minidynamo.teaching.simulator.SimNodeOptions;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -159,27 +158,6 @@ public final class LostWriteChecker {
     }
 
     // ---- what must hold
-
-    /**
-     * P1: a node that was away for longer than the grace deletes again what the others lack, by a
-     * tombstone that is one tick newer, but never a value that W nodes have acknowledged, unless
-     * all owners had a newer delete, which may have been answered with 503. No client's delete has
-     * that version: the clocks have gone on.
-     */
-    void deleted(SimNode node, Key key, Version before, Version tombstone) {
-        boolean again =
-                tombstone.timestamp() == before.timestamp() + 1
-                        && tombstone.writer().equals(node.id)
-                        && !PlanQueries.anyClockIsWrong(cluster.plan)
-                        && monitor.stamps().ageMillis(before) > SimNodeOptions.GRACE_MILLIS / 2;
-        int w = PlanQueries.highestW(cluster.plan);
-        Version everywhere = monitor.heldByAll().heldOnAnyRing(key);
-        boolean replaced = everywhere != null && everywhere.isNewerThan(before);
-        InvariantViolation.check(
-                !again || replaced || !before.equals(acknowledged.metBy(n, key, w)),
-                "I1",
-                () -> node.id + " deleted the acknowledged " + before + " of " + key);
-    }
 
     /** I3: the least version that the owners must hold in the end; null if they need none. */
     Version owed(Key key) {

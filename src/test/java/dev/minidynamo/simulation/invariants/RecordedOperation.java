@@ -5,11 +5,15 @@ import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.teaching.simulator.LinearizabilityChecker;
 import dev.minidynamo.teaching.simulator.PlanStep;
 
 import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 
 /** A client's request in the history: when it began, when it ended, and how. */
 public final class RecordedOperation implements LinearizabilityChecker.Timed {
@@ -41,6 +45,12 @@ public final class RecordedOperation implements LinearizabilityChecker.Timed {
 
     /** The delete that all owners held when this began, or null. */
     Version deletedEverywhere;
+
+    /** For each running node, the targets for which it had a log of hints when this began. */
+    final Map<NodeId, Set<NodeId>> hintLogs = new TreeMap<>();
+
+    /** Whether the time ran out while a slow disk was creating a log for a hint of this write. */
+    boolean waitedForHintLog;
 
     WriteOutcome written;
     ReadOutcome read;

@@ -3,6 +3,7 @@ package dev.minidynamo.simulation.invariants;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimCluster;
@@ -45,6 +46,10 @@ final class StoreHistoryChecker {
     private final DurabilityChecker durability;
     private final List<Map<Key, Held>> held = new ArrayList<>();
     private final List<Map<Key, Version>> highestEver = new ArrayList<>();
+
+    /** The ring on which the last removal of each key's tombstone was ordered. */
+    private final Map<Key, Integer> removalRings = new TreeMap<>();
+
     private final BitSet destroyed = new BitSet();
     private final List<Change> changes = new ArrayList<>();
 
@@ -117,6 +122,10 @@ final class StoreHistoryChecker {
         changes.removeIf(change -> change.node == node);
     }
 
+    void removalOrdered(SimNode leader, Request.ReapTombstones request) {
+        request.tombstones().forEach(tombstone -> removalRings.put(tombstone.key(), leader.ring()));
+    }
+
     void afterEvent() {
         if (!changes.isEmpty()) {
             lookAtChanges();
@@ -187,19 +196,17 @@ final class StoreHistoryChecker {
                     () -> node.id + " held " + before + " of " + key + ", now " + version);
         }
         if (meta.tombstone()) {
-            monitor.history().deletes().took(node, key, version);
-        }
-        long now = monitor.stamps().nowMillis();
-        boolean lived = before != null && before.deadSinceMillis > now;
-        if (lived && meta.tombstone()) {
-            monitor.lostWrites().deleted(node, key, before.version, version);
+            monitor.history().deletes().saw(key, version);
         }
         highestEver.get(node.index).merge(key, version, ClientHistoryChecker::higher);
         held.get(node.index).put(key, new Held(version, meta.deadSinceMillis()));
         monitor.versions().held(node, running, meta);
         notDeletedBefore(node, key, version, meta.tombstone());
         monitor.stamps().notFromTheFuture(node, key, version);
-        durability.shows(node, key, version);
+        if (!destroyed.get(node.index)
+                || running.store().holds(key, version)) { // not a damaged record
+            durability.shows(node, key, version);
+        }
     }
 
     private void mayBeGone(SimNode node, Key key, Held before) {
@@ -207,7 +214,11 @@ final class StoreHistoryChecker {
                 before.deadSinceMillis != Long.MAX_VALUE,
                 "I7",
                 () -> node.id + " held " + before + " of " + key + ", now nothing");
-        Version everywhere = monitor.heldByAll().held(node.ring(), key);
+        // The ring may have changed while the removal was written to disk.
+        Version everywhere =
+                ClientHistoryChecker.higher(
+                        monitor.heldByAll().held(node.ring(), key),
+                        monitor.heldByAll().held(removalRings.getOrDefault(key, node.ring()), key));
         InvariantViolation.check(
                 anyDestroyed() || (everywhere != null && everywhere.compareTo(before.version) >= 0),
                 "P7",

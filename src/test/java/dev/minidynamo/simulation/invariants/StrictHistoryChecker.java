@@ -77,10 +77,7 @@ public final class StrictHistoryChecker {
         oneCopy.readNothing(operation.key, operation);
     }
 
-    /**
-     * The put or delete that left this version. There is none of a tombstone with which a node that
-     * was away has deleted again what was forgotten meanwhile.
-     */
+    /** Returns the put or delete that left this version, or null. */
     private RecordedOperation writeOf(Key key, Version version) {
         return switch (monitor.versions().cell(key, version)) {
             case null ->

@@ -12,7 +12,6 @@ import dev.minidynamo.teaching.simulator.SimNode;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -34,11 +33,6 @@ final class VersionContentChecker {
             contents.put(key, new TreeMap<>());
             cells.put(key, new TreeMap<>());
         }
-    }
-
-    /** Every version of a key that a store has held. */
-    Set<Version> versionsHeld(Key key) {
-        return contents.get(key).keySet();
     }
 
     /** Every tombstone that was seen of a key, in the order of their versions. */

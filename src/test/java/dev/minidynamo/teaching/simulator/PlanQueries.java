@@ -36,6 +36,14 @@ public final class PlanQueries {
         return faults(plan).anyMatch(fault -> fault.kind() == kind);
     }
 
+    public static boolean hasSlowDiskThroughout(SimulationPlan plan, SimNode node) {
+        return faults(plan)
+                .anyMatch(fault ->
+                        fault.kind() == FaultKind.SLOW_DISK
+                                && fault.node() == node.index
+                                && fault.atMillis() == 0);
+    }
+
     /** Returns the number of nodes whose folder is wiped or replaced by a backup. */
     public static long lostFolders(SimulationPlan plan) {
         return faults(plan)
@@ -77,10 +85,6 @@ public final class PlanQueries {
                         .filter(request -> request.valueBytes() == SimulationPlan.LARGE_BYTES)
                         .count()
                 >= SimulationPlan.BURST_PUTS;
-    }
-
-    public static boolean anyClockIsWrong(SimulationPlan plan) {
-        return nodesWithWrongClocks(plan) > 0;
     }
 
     /** Whether half of the nodes of the smallest ring may have wrong clocks. */
@@ -131,11 +135,6 @@ public final class PlanQueries {
     /** The highest N that it has. */
     public static int highestN(SimulationPlan plan) {
         return copies(plan).mapToInt(PlanStep.Copies::n).max().orElseThrow();
-    }
-
-    /** The highest W that it has. */
-    public static int highestW(SimulationPlan plan) {
-        return copies(plan).mapToInt(PlanStep.Copies::w).max().orElseThrow();
     }
 
     /** Returns the options of a node with other limits for keys that keep siblings. */

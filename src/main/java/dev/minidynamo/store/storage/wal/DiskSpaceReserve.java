@@ -75,6 +75,20 @@ public final class DiskSpaceReserve {
     }
 
     /**
+     * Whether a compaction may go on to copy so many bytes. If they do not fit into the reserve, it
+     * would free nothing, and would take the space that deletes and the ends of hints need.
+     */
+    public boolean mayCopy(long bytes) {
+        return !spaceShort
+                || options.reserveBytes() == 0
+                || bytes <= options.reserveBytes() - 2 * smallFilesBytes();
+    }
+
+    private long smallFilesBytes() {
+        return Math.min(SMALL_FILES_BYTES, options.reserveBytes() / 4);
+    }
+
+    /**
      * Handles a write that the full disk has refused. From now on, only urgent records are
      * accepted. If the write is urgent, {@code worker} deletes the reserve before its next job.
      *
@@ -141,8 +155,7 @@ public final class DiskSpaceReserve {
      * the last of it, the node could not write its clock file, and so could not coordinate writes.
      */
     void requireRoomFor(long bytes) throws IOException {
-        long kept = Math.min(SMALL_FILES_BYTES, options.reserveBytes() / 4);
-        if (bytes > 0 && disk.usableBytes() < bytes + kept) {
+        if (bytes > 0 && disk.usableBytes() < bytes + smallFilesBytes()) {
             throw new DiskFullException("the disk is full");
         }
     }

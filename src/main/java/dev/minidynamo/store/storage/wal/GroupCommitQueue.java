@@ -28,10 +28,11 @@ final class GroupCommitQueue {
 
     /**
      * Adds a record, unless too many bytes are waiting. Urgent records, such as deletes, may exceed
-     * that limit by one batch.
+     * that limit by one batch, but not more than double it.
      */
     boolean offer(Waiting record) {
-        long max = options.maxQueueBytes() + (record.urgent() ? LogOptions.MAX_BATCH_BYTES : 0);
+        long limit = options.maxQueueBytes();
+        long max = record.urgent() ? limit + Math.min(limit, LogOptions.MAX_BATCH_BYTES) : limit;
         boolean room = queue.isEmpty() || bytes + record.upperBytes() <= max;
         if (room) {
             add(record);

@@ -30,8 +30,8 @@ class GroupCommitQueueTest {
     void urgentRecordsFindRoomWhereOthersDoNot() {
         assertThat(offerUntilRefused(false)).isEqualTo(15);
         assertThat(queue.bytes()).isLessThanOrEqualTo(1 << 20);
-        assertThat(offerUntilRefused(true)).isEqualTo(64);
-        assertThat(queue.bytes()).isLessThanOrEqualTo(5 << 20);
+        assertThat(offerUntilRefused(true)).isEqualTo(16);
+        assertThat(queue.bytes()).isLessThanOrEqualTo(2 << 20);
     }
 
     @Test
