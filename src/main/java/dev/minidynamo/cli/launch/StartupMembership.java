@@ -132,15 +132,15 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
     private static @Nullable ClusterConfig defaultNamedBySeeds(
             NodeId id, Settings settings, ConfigurableEnvironment files) {
         ClusterConfig file = NodesFile.naming(id, settings.config(), files);
-        if (file == null) {
-            return null;
-        }
+        return file != null && hasLocalPortOf(file, settings.seeds()) ? file : null;
+    }
+
+    static boolean hasLocalPortOf(ClusterConfig cluster, List<HostPort> seeds) {
         List<Integer> ports =
-                file.nodes().stream().map(node -> HostPort.parse(node.address()).port()).toList();
-        boolean named =
-                settings.seeds().stream()
-                        .anyMatch(seed -> ports.contains(seed.port()) && seed.loopback());
-        return named ? file : null;
+                cluster.nodes().stream()
+                        .map(node -> HostPort.parse(node.address()).port())
+                        .toList();
+        return seeds.stream().anyMatch(seed -> ports.contains(seed.port()) && seed.loopback());
     }
 
     /**

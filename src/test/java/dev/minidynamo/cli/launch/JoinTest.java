@@ -3,14 +3,20 @@ package dev.minidynamo.cli.launch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.cli.bench.KeyValueStub;
+import dev.minidynamo.server.config.DefaultCluster;
+import dev.minidynamo.server.config.HostPort;
+import dev.minidynamo.server.config.NodesFile;
+import dev.minidynamo.store.model.ClusterConfig;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.mock.env.MockEnvironment;
 
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -140,5 +146,22 @@ class JoinTest extends CommandLineFixture {
         assertThat(join("n 4", "127.0.0.1:1")).isEqualTo(2);
         assertThat(err.toString()).contains("n 4").hasLineCount(1);
         assertThat(Files.exists(folder.resolve("data"))).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "127.0.0.1:9002,true",
+        "localhost:9001,true",
+        "127.0.0.1:8091,false",
+        "192.0.2.1:9001,false"
+    })
+    void theDefaultClusterBeginsOnlyIfTheFlagNamesOneOfItsNodes(String seed, boolean begins)
+            throws IOException {
+        Path file =
+                Files.writeString(folder.resolve("nodes.json"), new DefaultCluster(3, null).json());
+        ClusterConfig usual = NodesFile.read(file.toString(), new MockEnvironment());
+
+        assertThat(StartupMembership.hasLocalPortOf(usual, List.of(HostPort.parse(seed))))
+                .isEqualTo(begins);
     }
 }
