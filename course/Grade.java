@@ -18,6 +18,7 @@ public class Grade {
 
     private static final int CANNOT_GRADE = 2;
     private static final String LAUNCHER = "dev.minidynamo.cli.launch.Launcher";
+    private static final String COMMAND = "dev.minidynamo.teaching.course.CourseCommand";
     private static final String GRADER = "dev/minidynamo/teaching/course";
 
     /** A quick start, and a small heap that an endless loop fills soon. */
@@ -51,7 +52,7 @@ public class Grade {
         List<String> command = new ArrayList<>();
         command.add(jdk().resolve("bin/java").toString());
         command.addAll(JAVA_OPTIONS);
-        command.addAll(List.of("-cp", CLASSES.toString(), file.toString()));
+        command.addAll(List.of("-cp", CLASSES.toString(), COMMAND, file.toString()));
         command.addAll(options);
         System.exit(run(command));
     }

@@ -7,6 +7,7 @@ import static dev.minidynamo.teaching.course.CoursePromise.ANSWERS;
 import static dev.minidynamo.teaching.course.CoursePromise.AVAILABILITY;
 import static dev.minidynamo.teaching.course.CoursePromise.DURABILITY;
 import static dev.minidynamo.teaching.course.CoursePromise.FRESH_READS;
+import static dev.minidynamo.teaching.course.CoursePromise.READ_QUORUM;
 import static dev.minidynamo.teaching.course.CoursePromise.REAL_VALUES;
 
 import org.jspecify.annotations.Nullable;
@@ -104,13 +105,27 @@ final class CheckedCourseRequest implements CourseNode.WriteClient, CourseNode.R
         return succeeded < other.began;
     }
 
-    /** Returns whether the coordinator did not crash within a second after the request. */
-    boolean hadFullTime() {
-        return hadFullTime;
+    /** Returns whether this has succeeded, and its coordinator did not crash within a second. */
+    boolean isComplete() {
+        return hasSucceeded() && hadFullTime;
     }
 
     @Override
     public void done() {
+        cluster.code.serve(this::checkDone);
+    }
+
+    @Override
+    public void found(@Nullable String found) {
+        cluster.code.serve(() -> checkFound(found));
+    }
+
+    @Override
+    public void fail() {
+        cluster.code.serve(this::checkFailed);
+    }
+
+    private void checkDone() {
         if (accept(true, "done")) {
             List<CourseMachine> keepers = cluster.disks.keepersOf(this);
             if (keepers.size() < requiredDisks) {
@@ -126,8 +141,7 @@ final class CheckedCourseRequest implements CourseNode.WriteClient, CourseNode.R
         }
     }
 
-    @Override
-    public void found(@Nullable String found) {
+    private void checkFound(@Nullable String found) {
         String text = Objects.requireNonNullElse(found, "nothing");
         if (!accept(true, text)) {
             return;
@@ -137,8 +151,8 @@ final class CheckedCourseRequest implements CourseNode.WriteClient, CourseNode.R
                     "%s reads \"%s\" for %s, but no client has written that.",
                     coordinator, text, key);
         }
-        // With fallbacks, the W disks of a write need not include any of the R owners of a read.
-        if (cluster.machines.size() == N) {
+        // Once fallbacks are in use, the W disks of a write need not include an owner of the key.
+        if (cluster.machines.size() == N || !cluster.hadFault()) {
             cluster.history
                     .missedWrite(key, found, write -> write.succeededBefore(this))
                     .ifPresent(write -> {
@@ -147,10 +161,25 @@ final class CheckedCourseRequest implements CourseNode.WriteClient, CourseNode.R
                                 coordinator, text, write);
                     });
         }
+        List<CourseMachine> sources =
+                cluster.machines.stream()
+                        .filter(machine -> coordinator.hasHeardFrom(machine, began))
+                        .filter(machine -> cluster.disks.canKnow(machine, key))
+                        .toList();
+        if (sources.size() < R) {
+            throw READ_QUORUM.broken(
+                    "%s answers %s, but has heard from %s, and R is %s.%s",
+                    coordinator,
+                    this,
+                    sources.isEmpty() ? "no owner" : "no owner except " + sources.getFirst(),
+                    R,
+                    cluster.disks.canKnow(coordinator, key)
+                            ? ""
+                            : " Its own disk does not count, because it is no owner.");
+        }
     }
 
-    @Override
-    public void fail() {
+    private void checkFailed() {
         if (accept(false, "failed") && reachable.size() >= (isWrite ? W : R)) {
             throw AVAILABILITY.broken(
                     "%s lets %s fail, although it can reach enough nodes: %s.",

@@ -2,6 +2,7 @@ package dev.minidynamo.teaching.course;
 
 import org.jspecify.annotations.Nullable;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,11 @@ import java.util.Map;
 final class CourseActionRunner {
 
     private static final List<String> VALUES = List.of("pizza", "soup", "rice", "pasta", "salad");
+
+    /** Enough for more than 10,000 calls of deliverHints. */
+    private static final int MINUTES = 20;
+
+    private static final long YEARS = 2;
 
     private final CourseCluster cluster;
     private final boolean randomDelays;
@@ -28,11 +34,35 @@ final class CourseActionRunner {
         }
         List<CourseMachine> order = cluster.preferenceList(CourseCluster.KEYS.getFirst());
         CourseMachine machine = order.get(action.node());
-        if (action.kind().isRequest()) {
-            request(action, machine);
-        } else {
-            applyFault(action.kind(), machine, order.get(action.other()));
+        CourseMachine other = order.get(action.other());
+        switch (action.kind()) {
+            case PUT, DELETE, GET -> request(action, machine);
+            case CRASH -> fault(crash(machine));
+            case START -> fault(start(machine));
+            case LOSE_DISK -> fault(loseDisk(machine));
+            case ISOLATE -> fault(isolate(machine));
+            case CUT -> fault(cut(machine, other));
+            case SLOW_DOWN -> fault(slowDown(machine, other));
+            case HEAL -> fault(cluster.network.heal() ? "All links work again." : null);
+            case MINUTES_PASS -> passMinutes();
+            case YEARS_PASS -> passYears();
         }
+    }
+
+    private void passMinutes() {
+        cluster.observer.acted(MINUTES + " minutes pass.");
+        for (int second = 0; second < MINUTES * 60; second++) {
+            cluster.network.resetMessageCount(); // a hint may be offered again and again
+            cluster.advance(1_000);
+        }
+    }
+
+    /** The running requests end before the clocks jump, and the nodes get time to react to it. */
+    private void passYears() {
+        cluster.advance(CheckedCourseRequest.TIMEOUT_MILLIS);
+        cluster.skip(Duration.ofDays(YEARS * 366));
+        cluster.observer.acted(YEARS + " years pass.");
+        cluster.advance(1_000);
     }
 
     private void request(CourseRequestOrFault action, CourseMachine machine) {
@@ -56,26 +86,24 @@ final class CourseActionRunner {
         return puts <= VALUES.size() ? VALUES.get(puts - 1) : "dish" + puts;
     }
 
-    private void applyFault(
-            CourseRequestOrFault.Kind kind, CourseMachine one, CourseMachine other) {
-        CourseNetwork network = cluster.network;
-        String link = "The link between " + one + " and " + other;
-        String sentence =
-                switch (kind) {
-                    case CRASH -> crash(one);
-                    case START -> start(one);
-                    case LOSE_DISK -> loseDisk(one);
-                    case ISOLATE -> isolate(one);
-                    case CUT -> network.cut(one, other) ? link + " is cut." : null;
-                    case SLOW_DOWN -> network.slowDown(one, other) ? link + " becomes slow." : null;
-                    case HEAL -> network.heal() ? "All links work again." : null;
-                    case PUT, DELETE, GET ->
-                            throw new IllegalArgumentException("no fault: " + kind);
-                };
+    /** Takes the sentence about a change of nodes or links, or null if nothing has changed. */
+    private void fault(@Nullable String sentence) {
         if (sentence != null) {
-            cluster.history.requests.forEach(CheckedCourseRequest::allowFailure);
+            cluster.noteFault();
             cluster.observer.acted(sentence);
         }
+    }
+
+    private @Nullable String cut(CourseMachine one, CourseMachine other) {
+        return cluster.network.cut(one, other) ? link(one, other) + " is cut." : null;
+    }
+
+    private @Nullable String slowDown(CourseMachine one, CourseMachine other) {
+        return cluster.network.slowDown(one, other) ? link(one, other) + " becomes slow." : null;
+    }
+
+    private static String link(CourseMachine one, CourseMachine other) {
+        return "The link between " + one + " and " + other;
     }
 
     private static @Nullable String crash(CourseMachine machine) {

@@ -8,7 +8,10 @@ interface CourseCheck {
     /** Throws a {@link CourseCheckFailedError} if the class fails. */
     void run(StudentCodeInvoker code, CourseRunObserver observer);
 
-    /** Returns the number of actions. A check without a story to watch counts as the longest. */
+    /**
+     * Returns the length of the story, in actions. A check without a story to watch counts as the
+     * longest.
+     */
     default int length() {
         return Integer.MAX_VALUE;
     }
@@ -18,12 +21,16 @@ interface CourseCheck {
         return this;
     }
 
+    /** Runs this check, and returns the broken promise. Throws one that allows no further run. */
     default Optional<CourseCheckFailedError> failure(
             StudentCodeInvoker code, CourseRunObserver observer) {
         try {
-            run(code, observer);
+            code.run(observer.isShown(), () -> run(code, observer));
             return Optional.empty();
         } catch (CourseCheckFailedError broken) {
+            if (!broken.canBeRepeated) {
+                throw broken;
+            }
             return Optional.of(broken);
         }
     }

@@ -6,11 +6,16 @@ import java.util.Optional;
 /** Ends a run. It is an error, so that it passes a student's {@code catch (Exception e)}. */
 final class CourseCheckFailedError extends AssertionError {
 
+    static final String GRADER_PACKAGES = "dev.minidynamo.";
+
     /** A sentence about what the student's code was handling; empty if it was not running. */
     String situation = "";
 
     /** Whether the cause lies in earlier messages, which the story does not show. */
     boolean needsMessages;
+
+    /** Whether the run can be repeated, in order to shorten and show it. */
+    boolean canBeRepeated = true;
 
     CourseCheckFailedError(String title, String sentence) {
         super("Broken promise \"" + title + "\": " + sentence);
@@ -19,6 +24,12 @@ final class CourseCheckFailedError extends AssertionError {
     /** Takes the student's line from another stack than the one on which this error was made. */
     CourseCheckFailedError at(StackTraceElement[] stack) {
         setStackTrace(stack);
+        return this;
+    }
+
+    /** Marks a failure that has left the student's class unfit for another run. */
+    CourseCheckFailedError withoutRepeat() {
+        canBeRepeated = false;
         return this;
     }
 
@@ -33,8 +44,13 @@ final class CourseCheckFailedError extends AssertionError {
     /** Returns the innermost place on the stack that belongs neither to Java nor to the grader. */
     Optional<StackTraceElement> studentLine() {
         return Arrays.stream(getStackTrace())
-                .filter(frame -> frame.getModuleName() == null)
-                .filter(frame -> !frame.getClassName().startsWith("dev.minidynamo."))
+                .filter(CourseCheckFailedError::isStudents)
                 .findFirst();
+    }
+
+    static boolean isStudents(StackTraceElement frame) {
+        return frame.getModuleName() == null
+                && frame.getFileName() != null
+                && !frame.getClassName().startsWith(GRADER_PACKAGES);
     }
 }

@@ -4,6 +4,7 @@ import static dev.minidynamo.teaching.course.CoursePromise.PLAIN_MESSAGES;
 
 import dev.minidynamo.teaching.simulator.SimLoop;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,8 @@ final class CourseCluster {
     final List<CourseMachine> machines;
     private final Map<String, List<CourseMachine>> preferenceLists = new HashMap<>();
     CourseRunObserver observer = CourseRunObserver.NONE;
+    private long skippedMillis;
+    private boolean hadFault;
     private boolean ended;
 
     /** Makes the machines, and starts their nodes. */
@@ -34,6 +37,27 @@ final class CourseCluster {
         names = IntStream.rangeClosed(1, size).mapToObj(i -> "n" + i).toList();
         machines = IntStream.range(0, size).mapToObj(i -> new CourseMachine(this, i)).toList();
         machines.forEach(CourseMachine::start);
+        KEYS.forEach(this::preferenceList); // so that a story can name the owners after any failure
+    }
+
+    /** Returns the time on the clocks of the nodes. */
+    long now() {
+        return loop.nowMillis() + skippedMillis;
+    }
+
+    /** Sets all clocks forward, without running the events of that time. */
+    void skip(Duration time) {
+        skippedMillis += time.toMillis();
+    }
+
+    /** Notes that a node or a link has changed, which allows the running requests to fail. */
+    void noteFault() {
+        hadFault = true;
+        history.requests.forEach(CheckedCourseRequest::allowFailure);
+    }
+
+    boolean hadFault() {
+        return hadFault;
     }
 
     CourseMachine machine(String name) {
@@ -69,7 +93,7 @@ final class CourseCluster {
     /** Lets the messages that are on their way arrive, without calling the student's code again. */
     void end() {
         ended = true;
-        advance(CourseNetwork.MAX_DELAY_MILLIS);
+        advance(CourseNetwork.SLOW_DELAY_MILLIS);
     }
 
     boolean hasEnded() {

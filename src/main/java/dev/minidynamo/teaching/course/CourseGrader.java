@@ -2,15 +2,15 @@ package dev.minidynamo.teaching.course;
 
 import static dev.minidynamo.teaching.course.CoursePromise.REPEATABILITY;
 
+import dev.minidynamo.teaching.replay.Replay;
+
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Grades a student's class step by step, and explains the first step that fails. */
@@ -44,46 +44,11 @@ final class CourseGrader {
     private List<CourseStep> steps = List.of(CourseStep.values());
     private int port = 8080;
 
-    /** What the student prints is shown for one run, and not for hundreds. */
-    private volatile boolean showsStudentOutput;
-
-    CourseGrader(Supplier<CourseNode> factory, int seeds, PrintStream out, Path replayFile) {
-        this.code = new StudentCodeInvoker(factory);
+    CourseGrader(StudentCodeInvoker code, int seeds, PrintStream out, Path replayFile) {
+        this.code = code;
         this.seeds = seeds;
         this.out = out;
         this.replayFile = replayFile;
-    }
-
-    static void runAndExit(Supplier<CourseNode> factory, String[] args) {
-        CourseGrader command =
-                new CourseGrader(factory, SEEDS, System.out, Path.of("target", "course.json"));
-        PrintStream studentOutput = command.studentOutput();
-        System.setOut(studentOutput);
-        System.setErr(studentOutput);
-        try {
-            System.exit(command.run(args));
-        } catch (IOException | InterruptedException | RuntimeException e) {
-            e.printStackTrace(command.out);
-            System.exit(FAILED);
-        }
-    }
-
-    private PrintStream studentOutput() {
-        OutputStream filter =
-                new OutputStream() {
-                    @Override
-                    public void write(int b) {
-                        write(new byte[] {(byte) b}, 0, 1);
-                    }
-
-                    @Override
-                    public void write(byte[] bytes, int offset, int length) {
-                        if (showsStudentOutput) {
-                            out.write(bytes, offset, length);
-                        }
-                    }
-                };
-        return new PrintStream(filter, true, out.charset());
     }
 
     /** Returns the exit status. */
@@ -95,10 +60,16 @@ final class CourseGrader {
             }
         }
         Files.deleteIfExists(replayFile); // or the link would show a failure that is gone
-        for (CourseStep step : steps) {
-            if (!grade(step)) {
-                return FAILED;
+        try {
+            out.println(code.supervise(code::load).announcement());
+            for (CourseStep step : steps) {
+                if (!grade(step)) {
+                    return FAILED;
+                }
             }
+        } catch (CourseCheckFailedError withoutStory) {
+            new FailedCourseRunPrinter(out, code.output).finish(withoutStory);
+            return FAILED;
         }
         if (steps.size() == CourseStep.values().length) {
             out.println();
@@ -124,14 +95,17 @@ final class CourseGrader {
         return Integer.parseInt(arg.substring(arg.indexOf('=') + 1));
     }
 
+    /**
+     * @throws CourseCheckFailedError if a run fails and cannot be repeated
+     */
     private boolean grade(CourseStep step) throws InterruptedException {
         Optional<CourseCheck> failed;
+        code.beginStep();
         try {
             failed = code.supervise(() -> shortestFailure(step));
-        } catch (CourseCheckFailedError stuck) { // it cannot be repeated, because it does not end
+        } catch (CourseCheckFailedError withoutStory) {
             out.println("FAIL  " + step.title);
-            new FailedCourseRunPrinter(out).finish(stuck);
-            return false;
+            throw withoutStory;
         }
         out.println((failed.isEmpty() ? "ok    " : "FAIL  ") + step.title);
         if (failed.isPresent()) {
@@ -142,8 +116,8 @@ final class CourseGrader {
 
     /** Prefers the scripted checks, because their stories are the plainest. */
     private Optional<CourseCheck> shortestFailure(CourseStep step) {
-        return shortestFailure(step.scriptedChecks().stream())
-                .or(() -> shortestFailure(step.randomChecks(seeds)));
+        return shortestFailure(CourseScripts.of(step))
+                .or(() -> shortestFailure(CourseRandomRuns.of(step, seeds)));
     }
 
     private Optional<CourseCheck> shortestFailure(Stream<CourseCheck> checks) {
@@ -154,36 +128,36 @@ final class CourseGrader {
     }
 
     private void explain(CourseCheck check) throws InterruptedException {
-        FailedCourseRunPrinter printer = new FailedCourseRunPrinter(out);
-        try {
-            Optional<CourseCheckFailedError> broken = code.supervise(() -> showRun(check, printer));
-            printer.finish(broken.orElseGet(CourseGrader::notRepeatable));
-            if (broken.isPresent() && check instanceof CourseConvergenceCheck run) {
-                code.supervise(() -> FailedCourseRunRecorder.replayOf(run, code))
-                        .map(JavaRecordFieldReader::json)
-                        .filter(json -> json.length() <= MAX_REPLAY_CHARACTERS)
-                        .ifPresent(this::save);
-            }
-        } catch (CourseCheckFailedError stuck) {
-            printer.finish(stuck);
+        FailedCourseRunPrinter printer = new FailedCourseRunPrinter(out, code.output);
+        Optional<CourseCheckFailedError> broken = code.supervise(() -> showRun(check, printer));
+        printer.finish(broken.orElseGet(CourseGrader::notRepeatable));
+        if (broken.isPresent() && check instanceof CourseConvergenceCheck run) {
+            replayOf(run)
+                    .map(JavaRecordFieldReader::json)
+                    .filter(json -> json.length() <= MAX_REPLAY_CHARACTERS)
+                    .ifPresent(this::save);
         }
     }
 
     /** Repeats the run that is shown. docs/course.md names this method for a breakpoint. */
     private Optional<CourseCheckFailedError> showRun(
             CourseCheck check, FailedCourseRunPrinter printer) {
-        showsStudentOutput = true;
+        return check.failure(code, printer);
+    }
+
+    private Optional<Replay> replayOf(CourseConvergenceCheck run) throws InterruptedException {
+        code.output.beginRun(false);
         try {
-            return check.failure(code, printer);
-        } finally {
-            showsStudentOutput = false;
+            return code.supervise(() -> FailedCourseRunRecorder.replayOf(run, code));
+        } catch (CourseCheckFailedError _) { // the student's ring could not be drawn
+            return Optional.empty();
         }
     }
 
     private static CourseCheckFailedError notRepeatable() {
         return REPEATABILITY.broken(
-                "This run has failed once, but passes when it is repeated. Use no static fields"
-                        + " that change, no random numbers and no real clocks.");
+                "This run has failed once, but passes when it is repeated. %s",
+                RepeatabilityCheck.ADVICE);
     }
 
     private void save(String replay) {

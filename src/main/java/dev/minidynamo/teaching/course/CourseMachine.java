@@ -1,5 +1,7 @@
 package dev.minidynamo.teaching.course;
 
+import static dev.minidynamo.teaching.course.CoursePromise.WHOLE_LISTS;
+
 import static java.util.Objects.requireNonNull;
 
 import dev.minidynamo.store.ports.Scheduler;
@@ -10,6 +12,7 @@ import dev.minidynamo.teaching.simulator.SimProcess;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,16 +37,29 @@ final class CourseMachine {
     private SimProcess process = new SimProcess();
     private @Nullable CourseNode node;
 
+    /** For each machine, the latest moment from which its messages have led to this one. */
+    private final long[] heardFrom;
+
+    /** Is thrown by the constructor of a node that the grader has not asked for. */
+    static final class NoMachineException extends IllegalStateException {
+        final Class<?> type;
+
+        NoMachineException(Class<?> type) {
+            super("Only the grader can make a node; call grade.");
+            this.type = type;
+        }
+    }
+
     CourseMachine(CourseCluster cluster, int number) {
         this.cluster = cluster;
         this.number = number;
         name = cluster.names.get(number);
+        heardFrom = new long[cluster.names.size()];
     }
 
     /** Returns the machine whose node is being constructed. */
-    static CourseMachine starting() {
-        return STARTING.orElseThrow(
-                () -> new IllegalStateException("Only the grader can make a node; call grade."));
+    static CourseMachine starting(Class<?> type) {
+        return STARTING.orElseThrow(() -> new NoMachineException(type));
     }
 
     /** Starts a new process, with a new object of the student's class. */
@@ -53,9 +69,8 @@ final class CourseMachine {
         node =
                 cluster.code.call(
                         () -> name + " starts.",
-                        () -> ScopedValue.where(STARTING, this).call(cluster.code.factory::get));
-        // Hints and anti-entropy would hide the mistakes of earlier steps, so they do not run
-        // there.
+                        () -> ScopedValue.where(STARTING, this).call(cluster.code::newNode));
+        // Hints and anti-entropy would hide the mistakes of earlier steps.
         if (cluster.step.includes(CourseStep.HINTS)) {
             scheduler().every(HINT_INTERVAL_MILLIS + number, this::deliverHints);
         }
@@ -102,14 +117,62 @@ final class CourseMachine {
         }
     }
 
-    /** Returns the student's list, which is empty if the student has returned null. */
-    List<String> preferenceList(long position) {
-        return cluster.code.call(
-                () -> name + " runs preferenceList(" + position + ").",
-                () -> {
-                    List<String> list = requireNonNull(node).preferenceList(position);
-                    return list == null ? List.of() : new ArrayList<>(list);
+    /** Passes on a write, or a delete for null, whose answer is not checked. */
+    void write(String key, @Nullable String value, Runnable succeeded) {
+        CourseNode.WriteClient client =
+                new CourseNode.WriteClient() {
+                    @Override
+                    public void done() {
+                        succeeded.run();
+                    }
+
+                    @Override
+                    public void fail() {}
+                };
+        run(
+                () -> name + " begins a write of " + key + ".",
+                own -> {
+                    if (value == null) {
+                        own.delete(key, client);
+                    } else {
+                        own.put(key, value, client);
+                    }
                 });
+    }
+
+    /** Returns the student's list, after checking that it has each node once. */
+    List<String> preferenceList(long position) {
+        List<String> list =
+                cluster.code.call(
+                        () -> name + " runs preferenceList(" + position + ").",
+                        () -> {
+                            List<String> own = requireNonNull(node).preferenceList(position);
+                            return own == null ? List.of() : new ArrayList<>(own);
+                        });
+        if (list.size() != cluster.names.size() || !list.containsAll(cluster.names)) {
+            throw WHOLE_LISTS.broken(
+                    "preferenceList(%s) returns %s, but it must contain each of %s once.",
+                    position, list, cluster.names);
+        }
+        return list;
+    }
+
+    /**
+     * Returns the vector clock for a message that this machine sends now. So the grader knows who
+     * has contributed to an answer, without understanding the student's messages.
+     */
+    long[] vectorClock() {
+        heardFrom[number] = cluster.history.nextMoment();
+        return heardFrom.clone();
+    }
+
+    void hear(long[] vectorClock) {
+        Arrays.setAll(heardFrom, i -> Math.max(heardFrom[i], vectorClock[i]));
+    }
+
+    /** Returns whether a chain of messages that began after a moment leads from there to here. */
+    boolean hasHeardFrom(CourseMachine other, long moment) {
+        return other == this || heardFrom[other.number] > moment;
     }
 
     /** Returns the value in {@code copies}, or null if there is none or a tombstone. */

@@ -17,10 +17,16 @@ import java.util.function.IntSupplier;
 final class CourseNetwork {
 
     /** Less than half of the timeout, so that an answer never comes after {@code silent}. */
-    static final int MAX_DELAY_MILLIS = 45;
+    private static final int MAX_DELAY_MILLIS = 45;
 
     private static final int TIMEOUT_MILLIS = 100;
+
+    /** More than half of the timeout, so that another node is silent before this answer comes. */
+    static final int SLOW_DELAY_MILLIS = 60;
+
+    private static final int SLOW_TIMEOUT_MILLIS = 130;
     private static final int MAX_MESSAGES = 20_000;
+    private static final StackTraceElement[] UNKNOWN_LINE = {};
 
     private final CourseCluster cluster;
     private final Set<Link> cut = new HashSet<>();
@@ -61,9 +67,9 @@ final class CourseNetwork {
         return one != other && cut.add(new Link(one, other));
     }
 
-    /** Gives a link the longest delay, and returns whether that is a change. */
+    /** Makes a link slow, and returns whether that is a change. */
     boolean slowDown(CourseMachine one, CourseMachine other) {
-        return slow.add(new Link(one, other));
+        return one != other && slow.add(new Link(one, other));
     }
 
     /** Repairs all cut links, and returns whether there were any. */
@@ -77,6 +83,11 @@ final class CourseNetwork {
         return cut.contains(new Link(one, other));
     }
 
+    /** Begins to count toward the limit of messages again. */
+    void resetMessageCount() {
+        messages = 0;
+    }
+
     /** Returns the length of all messages so far, as text. */
     long characters() {
         return characters;
@@ -86,57 +97,78 @@ final class CourseNetwork {
     @SuppressWarnings("unchecked") // a wrong type fails in the callback, and is reported there
     <A extends @Nullable Object> void ask(
             CourseMachine from, String to, Record body, Consumer<A> answered, Runnable silent) {
-        CourseMachine peer = cluster.machine(to);
-        StudentMessage request = new StudentMessage(body);
+        cluster.code.serve(() ->
+                exchange(
+                        from,
+                        cluster.machine(to),
+                        new StudentMessage(body),
+                        answer -> answered.accept((A) answer),
+                        () -> silent.run()));
+    }
+
+    private void exchange(
+            CourseMachine from,
+            CourseMachine peer,
+            StudentMessage request,
+            Consumer<@Nullable Object> answered,
+            Runnable silent) {
+        StackTraceElement[] line =
+                cluster.observer.equals(CourseRunObserver.NONE) // a stack is expensive
+                        ? UNKNOWN_LINE
+                        : Thread.currentThread().getStackTrace();
+        boolean isSlow = slow.contains(new Link(from, peer));
         Scheduler asker = from.scheduler();
         Runnable timeOut =
                 () ->
                         from.run(
                                 () ->
                                         "%s gets no answer from %s to %s."
-                                                .formatted(from, to, request),
-                                _ -> silent.run());
-        Scheduler.Timer timeout = asker.after(TIMEOUT_MILLIS, timeOut);
+                                                .formatted(from, peer, request),
+                                _ -> cluster.code.callBack(silent, line));
+        Scheduler.Timer timeout =
+                asker.after(isSlow ? SLOW_TIMEOUT_MILLIS : TIMEOUT_MILLIS, timeOut);
         send(
                 new Transfer(from, peer, request, null),
+                isSlow,
                 peer.scheduler(),
                 node -> {
-                    StudentMessage answer = new StudentMessage(node.answer(body));
+                    StudentMessage answer = new StudentMessage(answerOf(node, request));
                     send(
                             new Transfer(peer, from, answer, request),
+                            isSlow,
                             asker,
                             _ -> {
                                 timeout.cancel();
-                                answered.accept((A) answer.body);
+                                cluster.code.callBack(() -> answered.accept(answer.body), line);
                             });
                 });
     }
 
-    private void send(Transfer transfer, Scheduler receiver, Consumer<CourseNode> handler) {
+    @SuppressWarnings("NullAway") // a student who sends null gets it, and fails in answer
+    private static @Nullable Object answerOf(CourseNode node, StudentMessage request) {
+        return node.answer((Record) request.body);
+    }
+
+    private void send(
+            Transfer transfer, boolean isSlow, Scheduler receiver, Consumer<CourseNode> handler) {
         if (++messages > MAX_MESSAGES) {
             throw NO_ENDLESS_LOOPS.broken(
                     "Your nodes send more than %s messages in one run, such as %s.",
                     MAX_MESSAGES, transfer.content);
         }
         characters += transfer.content.length();
+        long[] vectorClock = transfer.from.vectorClock();
         Runnable noteArrival = cluster.observer.sent(transfer);
         receiver.after(
-                delayOf(transfer),
+                isSlow ? SLOW_DELAY_MILLIS : transfer.from == transfer.to ? 1 : delays.getAsInt(),
                 () -> {
                     if (!isCut(transfer.from, transfer.to)) {
                         noteArrival.run();
+                        transfer.to.hear(vectorClock);
                         transfer.to.run(
                                 () -> arrivalOf(transfer), node -> handle(transfer, node, handler));
                     }
                 });
-    }
-
-    private int delayOf(Transfer transfer) {
-        if (transfer.from == transfer.to) {
-            return 1;
-        }
-        boolean isSlow = slow.contains(new Link(transfer.from, transfer.to));
-        return isSlow ? MAX_DELAY_MILLIS : delays.getAsInt();
     }
 
     private static String arrivalOf(Transfer transfer) {

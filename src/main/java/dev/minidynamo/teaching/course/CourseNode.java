@@ -58,7 +58,12 @@ public abstract class CourseNode {
         void fail();
     }
 
-    private final CourseMachine machine = CourseMachine.starting();
+    static {
+        // Makes your assert statements work in an IDE too, where Java would skip them.
+        CourseNode.class.getClassLoader().setPackageAssertionStatus(null, true);
+    }
+
+    private final CourseMachine machine = CourseMachine.starting(getClass());
 
     /** The name of this node, such as "n1". */
     protected final String me = machine.name;
@@ -77,10 +82,13 @@ public abstract class CourseNode {
 
     /** Grades the nodes that {@code factory} makes, prints the result, and ends the program. */
     public static void grade(Supplier<CourseNode> factory, String[] args) {
-        CourseGrader.runAndExit(factory, args);
+        CourseCommand.gradeAndExit(factory, args);
     }
 
-    /** Hashes any text to a position on the ring. All nodes get the same result. */
+    /**
+     * Hashes any text to a position on the ring. All nodes get the same result. Two texts can have
+     * the same position.
+     */
     public static long position(String text) {
         return new SimRandom(text.hashCode()).nextLong() >>> 32;
     }
@@ -90,7 +98,7 @@ public abstract class CourseNode {
      * client in each millisecond, but two nodes can get theirs in the same one.
      */
     protected final long now() {
-        return machine.cluster.loop.nowMillis();
+        return machine.cluster.now();
     }
 
     /**
@@ -102,7 +110,8 @@ public abstract class CourseNode {
      *     null, and records, arrays, collections and maps of these. Nobody may change them later.
      * @param answered gets what the other node has returned. Name the type that you expect, as in
      *     {@code (Copy copy) -> ...}.
-     * @param silent runs after 100 ms if the request or its answer was lost
+     * @param silent runs if the request or its answer was lost. That takes 100 ms, or 130 ms on a
+     *     slow link. So one node can be silent before the answer of another one has arrived.
      */
     protected final <A extends @Nullable Object> void ask(
             String node, Record request, Consumer<A> answered, Runnable silent) {

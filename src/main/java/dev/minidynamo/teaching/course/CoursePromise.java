@@ -10,16 +10,19 @@ enum CoursePromise {
     AVAILABILITY("Availability"),
     DURABILITY("Durability"),
     FRESH_READS("Fresh reads"),
+    READ_QUORUM("Read quorum"),
     REAL_VALUES("Real values"),
     LAST_WRITE_WINS("Last write wins"),
     CONVERGENCE("Convergence"),
     RIGHT_PLACES("Right places"),
+    NO_NEEDLESS_HINTS("No needless hints"),
     HANDOFF("Handoff"),
     CHEAP_REPAIR("Cheap repair"),
     NO_EXCEPTIONS("No exceptions"),
     NO_WAITING("No waiting"),
     NO_ENDLESS_LOOPS("No endless loops"),
     PLAIN_MESSAGES("Plain messages"),
+    NO_SHARED_FIELDS("No shared fields"),
     REPEATABILITY("Repeatability");
 
     final String title;
@@ -37,7 +40,11 @@ enum CoursePromise {
     CourseCheckFailedError broken(String sentence, Object... values) {
         CourseCheckFailedError broken =
                 new CourseCheckFailedError(title, sentence.formatted(values));
-        broken.needsMessages = this == CONVERGENCE || this == HANDOFF || this == RIGHT_PLACES;
+        broken.needsMessages =
+                switch (this) {
+                    case READ_QUORUM, CONVERGENCE, RIGHT_PLACES, NO_NEEDLESS_HINTS, HANDOFF -> true;
+                    default -> false;
+                };
         return broken;
     }
 }

@@ -35,6 +35,17 @@ final class CourseRequestHistory {
         return value == null || writesOf(key, value).findAny().isPresent();
     }
 
+    /** Returns whether a client has asked this machine for a write of the key. */
+    boolean hasCoordinated(CourseMachine machine, String key) {
+        return writes().anyMatch(write -> write.key.equals(key) && write.coordinator == machine);
+    }
+
+    /** Returns whether each write of the key has succeeded, and had the time to leave its hints. */
+    boolean allWritesAreComplete(String key) {
+        return writes().filter(write -> write.key.equals(key))
+                .allMatch(CheckedCourseRequest::isComplete);
+    }
+
     boolean isOlder(@Nullable String value, CheckedCourseRequest write) {
         return writesOf(write.key, value).allMatch(own -> own.succeededBefore(write));
     }

@@ -24,7 +24,18 @@ record CourseRequestOrFault(
         ISOLATE,
         CUT,
         SLOW_DOWN,
-        HEAL;
+        HEAL,
+
+        /** Outlasts a limit that a student counts in attempts, or in calls of deliverHints. */
+        MINUTES_PASS,
+
+        /** Outlasts a limit that a student measures with the clock. */
+        YEARS_PASS;
+
+        /** Returns this action, if it concerns no particular node. */
+        CourseRequestOrFault everywhere() {
+            return at(0);
+        }
 
         /** Returns this action for a node and the first key. */
         CourseRequestOrFault at(int node) {
@@ -34,10 +45,6 @@ record CourseRequestOrFault(
         CourseRequestOrFault between(int node, int other) {
             String key = CourseCluster.KEYS.getFirst();
             return new CourseRequestOrFault(DEFAULT_PAUSE_MILLIS, this, node, other, key, 0);
-        }
-
-        boolean isRequest() {
-            return this == PUT || this == DELETE || this == GET;
         }
     }
 

@@ -6,6 +6,11 @@ interface CourseRunObserver {
     /** For the many runs that nobody will look at. */
     CourseRunObserver NONE = new CourseRunObserver() {};
 
+    /** Returns whether the student's own output of this run is shown. */
+    default boolean isShown() {
+        return false;
+    }
+
     default void started(CourseCluster cluster) {}
 
     /** Is called after an action has had its effect, with a sentence about it. */

@@ -4,6 +4,7 @@ import static dev.minidynamo.teaching.course.CourseCluster.KEYS;
 import static dev.minidynamo.teaching.course.CoursePromise.CONVERGENCE;
 import static dev.minidynamo.teaching.course.CoursePromise.HANDOFF;
 import static dev.minidynamo.teaching.course.CoursePromise.LAST_WRITE_WINS;
+import static dev.minidynamo.teaching.course.CoursePromise.NO_NEEDLESS_HINTS;
 import static dev.minidynamo.teaching.course.CoursePromise.REAL_VALUES;
 import static dev.minidynamo.teaching.course.CoursePromise.RIGHT_PLACES;
 
@@ -13,10 +14,13 @@ import dev.minidynamo.teaching.course.CourseNode.Hint;
 import org.jspecify.annotations.Nullable;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Checks the promises about what is on the disks, after each event and at the end of a run. */
@@ -26,10 +30,25 @@ final class CourseStoredDataChecker {
     private final Map<Slot, Copy> lastCopies = new HashMap<>();
     private final Map<CourseMachine, Map<Hint, Copy>> lastHints = new HashMap<>();
 
+    /** The machines that have had a hint for a key. */
+    private final Set<Slot> hinted = new HashSet<>();
+
+    private boolean watching = true;
+
     private record Slot(CourseMachine machine, String key) {}
 
     CourseStoredDataChecker(CourseCluster cluster) {
         this.cluster = cluster;
+    }
+
+    /** Ends the checks after each event, for a run whose keys are not those of the clients. */
+    void stopWatching() {
+        watching = false;
+    }
+
+    /** Returns whether the disk of a machine says anything about a key. */
+    boolean canKnow(CourseMachine machine, String key) {
+        return cluster.owners(key).contains(machine) || hinted.contains(new Slot(machine, key));
     }
 
     /** Empties a disk, which breaks no promise. */
@@ -46,15 +65,22 @@ final class CourseStoredDataChecker {
 
     private boolean keeps(CourseMachine machine, CheckedCourseRequest write) {
         checkChanges(machine); // a misplaced copy has a better sentence than a missing one
-        Stream<Copy> hinted =
-                machine.hints.entrySet().stream()
+        // A missing copy counts as a tombstone here. The story in which the value returns is
+        // better.
+        boolean inCopies =
+                cluster.owners(write.key).contains(machine)
+                        && !cluster.history.isOlder(machine.valueOf(write.key), write);
+        return inCopies
+                || machine.hints.entrySet().stream()
                         .filter(entry -> entry.getKey().key().equals(write.key))
-                        .map(Map.Entry::getValue);
-        return !cluster.history.isOlder(machine.valueOf(write.key), write)
-                || hinted.anyMatch(copy -> !cluster.history.isOlder(copy.value(), write));
+                        .anyMatch(
+                                entry -> !cluster.history.isOlder(entry.getValue().value(), write));
     }
 
     void checkChanges(CourseMachine machine) {
+        if (!watching) {
+            return;
+        }
         for (String key : KEYS) {
             Copy copy = machine.copies.get(key);
             if (copy != null) {
@@ -101,6 +127,15 @@ final class CourseStoredDataChecker {
                     machine, "" + hint);
         }
         checkReal(machine, hint.key(), copy);
+        hinted.add(new Slot(machine, hint.key()));
+        // A coordinator or an owner may note a write as hints until the owners have confirmed it.
+        if (!cluster.hadFault()
+                && !cluster.owners(hint.key()).contains(machine)
+                && !cluster.history.hasCoordinated(machine, hint.key())) {
+            throw NO_NEEDLESS_HINTS.broken(
+                    "The fallback %s gets a hint for %s, although no node has been silent.",
+                    machine, hint.owner());
+        }
     }
 
     private void checkReal(CourseMachine machine, String key, @Nullable Copy copy) {
@@ -120,47 +155,90 @@ final class CourseStoredDataChecker {
                                 .flatMap(machine -> Stream.ofNullable(machine.hints.get(hint)))
                                 .map(Copy::value));
         if (values.allMatch(value -> cluster.history.isOlder(hint.key(), value, copy.value()))) {
-            throw HANDOFF.broken(
-                    "%s drops its hint with %s, although %s has neither this nor anything newer.",
-                    keeper, describe(copy), hint.owner());
+            Copy successor = keeper.hints.get(hint);
+            throw successor == null
+                    ? HANDOFF.broken(
+                            "%s drops its hint with %s, although %s has neither this nor anything"
+                                    + " newer.",
+                            keeper, describe(copy), hint.owner())
+                    : HANDOFF.broken(
+                            "%s overwrites %s in its hint for %s with %s, which is older.",
+                            keeper, describe(copy), hint.owner(), describe(successor));
         }
     }
 
-    /** Checks the disks after all faults have ended, and the nodes have had time to agree. */
-    void checkEnd() {
-        if (cluster.step.includes(CourseStep.VERSIONS)) {
-            for (String key : cluster.history.writtenKeys()) {
-                cluster.owners(key).forEach(owner -> checkConverged(owner, key));
-            }
-        }
+    /** Checks that no hint is left, after all faults have ended and the nodes have had time. */
+    void checkNoHints() {
         for (CourseMachine machine : cluster.machines) {
-            if (cluster.step.includes(CourseStep.HINTS) && !machine.hints.isEmpty()) {
+            if (machine.hints.isEmpty()) {
+                continue;
+            }
+            if (cluster.step.includes(CourseStep.HINTS)) {
                 throw HANDOFF.broken(
                         "%s still keeps a hint, although all nodes and links have worked for"
                                 + " seconds.",
                         machine);
             }
+            if (!cluster.hadFault()) {
+                throw NO_NEEDLESS_HINTS.broken(
+                        "%s is left with a hint, although no node has been silent.", machine);
+            }
         }
     }
 
-    private void checkConverged(CourseMachine owner, String key) {
-        // Hints alone cannot complete a write whose coordinator crashed before it had left them.
-        boolean onlyHints = cluster.step == CourseStep.HINTS;
-        String start =
-                "Seconds later, the owner %s has %s for %s"
-                        .formatted(owner, describe(owner.copies.get(key)), key);
-        cluster.history
-                .missedWrite(
-                        key,
-                        owner.valueOf(key),
-                        write -> write.hasSucceeded() && (write.hadFullTime() || !onlyHints))
-                .ifPresent(write -> {
-                    throw CONVERGENCE.broken("%s, although %s has succeeded.", start, write);
-                });
+    /**
+     * Checks what hints alone can do. They cannot complete a write that has failed, or whose
+     * coordinator has crashed before it had left them.
+     */
+    void checkHandedOff() {
+        for (String key : cluster.history.writtenKeys()) {
+            checkOwnersHave(key, CheckedCourseRequest::isComplete);
+            if (cluster.history.allWritesAreComplete(key)) {
+                checkOwnersAgree(key);
+            }
+        }
+    }
+
+    /** Checks that all owners of each key have the same, newest value. */
+    void checkConverged() {
+        for (String key : cluster.history.writtenKeys()) {
+            checkOwnersHave(key, CheckedCourseRequest::hasSucceeded);
+            checkOwnersAgree(key);
+        }
+    }
+
+    private void checkOwnersHave(String key, Predicate<CheckedCourseRequest> writes) {
+        for (CourseMachine owner : cluster.owners(key)) {
+            cluster.history
+                    .missedWrite(key, owner.valueOf(key), writes)
+                    .ifPresent(write -> {
+                        throw CONVERGENCE.broken(
+                                "Seconds later, the owner %s has %s for %s, although %s has"
+                                        + " succeeded.",
+                                owner, describe(owner.copies.get(key)), key, write);
+                    });
+        }
+    }
+
+    void checkOwnersAgree(String key) {
         CourseMachine first = cluster.owners(key).getFirst();
-        if (!onlyHints && !Objects.equals(owner.valueOf(key), first.valueOf(key))) {
-            throw CONVERGENCE.broken(
-                    "%s, but %s has %s.", start, first, describe(first.copies.get(key)));
+        Copy expected = first.copies.get(key);
+        for (CourseMachine owner : cluster.owners(key)) {
+            Copy copy = owner.copies.get(key);
+            if (!Objects.equals(owner.valueOf(key), first.valueOf(key))) {
+                boolean tie = copy != null && expected != null && copy.time() == expected.time();
+                throw CONVERGENCE.broken(
+                        "Seconds later, the owner %s has %s for %s, but %s has %s.%s",
+                        owner,
+                        describe(copy),
+                        key,
+                        first,
+                        describe(expected),
+                        tie
+                                ? " Both copies have the same time. All nodes must notice such a"
+                                        + " tie, and choose the same winner."
+                                : "");
+            }
         }
     }
 

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.PrintStream;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.SequencedSet;
 
@@ -15,14 +16,21 @@ final class FailedCourseRunPrinter implements CourseRunObserver {
     private static final int MAX_MESSAGES = 8;
 
     private final PrintStream out;
+    private final StudentOutput studentOutput;
 
     /** The messages in the order of their arrival. A repeated one has only its last place. */
     private final SequencedSet<String> messages = new LinkedHashSet<>();
 
     private @Nullable CourseCluster cluster;
 
-    FailedCourseRunPrinter(PrintStream out) {
+    FailedCourseRunPrinter(PrintStream out, StudentOutput studentOutput) {
         this.out = out;
+        this.studentOutput = studentOutput;
+    }
+
+    @Override
+    public boolean isShown() {
+        return true;
     }
 
     @Override
@@ -32,6 +40,7 @@ final class FailedCourseRunPrinter implements CourseRunObserver {
 
     @Override
     public void acted(String sentence) {
+        studentOutput.endOpenLine();
         String time = cluster == null ? "" : cluster.loop.nowMillis() + " ms";
         out.printf(Locale.ROOT, "%10s  %s%n", time, sentence);
     }
@@ -56,6 +65,12 @@ final class FailedCourseRunPrinter implements CourseRunObserver {
     void finish(CourseCheckFailedError broken) {
         if (!broken.situation.isEmpty()) {
             acted(broken.situation);
+        }
+        List<String> lastLines = studentOutput.lastLines();
+        if (!lastLines.isEmpty()) {
+            out.println();
+            out.println("The last lines that your code has printed:");
+            lastLines.forEach(line -> out.println("  " + line));
         }
         out.println();
         out.println(broken.sentence());

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
+import java.lang.reflect.UndeclaredThrowableException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -39,7 +40,7 @@ final class JavaRecordFieldReader {
                 fields.put(accessor.getName(), accessor.invoke(record));
             }
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
+            throw new UndeclaredThrowableException(e);
         }
         return fields;
     }

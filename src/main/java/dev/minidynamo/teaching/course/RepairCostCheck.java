@@ -5,37 +5,142 @@ import static dev.minidynamo.teaching.course.CoursePromise.CONVERGENCE;
 
 import dev.minidynamo.teaching.course.CourseNode.Copy;
 
-/** Checks that anti-entropy finds one missing key among many, without sending them all. */
-record RepairCostCheck() implements CourseCheck {
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+
+/**
+ * Checks that anti-entropy finds one missing key among many without sending them all, and that it
+ * sends no copies once the owners agree.
+ *
+ * @param origin how the nodes have come to their equal copies
+ */
+record RepairCostCheck(int nodes, Origin origin) implements CourseCheck {
+
+    static final List<CourseCheck> HARDEST =
+            List.of(
+                    new RepairCostCheck(3, Origin.OWN_ORDER),
+                    new RepairCostCheck(5, Origin.OVERWRITTEN));
 
     private static final int KEYS = 2_000;
+    private static final int OVERWRITTEN_KEYS = 200;
     private static final int SECONDS = 3;
-    private static final int MAX_CHARACTERS = 40_000;
     private static final String MISSING = "key7";
+
+    /** The time in which comparisons end that were running when the key arrived. */
+    private static final int WALK_MILLIS = 400;
+
+    enum Origin {
+        SAME_ORDER("all in the same order"),
+        OWN_ORDER("each in another order"),
+        OVERWRITTEN("and clients have overwritten or deleted some of them since");
+
+        private final String phrase;
+
+        Origin(String phrase) {
+            this.phrase = phrase;
+        }
+    }
 
     @Override
     public void run(StudentCodeInvoker code, CourseRunObserver observer) {
-        CourseCluster cluster = new CourseCluster(CourseStep.ANTI_ENTROPY, CourseNode.N, code);
-        for (CourseMachine machine : cluster.machines) {
-            for (int key = 0; key < KEYS; key++) {
-                machine.copies.put("key" + key, new Copy("value" + key, 1, "n1"));
+        CourseCluster cluster = new CourseCluster(CourseStep.ANTI_ENTROPY, nodes, code);
+        cluster.disks.stopWatching();
+        CourseMachine damaged = cluster.owners(MISSING).getLast();
+        observer.acted(
+                "In a cluster of %s nodes, the owners have got %s keys, %s. Only %s lacks %s."
+                        .formatted(nodes, KEYS, origin.phrase, damaged, MISSING));
+        cluster.machines.forEach(machine -> fill(cluster, machine));
+        if (origin == Origin.OVERWRITTEN) {
+            overwrite(cluster);
+        }
+        damaged.copies.remove(MISSING);
+        damaged.start();
+        watchRepair(cluster, damaged);
+    }
+
+    /** Takes away the last difficulty if the check fails without it, so that it names the cause. */
+    @Override
+    public CourseCheck shortened(StudentCodeInvoker code) {
+        CourseCheck easier =
+                new RepairCostCheck(
+                        nodes, origin == Origin.OVERWRITTEN ? Origin.OWN_ORDER : Origin.SAME_ORDER);
+        return easier.fails(code) ? easier : this;
+    }
+
+    private void watchRepair(CourseCluster cluster, CourseMachine damaged) {
+        long before = cluster.network.characters();
+        int millisSinceRepair = 0;
+        for (int millis = 0; millis < SECONDS * 1_000; millis++) {
+            if (damaged.copies.containsKey(MISSING) && ++millisSinceRepair == WALK_MILLIS) {
+                cluster.observer = new NoMoreCopies();
+            }
+            cluster.advance(1);
+            if (cluster.network.characters() - before > maxCharacters()) {
+                throw CHEAP_REPAIR.broken(
+                        "Your nodes may send messages of at most %s characters in %s seconds, but"
+                                + " exceed that after %s ms. %s",
+                        maxCharacters(), SECONDS, millis, question());
             }
         }
-        CourseMachine damaged = cluster.machines.getLast();
-        damaged.copies.remove(MISSING);
-        observer.acted(
-                "Three nodes have the same %s keys, except that %s lacks %s."
-                        .formatted(KEYS, damaged, MISSING));
-        cluster.machines.forEach(CourseMachine::start); // a constructor may read the disk
-        cluster.advance(SECONDS * 1_000);
         if (!damaged.copies.containsKey(MISSING)) {
             throw CONVERGENCE.broken("After %s seconds, %s still lacks it.", SECONDS, damaged);
         }
-        if (cluster.network.characters() > MAX_CHARACTERS) {
-            throw CHEAP_REPAIR.broken(
-                    "In %s seconds your nodes send messages of %s characters, but at most %s are"
-                            + " allowed.",
-                    SECONDS, cluster.network.characters(), MAX_CHARACTERS);
+    }
+
+    private final class NoMoreCopies implements CourseRunObserver {
+        @Override
+        public Runnable sent(CourseNetwork.Transfer transfer) {
+            if (transfer.content().firstCopy().isPresent()) {
+                throw CHEAP_REPAIR.broken(
+                        "All owners agree by now, but %s still sends copies to %s: %s. %s",
+                        transfer.from(), transfer.to(), transfer.content(), question());
+            }
+            return () -> {};
         }
+    }
+
+    /** Five nodes begin about twice as many comparisons as three. */
+    private int maxCharacters() {
+        return nodes == CourseNode.N ? 40_000 : 80_000;
+    }
+
+    private String question() {
+        return switch (origin) {
+            case SAME_ORDER -> "Do they send keys only where the hashes of a small range differ?";
+            case OWN_ORDER ->
+                    nodes == CourseNode.N
+                            ? "Does a hash depend on the order of the keys?"
+                            : "Do both nodes hash only the keys that both own?";
+            case OVERWRITTEN -> "Does a hash depend on copies that the node has replaced?";
+        };
+    }
+
+    private void fill(CourseCluster cluster, CourseMachine machine) {
+        List<Integer> numbers = new ArrayList<>(IntStream.range(0, KEYS).boxed().toList());
+        if (origin != Origin.SAME_ORDER) {
+            Collections.shuffle(numbers, new Random(machine.number));
+        }
+        for (int number : numbers) {
+            if (cluster.owners("key" + number).contains(machine)) {
+                machine.copies.put("key" + number, new Copy("value" + number, 1, "n1"));
+            }
+        }
+        machine.start(); // a constructor may read the disk
+    }
+
+    /** Finds stored hashes that do not follow the copies, which one node then computes anew. */
+    private static void overwrite(CourseCluster cluster) {
+        cluster.advance(600); // past the first comparison
+        for (int number = KEYS - OVERWRITTEN_KEYS; number < KEYS; number++) {
+            CourseMachine machine = cluster.machines.get(number % cluster.machines.size());
+            String key = "key" + number;
+            machine.write(key, number % 4 == 0 ? null : "new " + key, () -> {});
+            cluster.advance(1);
+        }
+        cluster.advance(500); // past the writes, and one more comparison
+        cluster.network.resetMessageCount();
     }
 }

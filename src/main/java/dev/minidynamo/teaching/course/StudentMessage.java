@@ -21,9 +21,13 @@ final class StudentMessage {
 
     private static final int MAX_SHOWN = 150;
 
+    /** Deeper than a tree over the whole ring, with a record and a list on each level. */
+    private static final int MAX_DEPTH = 200;
+
     final @Nullable Object body;
     private final String text;
     private @Nullable Copy firstCopy;
+    private int depth;
 
     /** Throws a broken promise if the body contains anything but data. */
     StudentMessage(@Nullable Object body) {
@@ -46,6 +50,7 @@ final class StudentMessage {
 
     private String presentText() {
         StringBuilder out = new StringBuilder();
+        depth = 0;
         append(body, out);
         return out.toString();
     }
@@ -89,6 +94,10 @@ final class StudentMessage {
     }
 
     private void appendAll(Collection<?> items, StringBuilder out) {
+        if (++depth > MAX_DEPTH) {
+            throw PLAIN_MESSAGES.broken(
+                    "A message contains itself, or is nested more than %s levels deep.", MAX_DEPTH);
+        }
         String separator = "";
         out.append('[');
         for (Object item : items) {
@@ -96,6 +105,7 @@ final class StudentMessage {
             separator = ", ";
         }
         out.append(']');
+        depth--;
     }
 
     int length() {

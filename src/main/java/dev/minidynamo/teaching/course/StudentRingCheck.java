@@ -3,7 +3,6 @@ package dev.minidynamo.teaching.course;
 import static dev.minidynamo.teaching.course.CoursePromise.BALANCE;
 import static dev.minidynamo.teaching.course.CoursePromise.FEW_MOVES;
 import static dev.minidynamo.teaching.course.CoursePromise.SAME_LISTS;
-import static dev.minidynamo.teaching.course.CoursePromise.WHOLE_LISTS;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,15 +21,15 @@ record StudentRingCheck(int nodes) implements CourseCheck {
         List<String> firstOwners = new ArrayList<>();
         for (int sample = 0; sample < SAMPLES; sample++) {
             long position = positionOf(sample);
-            List<String> list = wholeList(small, 0, position);
+            List<String> list = listOf(small, 0, position);
             int other = 1 + sample % (nodes - 1);
-            List<String> othersList = wholeList(small, other, position);
+            List<String> othersList = listOf(small, other, position);
             if (!list.equals(othersList)) {
                 throw SAME_LISTS.broken(
                         "For position %s, n1 returns %s, but %s returns %s.",
                         position, list, small.names.get(other), othersList);
             }
-            List<String> after = wholeList(large, 0, position);
+            List<String> after = listOf(large, 0, position);
             if (!after.stream().filter(list::contains).toList().equals(list)) {
                 throw FEW_MOVES.broken(
                         "When %s joins, the other nodes must keep their order, but %s becomes %s.",
@@ -54,22 +53,7 @@ record StudentRingCheck(int nodes) implements CourseCheck {
         return sample < 2 ? sample * (CourseNode.RING_SIZE - 1) : CourseNode.position("k" + sample);
     }
 
-    private static List<String> wholeList(CourseCluster cluster, int node, long position) {
-        List<String> list = cluster.machines.get(node).preferenceList(position);
-        if (list.size() != cluster.names.size() || !list.containsAll(cluster.names)) {
-            boolean foreign =
-                    list.stream()
-                            .anyMatch(name ->
-                                    name != null
-                                            && name.matches("n\\d")
-                                            && !cluster.names.contains(name));
-            throw WHOLE_LISTS.broken(
-                    "preferenceList(%s) returns %s, but it must contain each of %s once.%s",
-                    position,
-                    list,
-                    cluster.names,
-                    foreign ? " Do the nodes of several clusters share a static field?" : "");
-        }
-        return list;
+    private static List<String> listOf(CourseCluster cluster, int node, long position) {
+        return cluster.machines.get(node).preferenceList(position);
     }
 }

@@ -2,11 +2,12 @@
  * The course "Build your own Dynamo" (docs/course.md). A student extends {@code CourseNode}, which
  * is the only public class here and is released.
  *
- * <p>{@code CourseGrader} looks for the shortest {@code CourseCheck} of each {@code CourseStep}
- * that fails. Most checks run actions on a {@code CourseCluster}, while {@code
- * CheckedCourseRequest} and {@code CourseStoredDataChecker} watch the promises. {@code
- * FailedCourseRunPrinter} describes a failed run in the terminal, and {@code
- * FailedCourseRunRecorder} for the player of the lessons.
+ * <p>{@code CourseCommand} compiles the student's file, and all calls of its code go through {@code
+ * StudentCodeInvoker}. {@code CourseGrader} looks for the shortest {@code CourseCheck} of each step
+ * that fails, among {@code CourseScripts} and {@code CourseRandomRuns}. Most checks run actions on
+ * a {@code CourseCluster}, while {@code CheckedCourseRequest} and {@code CourseStoredDataChecker}
+ * watch the promises. {@code FailedCourseRunPrinter} describes a failed run in the terminal, and
+ * {@code FailedCourseRunRecorder} for the player of the lessons.
  *
  * <p>This package uses no library, so that {@code target/classes} is its whole class path.
  */

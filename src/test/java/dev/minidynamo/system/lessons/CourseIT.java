@@ -15,7 +15,10 @@ import dev.minidynamo.system.support.RealProcess;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,12 +58,67 @@ class CourseIT {
     }
 
     @Test
-    void anEndlessLoopEndsTheCommandWithItsLine() throws IOException {
-        Result result = grade(solutionWith("client.done();", "while (stored < N) {}"));
+    void anEndlessLoopEndsTheCommandWithItsLineAndItsLastOutput() throws IOException {
+        String loop =
+                "System.out.println(\"before\"); while (stored < N) System.out.println(stored);";
+        Result result = grade(solutionWith("client.done();", loop));
 
         assertThat(result.output)
                 .contains("FAIL  Step 2")
+                .containsPattern("has printed:\\s+before\\s+2 \\(\\d+ times\\)")
                 .containsPattern("A loop does not end.*\\(Dynamo.java:\\d+\\)");
+        assertThat(result.status).isEqualTo(1);
+    }
+
+    @Test
+    void aRenamedCopyIsGradedAlthoughItsMainMethodNamesTheOriginal() throws IOException {
+        Files.copy(Path.of("course/Dynamo.java"), folder.resolve("Dynamo.java"));
+        String copy =
+                Files.readString(Path.of("course/Dynamo.java"))
+                        .replace("class Dynamo", "class Second")
+                        .replace("public Dynamo(", "public Second(")
+                        .replace("Dynamo::newer", "Second::newer")
+                        .replace("VIRTUAL_NODES = 16", "VIRTUAL_NODES = 1");
+        Path file = Files.writeString(folder.resolve("Second.java"), "\uFEFF" + copy);
+
+        Result result = grade(file.toString(), "--step=1");
+
+        assertThat(result.output)
+                .contains("Grading the class Second, although its main method names Dynamo.")
+                .contains("FAIL  Step 1");
+        assertThat(result.status).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    grade(Dynamo::new, args); | args = null;           | 0 | ok    Step 2
+                    grade(Dynamo::new, args); | throw new Error("no"); | 1 | Error: no (Dynamo.java:
+                    VIRTUAL_NODES = 16        | VIRTUAL_NODES = 1 / 0  | 1 | by zero (Dynamo.java:
+                    client.done();            | System.exit(0);        | 1 | program. (Dynamo.java:
+                    """)
+    void theStatusIsRightWhateverTheStudentDoesToTheProgram(
+            String right, String wrong, int status, String part) throws IOException {
+        Result result = grade(solutionWith(right, wrong), "--step=2");
+
+        assertThat(result.output).contains(part).doesNotContain("\tat ");
+        assertThat(result.status).isEqualTo(status);
+    }
+
+    @Test
+    void aFalseAssertionAlsoFailsWhereAnIdeRunsTheMainMethod() throws IOException {
+        String file = solutionWith("client.done();", "assert stored < 0 : \"my own check\";");
+        String[] arguments = {"-cp", "target/classes", "-d", folder.toString(), file};
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
+
+        Result result =
+                run(List.of("-cp", folder + File.pathSeparator + "target/classes", "Dynamo"));
+
+        assertThat(result.output)
+                .contains("Grading the class Dynamo.")
+                .containsPattern("An assertion fails: my own check \\(Dynamo.java:\\d+\\)");
         assertThat(result.status).isEqualTo(1);
     }
 
@@ -124,10 +182,13 @@ class CourseIT {
     }
 
     private Result grade(String... arguments) throws IOException {
+        return run(List.of("course/Grade.java"), arguments);
+    }
+
+    private Result run(List<String> program, String... arguments) throws IOException {
         Path log = folder.resolve("grade.log");
         RealProcess process =
-                RealProcess.start(
-                        List.of(), List.of("course/Grade.java"), List.of(arguments), Map.of(), log);
+                RealProcess.start(List.of(), program, List.of(arguments), Map.of(), log);
         await().atMost(Duration.ofMinutes(2)).until(() -> !process.alive());
         return new Result(process.exitStatus(), Files.readString(log));
     }

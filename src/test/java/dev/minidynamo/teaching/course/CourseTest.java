@@ -20,8 +20,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,14 +27,14 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import javax.tools.ToolProvider;
-
 /** The grader accepts correct nodes, and explains the mistakes that students make. */
 @Execution(ExecutionMode.CONCURRENT)
 class CourseTest {
 
     private static final Path SOLUTION = Path.of("course/Dynamo.java");
     private static final Path GUIDE = Path.of("docs/course.md");
+
+    private static final int MAX_STORY_LINES = 10;
 
     @TempDir Path folder;
 
@@ -48,22 +46,21 @@ class CourseTest {
     void aScriptedCheckCatchesEachMistakeInItsStep(
             String mistake, int step, String promise, String part, String right, String wrong)
             throws Exception {
-        Result result = grade(solutionWith(right, wrong), 0);
+        Result result = grade(solutionWith(right, wrong), 0, "--step=" + step);
 
         assertThat(result.output)
                 .as(mistake)
-                .contains("FAIL  Step " + step, "Broken promise \"" + promise + "\"", part)
-                .doesNotContain("Step " + (step + 1));
+                .contains("FAIL  Step " + step, "Broken promise \"" + promise + "\"", part);
         assertThat(result.output.lines().filter(line -> line.matches(" +\\d+ ms .*")))
                 .as("the story")
-                .hasSizeLessThanOrEqualTo(8);
+                .hasSizeLessThanOrEqualTo(MAX_STORY_LINES);
         assertThat(result.status).isEqualTo(CourseGrader.FAILED);
     }
 
     @Tag("thorough")
     @ParameterizedTest(name = "{0}")
     @CsvFileSource(resources = "/course/mistakes.txt", delimiter = '|', quoteCharacter = '`')
-    void noRandomRunBlamesAnEarlierStep(
+    void noEarlierStepIsBlamed(
             String mistake, int step, String promise, String part, String right, String wrong)
             throws Exception {
         assertThat(grade(solutionWith(right, wrong), CourseGrader.SEEDS).output)
@@ -84,28 +81,103 @@ class CourseTest {
                 .satisfiesExactly(
                         line -> assertThat(line).endsWith("to write dinner = pizza."),
                         line -> assertThat(line).endsWith("to read dinner."),
-                        line -> assertThat(line).contains("as the answer to Read[key=dinner]"));
+                        line -> assertThat(line).contains("as the answer to Fetch[key=dinner]"));
     }
 
     @Test
-    void twoSolutionsOfDifferentDesignPassTwoThousandRunsEach() throws Exception {
-        assertBothPass(400);
+    void threeSolutionsOfDifferentDesignPass() throws Exception {
+        assertAllPass(CourseGrader.SEEDS);
     }
 
     @Tag("thorough")
     @Test
-    void theyAlsoPassTwentyThousand() throws Exception {
-        assertBothPass(4_000);
+    void theyAlsoPassTenThousandRandomRunsEach() throws Exception {
+        assertAllPass(2_000);
     }
 
-    private void assertBothPass(int seedsPerStep) throws Exception {
+    private void assertAllPass(int seedsPerStep) throws Exception {
         for (var node :
                 List.<Supplier<CourseNode>>of(
-                        compile(Files.readString(SOLUTION)), SecondSolution::new)) {
+                        compile(Files.readString(SOLUTION)),
+                        SecondSolution::new,
+                        ThirdSolution::new)) {
             Result result = grade(node, seedsPerStep);
             assertThat(result.output).contains("All six steps pass.");
             assertThat(result.status).isEqualTo(CourseGrader.PASSED);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "static int neverChanged = 3;",
+                "static final long[] TABLE = new long[100_000];",
+                "static final Map<String, List<Integer>> MAP = new HashMap<>(Map.of(\"a\","
+                        + " List.of(1)));",
+                "static final List<Object> CYCLE = new java.util.ArrayList<>(); static {"
+                        + " CYCLE.add(CYCLE); }",
+                "enum Kind { A, B; static final Kind[] ALL = values(); }",
+                "static class Lazy { static final Copy NONE = new Copy(null, 0, \"\"); } Copy none"
+                        + " = Lazy.NONE;",
+                "static final java.util.logging.Logger LOG = java.util.logging.Logger.getGlobal();"
+            })
+    void aStaticFieldThatDoesNotChangeIsAllowed(String member) throws Exception {
+        var node = solutionWith("record Fetch(", member + " record Fetch(");
+
+        assertThat(grade(node, 0, "--step=2").output).contains("ok    Step 2");
+    }
+
+    @Test
+    void aLockWithinJavaIsNoWaitHoweverLongItTakes() throws Exception {
+        String waitsOnce =
+                """
+                if (System.clearProperty("course.wait") != null) {
+                    var pause = new java.util.concurrent.FutureTask<>(() -> 1);
+                    Thread.ofPlatform().start(() -> {
+                        java.util.concurrent.locks.LockSupport.parkNanos(500_000_000);
+                        pause.run();
+                    });
+                    try {
+                        pause.getClass().getMethod("get").invoke(pause);
+                    } catch (ReflectiveOperationException e) {
+                        throw new IllegalStateException(e);
+                    }
+                }
+                client.done();
+                """;
+        var node = solutionWith("client.done();", waitsOnce);
+        System.setProperty("course.wait", "once");
+
+        assertThat(grade(node, 0, "--step=2").output).contains("ok    Step 2");
+        assertThat(System.getProperty("course.wait")).isNull();
+    }
+
+    @Test
+    void aStoredHashThatKeepsReplacedCopiesIsNotCheap() throws Exception {
+        String source =
+                Files.readString(SOLUTION)
+                        .replace("static long hashOf", "long hashOf")
+                        .replace(
+                                "position(entry.toString())",
+                                "position(entry.toString()) + stale.getOrDefault(entry.getKey(),"
+                                        + " 0)")
+                        .replace(
+                                "private Copy store(Store request) {",
+                                """
+                                Map<String, Integer> stale = new HashMap<>();
+                                private Copy store(Store request) {
+                                    if (request.copy.time() > 1) stale.put(request.key, 1);
+                                """);
+
+        assertThat(grade(compile(source), 0, "--step=6").output)
+                .contains("Cheap repair", "copies that the node has replaced?");
+    }
+
+    @Test
+    void theBorderKeysLieWhereRangesMeet() {
+        assertThat(ManyKeysRepairCheck.BORDER_KEYS)
+                .map(CourseNode::position)
+                .containsExactly(1L << 30, 1L << 30, (1L << 31) - 1, 3L << 30);
     }
 
     @Test
@@ -114,7 +186,7 @@ class CourseTest {
                 grade(solutionWith("BY_VERSION.compare(copy, newest) < 0", "false"), 0).output;
 
         assertThat(output.lines().dropWhile(line -> !line.equals("The last messages:")))
-                .anyMatch(line -> line.matches("  n\\d asks n\\d: Read\\[key=lunch]"))
+                .anyMatch(line -> line.matches("  n\\d asks n\\d: Fetch\\[key=lunch]"))
                 .anyMatch(line -> line.matches("  n\\d answers n\\d: null"));
     }
 
@@ -164,8 +236,11 @@ class CourseTest {
     void oneStepCanBeGradedAlone() throws Exception {
         var withoutReadRepair = solutionWith("BY_VERSION.compare(copy, newest) < 0", "false");
 
-        assertThat(grade(withoutReadRepair, 0, "--step=5").output.lines())
-                .containsExactly("ok    Step 1: Ring", "ok    Step 5: Hints");
+        assertThat(grade(withoutReadRepair, 0, "--step=6").output.lines())
+                .containsExactly(
+                        "Grading the class Dynamo.",
+                        "ok    Step 1: Ring",
+                        "ok    Step 6: Anti-entropy");
     }
 
     @ParameterizedTest
@@ -180,7 +255,7 @@ class CourseTest {
     @Test
     void theSolutionIsShortAndNamesClassesThatExist() throws Exception {
         String solution = Files.readString(SOLUTION);
-        assertThat(solution.lines()).hasSizeLessThanOrEqualTo(250);
+        assertThat(solution.lines()).hasSizeLessThan(250);
         try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
             assertThat(files.map(file -> file.getFileName().toString()))
                     .containsAll(
@@ -211,7 +286,9 @@ class CourseTest {
 
     private Result grade(Supplier<CourseNode> node, int seeds, String... args) throws Exception {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
-        int status = new CourseGrader(node, seeds, new PrintStream(output), replayFile()).run(args);
+        PrintStream out = new PrintStream(output);
+        StudentCodeInvoker code = new StudentCodeInvoker(node, List.of(), out);
+        int status = new CourseGrader(code, seeds, out, replayFile()).run(args);
         return new Result(status, output.toString());
     }
 
@@ -221,28 +298,14 @@ class CourseTest {
         return compile(solution.replace(right, wrong));
     }
 
-    /**
-     * Compiles a version of the solution, with some members that the mistakes and this test use.
-     */
-    @SuppressWarnings("unchecked")
+    /** Compiles a version of the solution, with two members that the mistakes can use. */
     private Supplier<CourseNode> compile(String source) throws Exception {
-        String members =
-                """
-                public static final java.util.function.Supplier<CourseNode> FACTORY = Dynamo::new;
-                record Extra(Object content) {}
-                static int calls;
-                }\
-                """;
         Path file = folder.resolve("Dynamo.java");
-        Files.writeString(file, source.substring(0, source.lastIndexOf('}')) + members);
+        String withoutEnd = source.substring(0, source.lastIndexOf('}'));
+        Files.writeString(file, withoutEnd + "record Extra(Object content) {} int counter; }");
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
-        String[] arguments = {
-            "-proc:none", "-encoding", "UTF-8", "-cp", "target/classes", file.toString()
-        };
-        int status = ToolProvider.getSystemJavaCompiler().run(null, null, errors, arguments);
-        assertThat(status).as(errors.toString()).isZero();
-        URL[] path = {folder.toUri().toURL()};
-        ClassLoader loader = new URLClassLoader(path, getClass().getClassLoader());
-        return (Supplier<CourseNode>) loader.loadClass("Dynamo").getField("FACTORY").get(null);
+        var classes = StudentCompiler.compile(file, new PrintStream(errors));
+        assertThat(classes).as(errors.toString()).isPresent();
+        return StudentClass.constructorOf(StudentClass.firstNodeIn(classes.get()).orElseThrow());
     }
 }

@@ -1,0 +1,214 @@
+package dev.minidynamo.teaching.course;
+
+import static dev.minidynamo.teaching.course.CourseRequestOrFault.Kind.CRASH;
+import static dev.minidynamo.teaching.course.CourseRequestOrFault.Kind.CUT;
+import static dev.minidynamo.teaching.course.CourseRequestOrFault.Kind.DELETE;
+import static dev.minidynamo.teaching.course.CourseRequestOrFault.Kind.GET;
+import static dev.minidynamo.teaching.course.CourseRequestOrFault.Kind.LOSE_DISK;
+import static dev.minidynamo.teaching.course.CourseRequestOrFault.Kind.MINUTES_PASS;
+import static dev.minidynamo.teaching.course.CourseRequestOrFault.Kind.PUT;
+import static dev.minidynamo.teaching.course.CourseRequestOrFault.Kind.SLOW_DOWN;
+import static dev.minidynamo.teaching.course.CourseRequestOrFault.Kind.START;
+import static dev.minidynamo.teaching.course.CourseRequestOrFault.Kind.YEARS_PASS;
+
+import dev.minidynamo.teaching.course.CourseRequestOrFault.Kind;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The checks of a step that need no luck. Most of them try each kind of request in each situation
+ * of a cluster. The others are races and long outages, which few random runs would hit.
+ *
+ * <p>A number is a place in the preference list: 0 to 2 are the owners, and 3 and 4 the fallbacks.
+ */
+final class CourseScripts {
+
+    private final CourseStep step;
+    private final List<CourseCheck> checks = new ArrayList<>();
+
+    private CourseScripts(CourseStep step) {
+        this.step = step;
+    }
+
+    /** Returns the checks of a step, the plainest stories first. */
+    static Stream<CourseCheck> of(CourseStep step) {
+        CourseScripts scripts = new CourseScripts(step);
+        scripts.addAll();
+        return scripts.checks.stream().sorted(Comparator.comparingInt(CourseCheck::length));
+    }
+
+    private void addAll() {
+        switch (step) {
+            case RING -> IntStream.range(3, 9).mapToObj(StudentRingCheck::new).forEach(checks::add);
+            case QUORUM -> {
+                inEverySituation(PUT, GET);
+                afterMissedWrite(List.of(), PUT, GET);
+                checks.add(new RepeatabilityCheck());
+            }
+            case VERSIONS -> {
+                afterMissedWrite(List.of(PUT.at(0)), PUT, GET, PUT);
+                races(PUT);
+            }
+            case DELETES -> {
+                inEverySituation(DELETE);
+                afterMissedWrite(List.of(PUT.at(0)), DELETE, GET, PUT);
+                races(DELETE);
+                add(PUT.at(0), DELETE.at(1), PUT.at(2));
+                // The read during the outage lets a node notice how old its tombstone is.
+                add(
+                        PUT.at(0),
+                        CRASH.at(2),
+                        DELETE.at(0),
+                        YEARS_PASS.everywhere(),
+                        GET.at(0),
+                        START.at(2),
+                        GET.at(0));
+            }
+            case HINTS -> {
+                inEverySituation(PUT, DELETE, GET);
+                races(PUT);
+                races(DELETE);
+                racesOfHints();
+                for (int reader = 0; reader < step.nodes(); reader++) {
+                    add(reader, withoutHint(PUT)); // only the last read can repair this
+                }
+                longOutagesWithHints(YEARS_PASS.everywhere());
+                longOutagesWithHints(MINUTES_PASS.everywhere());
+                checks.add(new ManyHintsCheck());
+            }
+            case ANTI_ENTROPY -> {
+                add(PUT.at(0), LOSE_DISK.at(2));
+                add(0, withoutHint(PUT));
+                add(0, withoutHint(DELETE));
+                add(0, withoutHint(DELETE), List.of(YEARS_PASS.everywhere()));
+                add(0, withoutHint(DELETE), List.of(MINUTES_PASS.everywhere()));
+                Arrays.stream(ManyKeysRepairCheck.Difference.values())
+                        .map(ManyKeysRepairCheck::new)
+                        .forEach(checks::add);
+                checks.addAll(RepairCostCheck.HARDEST);
+            }
+        }
+    }
+
+    /**
+     * Sends requests to each node, with each set of other nodes down, and with or without a slow
+     * link to one of the rest. A read or a delete is tried with and without a value.
+     */
+    private void inEverySituation(Kind... requests) {
+        for (int node = 0; node < step.nodes(); node++) {
+            for (List<CourseRequestOrFault> faults : situationsOf(node)) {
+                for (Kind request : requests) {
+                    if (request == PUT || faults.isEmpty()) {
+                        add(node, faults, List.of(request.at(node)));
+                    }
+                    if (request != PUT) {
+                        add(node, List.of(PUT.at(0)), faults, List.of(request.at(node)));
+                    }
+                }
+            }
+        }
+    }
+
+    private List<List<CourseRequestOrFault>> situationsOf(int node) {
+        List<List<CourseRequestOrFault>> situations = new ArrayList<>();
+        int[] others = IntStream.range(0, step.nodes()).filter(other -> other != node).toArray();
+        for (int downBits = 0; downBits < 1 << others.length; downBits++) {
+            List<CourseRequestOrFault> crashes = new ArrayList<>();
+            List<CourseRequestOrFault> slowLinks = new ArrayList<>();
+            for (int i = 0; i < others.length; i++) {
+                if ((downBits & (1 << i)) != 0) {
+                    crashes.add(CRASH.at(others[i]));
+                } else if (others[i] < CourseNode.N) {
+                    slowLinks.add(SLOW_DOWN.between(node, others[i]));
+                }
+            }
+            situations.add(crashes);
+            slowLinks.forEach(slow -> situations.add(joined(crashes, List.of(slow))));
+        }
+        return situations;
+    }
+
+    /**
+     * Each owner misses a write. Then each node gets a request, and hears from it first or last.
+     */
+    private void afterMissedWrite(List<CourseRequestOrFault> before, Kind write, Kind... requests) {
+        for (int missing = 0; missing < CourseNode.N; missing++) {
+            int writer = (missing + 1) % CourseNode.N;
+            List<CourseRequestOrFault> outage = List.of(CRASH.at(missing), write.at(writer));
+            for (int node = 0; node < step.nodes(); node++) {
+                for (int slow = 0; slow < CourseNode.N; slow++) {
+                    CourseRequestOrFault link = SLOW_DOWN.between(node, slow);
+                    add(node, before, outage, List.of(link));
+                    for (Kind request : requests) {
+                        add(
+                                node,
+                                before,
+                                outage,
+                                List.of(START.at(missing), link, request.at(node)));
+                    }
+                }
+            }
+        }
+    }
+
+    /** A put and another write meet, in both orders. */
+    private void races(Kind write) {
+        // The second write overtakes the first one on its way to node 2.
+        add(SLOW_DOWN.between(0, 2), PUT.at(0), write.at(1).after(15));
+        add(PUT.at(0), SLOW_DOWN.between(0, 2), write.at(0), PUT.at(1).after(15));
+        // Both have the same time.
+        add(PUT.at(0), write.at(1).after(0));
+        add(PUT.at(1), write.at(0).after(0));
+    }
+
+    private void racesOfHints() {
+        // The second write overtakes the first one on its way to a fallback.
+        add(CRASH.at(0), SLOW_DOWN.between(1, 3), PUT.at(1), PUT.at(2).after(15));
+        // Two hints have the same time.
+        add(CRASH.at(0), PUT.at(1), PUT.at(2).after(0));
+        add(CRASH.at(0), PUT.at(2), PUT.at(1).after(0));
+        // A second hint reaches a fallback while the first one is on its way to the owner. Two
+        // starts make sure that one of them hits a delivery, whenever that begins.
+        for (int startMillis : List.of(400, 450)) {
+            add(
+                    CUT.between(1, 0),
+                    SLOW_DOWN.between(3, 0),
+                    PUT.at(1).after(startMillis),
+                    PUT.at(1).after(95));
+        }
+    }
+
+    private void longOutagesWithHints(CourseRequestOrFault outage) {
+        // A hint waits for its owner.
+        add(CRASH.at(0), PUT.at(1), outage);
+        // An old hint returns long after a delete. The coordinator may have kept it too.
+        add(CRASH.at(0), PUT.at(1), CRASH.at(1), CRASH.at(3), START.at(0), DELETE.at(0), outage);
+    }
+
+    /** An owner misses a write, and the coordinator crashes before it has left a hint. */
+    private static List<CourseRequestOrFault> withoutHint(Kind write) {
+        return List.of(PUT.at(0), CRASH.at(2), write.at(0), CRASH.at(0).after(50), START.at(0));
+    }
+
+    private void add(CourseRequestOrFault... actions) {
+        add(0, List.of(actions));
+    }
+
+    @SafeVarargs
+    private void add(int lastReader, List<CourseRequestOrFault>... parts) {
+        List<CourseRequestOrFault> actions = new ArrayList<>();
+        for (List<CourseRequestOrFault> part : parts) {
+            actions.addAll(part);
+        }
+        checks.add(new CourseConvergenceCheck(step, actions, false, lastReader));
+    }
+
+    private static <T> List<T> joined(List<T> first, List<T> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
+    }
+}

@@ -1,0 +1,82 @@
+package dev.minidynamo.teaching.course;
+
+import static dev.minidynamo.teaching.course.CoursePromise.CONVERGENCE;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Checks that an owner gets all writes of an outage, however many hints they need. */
+record ManyHintsCheck() implements CourseCheck {
+
+    /** More than a student would allow one node to keep. */
+    private static final int WRITES = 1_100;
+
+    /** Among so many keys, about {@link #WRITES} have one owner and one fallback in common. */
+    private static final int CANDIDATES = 8_000;
+
+    private static final int PATIENCE_MILLIS = 2_000;
+
+    @Override
+    public void run(StudentCodeInvoker code, CourseRunObserver observer) {
+        CourseCluster cluster = new CourseCluster(CourseStep.HINTS, CourseStep.HINTS.nodes(), code);
+        cluster.disks.stopWatching();
+        CourseMachine owner = cluster.machines.getFirst();
+        List<String> keys = keysWithOneFallback(cluster, owner);
+        observer.acted("While %s is down, clients write %s keys.".formatted(owner, keys.size()));
+        owner.crash();
+        List<CourseMachine> coordinators = cluster.machines.stream().skip(1).toList();
+        List<String> missing = new ArrayList<>();
+        for (int i = 0; i < keys.size(); i++) {
+            String key = keys.get(i);
+            coordinators.get(i % coordinators.size()).write(key, "pizza", () -> missing.add(key));
+            if (i % coordinators.size() == coordinators.size() - 1) {
+                advance(cluster, 1);
+            }
+        }
+        advance(cluster, CheckedCourseRequest.TIMEOUT_MILLIS);
+        observer.acted(owner + " starts again.");
+        owner.start();
+
+        do { // a node may deliver a few hints at a time
+            advance(cluster, PATIENCE_MILLIS);
+        } while (missing.removeIf(owner.copies::containsKey) && !missing.isEmpty());
+        if (!missing.isEmpty()) {
+            throw CONVERGENCE.broken(
+                    "Seconds later, %s still lacks %s keys whose writes have succeeded, such as %s."
+                            + " Does a node limit the number of its hints?",
+                    owner, missing.size(), missing.getFirst());
+        }
+    }
+
+    private static List<String> keysWithOneFallback(CourseCluster cluster, CourseMachine owner) {
+        var byFallback =
+                IntStream.range(0, CANDIDATES)
+                        .mapToObj(i -> "key" + i)
+                        .filter(key -> cluster.owners(key).contains(owner))
+                        .collect(
+                                groupingBy(
+                                        key -> cluster.preferenceList(key).get(CourseNode.N),
+                                        LinkedHashMap::new,
+                                        toList()));
+        return byFallback.values().stream()
+                .max(Comparator.comparingInt(List::size))
+                .orElse(List.of())
+                .stream()
+                .limit(WRITES)
+                .toList();
+    }
+
+    /** Each hint may be offered ten times a second, which is no endless loop. */
+    private static void advance(CourseCluster cluster, int millis) {
+        for (int i = 0; i < millis; i++) {
+            cluster.network.resetMessageCount();
+            cluster.advance(1);
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package dev.minidynamo.teaching.course;
+
+import static dev.minidynamo.teaching.course.CoursePromise.NO_ENDLESS_LOOPS;
+import static dev.minidynamo.teaching.course.CoursePromise.NO_EXCEPTIONS;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.UndeclaredThrowableException;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Turns anything that a student's code throws into a broken promise with the student's line. */
+final class StudentExceptionExplainer {
+
+    /** Java omits the stack and the message of an exception that is thrown often. */
+    private final Map<Class<?>, Throwable> lastWithStack = new HashMap<>();
+
+    CourseCheckFailedError explain(Throwable wrapped) {
+        Throwable thrown = unwrap(wrapped);
+        if (thrown instanceof CourseCheckFailedError broken) {
+            return broken;
+        }
+        if (thrown.getStackTrace().length > 0) {
+            lastWithStack.put(thrown.getClass(), thrown);
+        }
+        Throwable known = lastWithStack.getOrDefault(thrown.getClass(), thrown);
+        CourseCheckFailedError broken =
+                switch (known) {
+                    case StackOverflowError _ ->
+                            NO_ENDLESS_LOOPS.broken("A method calls itself without end.");
+                    case OutOfMemoryError _ ->
+                            NO_ENDLESS_LOOPS.broken("Your code fills all memory.").withoutRepeat();
+                    case AssertionError _ ->
+                            NO_EXCEPTIONS.broken(
+                                    "An assertion fails%s",
+                                    known.getMessage() == null ? "." : ": " + known.getMessage());
+                    default -> NO_EXCEPTIONS.broken("Your code throws %s", describe(known));
+                };
+        return broken.at(known.getStackTrace());
+    }
+
+    /** Removes the exceptions in which Java and reflection wrap those of the student. */
+    static Throwable unwrap(Throwable thrown) {
+        boolean wraps =
+                thrown instanceof ExceptionInInitializerError
+                        || thrown instanceof InvocationTargetException
+                        || thrown instanceof UndeclaredThrowableException;
+        return wraps && thrown.getCause() != null ? unwrap(thrown.getCause()) : thrown;
+    }
+
+    /** Java numbers the variables of code that was compiled without their names. */
+    private static String describe(Throwable thrown) {
+        try {
+            return thrown.toString()
+                    .replaceAll("\"[^\"]*<(local|parameter)\\d+>[^\"]*\"", "a variable");
+        } catch (RuntimeException _) { // the student's own getMessage has failed
+            return thrown.getClass().getName();
+        }
+    }
+}
