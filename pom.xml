@@ -110,6 +110,13 @@
             <scope>test</scope>
         </dependency>
         <dependency>
+            <!-- Only its mutators, which CourseMutationTest applies to the solution of the course. -->
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest</artifactId>
+            <version>1.30.0</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <groupId>com.google.googlejavaformat</groupId>
             <artifactId>google-java-format</artifactId>
             <version>2.0.0</version>

@@ -1,0 +1,162 @@
+package dev.minidynamo.teaching.course;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.lang.constant.ConstantDescs.MTD_void;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.pitest.classinfo.ClassName;
+import org.pitest.mutationtest.engine.Mutater;
+import org.pitest.mutationtest.engine.MutationDetails;
+import org.pitest.mutationtest.engine.gregor.GregorMutater;
+import org.pitest.mutationtest.engine.gregor.config.Mutator;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassHierarchyResolver;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.instruction.BranchInstruction;
+import java.lang.constant.ClassDesc;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.stream.Stream;
+
+/**
+ * Looks for holes in the grader. PIT changes the solution in every way that it knows, and each
+ * mutant must either fail a step or be listed as a correct solution, with the reason.
+ */
+@Tag("thorough")
+@Execution(ExecutionMode.CONCURRENT)
+class CourseMutationTest {
+
+    private static final Path SOLUTION = Path.of("course/Dynamo.java");
+    private static final Path CORRECT = Path.of("src/test/resources/course/correct-mutants.txt");
+
+    /** The compiler adds these calls. */
+    private static final String NULL_CHECK = "Objects::requireNonNull";
+
+    @Test
+    void eachMutantOfTheSolutionFailsOrIsCorrect() throws Exception {
+        List<Class<?>> classes = StudentCompiler.compile(SOLUTION, System.err).orElseThrow();
+        ClassLoader original = classes.getFirst().getClassLoader();
+        Mutater pit =
+                new GregorMutater(
+                        name -> classFile(original, name),
+                        method -> !method.getName().equals("main"),
+                        Mutator.all());
+        List<MutationDetails> mutations =
+                classes.stream()
+                        .filter(type -> !type.isRecord()) // the compiler has written their code
+                        .flatMap(type -> pit.findMutations(ClassName.fromClass(type)).stream())
+                        .filter(mutation -> !mutation.getDescription().contains(NULL_CHECK))
+                        .toList();
+        assertThat(passes(new MutantLoader(original, "", new byte[0]))).as("unchanged").isTrue();
+
+        List<String> source = Files.readAllLines(SOLUTION);
+        List<String> survivors = new ArrayList<>();
+        for (MutationDetails mutation : mutations) {
+            String name = mutation.getClassName().asJavaName();
+            byte[] mutant = pit.getMutation(mutation.getId()).getBytes();
+            if (passes(new MutantLoader(original, name, mutant))) {
+                String line = source.get(mutation.getLineNumber() - 1).strip();
+                survivors.add(line + " ==> " + mutation.getDescription());
+            }
+        }
+
+        assertThat(mutations.size()).isGreaterThan(200);
+        assertThat(survivors)
+                .as("the survivors of %s mutants", mutations.size())
+                .containsExactlyInAnyOrderElementsOf(correctMutants());
+    }
+
+    private static List<String> correctMutants() throws IOException {
+        return Files.readAllLines(CORRECT).stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .toList();
+    }
+
+    /** Runs the checks of the grader, but stops at the first failure and does not shorten it. */
+    private static boolean passes(ClassLoader loader) throws Exception {
+        Class<? extends CourseNode> type = loader.loadClass("Dynamo").asSubclass(CourseNode.class);
+        PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
+        StudentCodeInvoker code =
+                new StudentCodeInvoker(StudentClass.constructorOf(type), List.of(), nowhere);
+        List<CourseStep> steps = List.of(CourseStep.values());
+        Stream<CourseCheck> checks =
+                Stream.concat(
+                        steps.stream().flatMap(CourseScripts::of),
+                        steps.stream()
+                                .flatMap(step -> CourseRandomRuns.of(step, CourseGrader.SEEDS)));
+        try {
+            code.supervise(code::load);
+            return code.supervise(() -> checks.noneMatch(check -> check.fails(code)));
+        } catch (CourseCheckFailedError _) {
+            return false;
+        }
+    }
+
+    private static Optional<byte[]> classFile(ClassLoader loader, String name) {
+        try (InputStream file = loader.getResourceAsStream(name.replace('.', '/') + ".class")) {
+            return file == null ? Optional.empty() : Optional.of(file.readAllBytes());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Loads the solution anew, with one class file replaced. It is public for the mutants. */
+    public static final class MutantLoader extends ClassLoader {
+
+        /** Without this, an endless loop would take a processor from all later tests. */
+        private static final ClassTransform INTERRUPTIBLE_LOOPS =
+                ClassTransform.transformingMethodBodies((code, element) -> {
+                    if (element instanceof BranchInstruction) {
+                        ClassDesc self = ClassDesc.of(MutantLoader.class.getName());
+                        code.invokestatic(self, "stopIfInterrupted", MTD_void);
+                    }
+                    code.with(element);
+                });
+
+        private final ClassLoader original;
+        private final String mutatedName;
+        private final byte[] mutated;
+
+        MutantLoader(ClassLoader original, String mutatedName, byte[] mutated) {
+            super(MutantLoader.class.getClassLoader());
+            this.original = original;
+            this.mutatedName = mutatedName;
+            this.mutated = mutated;
+        }
+
+        public static void stopIfInterrupted() {
+            if (Thread.currentThread().isInterrupted()) {
+                throw new CancellationException();
+            }
+        }
+
+        @Override
+        protected Class<?> findClass(String name) throws ClassNotFoundException {
+            byte[] plain =
+                    name.equals(mutatedName)
+                            ? mutated
+                            : classFile(original, name).orElseThrow(ClassNotFoundException::new);
+            ClassFile files =
+                    ClassFile.of(
+                            ClassFile.DebugElementsOption.DROP_DEBUG,
+                            ClassFile.ClassHierarchyResolverOption.of(
+                                    ClassHierarchyResolver.ofClassLoading(original)));
+            byte[] bytes = files.transformClass(files.parse(plain), INTERRUPTIBLE_LOOPS);
+            return defineClass(name, bytes, 0, bytes.length);
+        }
+    }
+}
