@@ -4,7 +4,7 @@ import { draw } from "./svg.js";
 const WIDTH = 340;
 const ROW = 39;
 const HEIGHT = 30;
-const LETTER = 9.8;
+const LETTER = 9.2;
 const MAX_ROWS = 4;
 
 // Returns whether the key has vector clocks.
@@ -15,7 +15,7 @@ export function showHistory(place, film, event, key) {
   const versions = all.filter(({ row }) => row >= hidden);
   const rows = [...new Set(versions.map(({ row }) => row))].map((row) => versions.filter((one) => one.row === row));
   const width = Math.max(WIDTH, ...rows.map((beside) => beside.length * (Math.max(...beside.map(widthOf)) + 4)));
-  const picture = draw("svg", { class: "history", viewBox: `0 0 ${width} ${Math.max(1, rows.length) * ROW}`, role: "img", "aria-label": versions.map(({ value, clock }) => `${value}: ${clock}`).join("; ") });
+  const picture = draw("svg", { class: "history", viewBox: `0 0 ${width} ${Math.max(1, rows.length) * ROW}`, role: "img", "aria-label": versions.map(({ value, clock }) => `${value}: ${shown(clock)}`).join("; ") });
   for (const beside of rows) beside.forEach((one, i) => Object.assign(one, { x: (width * (2 * i + 1)) / (2 * beside.length), y: (one.row - hidden) * ROW + ROW / 2 }));
   for (const one of versions) {
     const seen = versions.filter((other) => one.seen.has(other));
@@ -23,7 +23,7 @@ export function showHistory(place, film, event, key) {
   }
   picture.append(...versions.map((one) => box(one, all.some((other) => other.seen.has(one) && !other.value.split(" + ").includes(one.value)))));
   const sentences = [
-    "Each box is a value with its vector clock: “n1 2” means the second write through n1.",
+    "Each box is a value with its vector clock: [n1, 2] means the second write through n1.",
     versions.some(({ clock }) => clock.includes("′")) ? "With ′, a node counts anew, for a write that had not seen its earlier ones." : "",
     hidden ? `Earlier values, not shown: ${all.length - versions.length}.` : "",
   ];
@@ -55,11 +55,12 @@ function written(held) {
 const countersOf = ({ clock }) => Object.fromEntries(clock.split(", ").map((counter) => counter.split(" ")));
 const includes = (one, other) => Object.entries(other.counters).every(([node, count]) => +(one.counters[node] ?? 0) >= +count);
 const sum = ({ counters }) => Object.values(counters).reduce((total, count) => total + +count, 0);
-const widthOf = ({ value, clock }) => Math.max(120, (value.length + 1 + clock.length) * LETTER + 14);
+const shown = (clock) => clock.split(", ").map((counter) => `[${counter.replace(" ", ", ")}]`).join(" "); // as in the paper
+const widthOf = ({ value, clock }) => Math.max(120, (value.length + 1 + shown(clock).length) * LETTER + 14);
 
 function box({ x, y, value, clock }, replaced) {
   const width = widthOf({ value, clock });
   return draw("g", { transform: `translate(${x} ${y})`, "data-replaced": replaced || undefined },
     draw("rect", { x: -width / 2, y: -HEIGHT / 2, width, height: HEIGHT, rx: 10 }),
-    draw("text", { dy: 6 }, draw("tspan", { class: "value" }, value), ` ${clock}`));
+    draw("text", { dy: 6 }, draw("tspan", { class: "value" }, value), ` ${shown(clock)}`));
 }

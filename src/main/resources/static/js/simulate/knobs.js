@@ -1,5 +1,6 @@
 // Sliders for the numbers of the cluster. The page recomputes the run after each change.
-const NAMES = { n: "N, copies of each key", r: "R, answers that a read waits for", w: "W, copies that a write waits for", vnodes: "Positions of each node" };
+const NAMES = { n: "N = ", r: "R = ", w: "W = ", vnodes: "" };
+const MEANINGS = { n: "copies of each key", r: "answers a read needs", w: "copies a write needs", vnodes: "positions of each node" };
 
 export function showKnobs(form, film, changed) {
   const wanted = (form.dataset.knobs ?? "").split(" ").filter(Boolean);
@@ -14,7 +15,9 @@ export function showKnobs(form, film, changed) {
     const output = document.createElement("output");
     const input = Object.assign(document.createElement("input"), { type: "range", name, min: 1, max: name === "vnodes" ? 16 : film.nodes.length, value: film.quorums[name] });
     output.textContent = input.value;
-    label.append(`${NAMES[name]} `, output, input);
+    input.id = label.htmlFor = `knob-${name}`; // otherwise it would label the output
+    const text = (tag, textContent) => Object.assign(document.createElement(tag), { textContent });
+    label.append(text("b", NAMES[name]), output, input, text("span", MEANINGS[name]));
     input.addEventListener("input", () => (output.textContent = input.value));
     input.addEventListener("change", () => {
       keepPossible(form);

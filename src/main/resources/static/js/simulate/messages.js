@@ -23,8 +23,9 @@ export class Messages {
 
   make(message) {
     const lost = message.arrived < 0;
-    const element = chip(lost ? `${message.label} lost` : message.label, 23, { class: "message", "data-kind": lost ? "lost" : message.kind, tabindex: 0, role: "button" });
-    element.setAttribute("aria-label", this.sentence(message));
+    const label = lost ? `${message.label} lost` : message.label;
+    const element = chip(label, 23, { class: "message", "data-kind": lost ? "lost" : message.kind, tabindex: 0, role: "button" });
+    element.setAttribute("aria-label", `${label}, ${this.sentence(message)}`);
     element.append(draw("title", {}, this.sentence(message)));
     const chosen = () => this.choose(this.sentence(message));
     element.addEventListener("click", chosen);

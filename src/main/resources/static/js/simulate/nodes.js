@@ -19,7 +19,10 @@ export function drawNode(film, node, event, key, owners) {
   const word = wordOf(state);
   if (word) group.append(draw("text", { class: "word", dy: r * 0.72 }, word));
   if (order >= 0) group.append(draw("g", { class: "order", transform: `translate(${x > CENTRE + 1 ? r + 8 : -r - 8} 0)` }, draw("circle", { r: 17 }), draw("text", { dy: 8 }, order + 1)));
-  notes(film, state, key).forEach((text, i) => group.append(note(text, r + 20 + 36 * i)));
+  // Messages fly between the nodes, so hints lie on the side that faces away from them.
+  const [outwards, away] = [y > CENTRE + 1 ? 0 : (x - CENTRE) * 0.3, y < CENTRE - 1 ? -1 : 1];
+  const gap = away < 0 && state.clockMillis ? 42 : 22;
+  notes(film, state, key).forEach((text, i) => group.append(note(text, outwards, away * (r + gap + 36 * i))));
   if (state.clockMillis) group.append(moved(chip(clock(state.clockMillis), 22, { class: "clock" }), r * 0.5, -r - 4));
   return group;
 }
@@ -48,9 +51,9 @@ function copy(film, held, rank, r) {
 
 const notes = (film, state, key) => state.hints.filter((hint) => hint.key === key).slice(0, 2).map((hint) => `for ${film.nodes[hint.target]}: ${shortened(film.versions[hint.version].value, 20)}`);
 
-function note(text, y) {
+function note(text, x, y) {
   const width = text.length * 12.4 + 22;
-  return draw("g", { class: "hint", transform: `translate(0 ${y})` }, draw("path", { d: `M${-width / 2} -16H${width / 2 - 10}L${width / 2} -6V16H${-width / 2}Z` }), draw("text", { dy: 7 }, text));
+  return draw("g", { class: "hint", transform: `translate(${x} ${y})` }, draw("path", { d: `M${-width / 2} -16H${width / 2 - 10}L${width / 2} -6V16H${-width / 2}Z` }), draw("text", { dy: 7 }, text));
 }
 
 function moved(element, x, y) {

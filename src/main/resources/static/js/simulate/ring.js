@@ -11,10 +11,11 @@ export function drawRing(film, ring, key, marks) {
   const { arcs, orders } = film.rings[ring];
   const place = film.keys[key];
   const owners = orders[key].slice(0, film.quorums.n);
-  const group = draw("g", { class: "band", ...choosable(film, "", "The ring") });
+  const band = draw("g", { class: "band", ...choosable(film, "", "The ring") });
+  const group = draw("g", { class: "ring" }, band);
   arcs.forEach(({ end, node }, i) => {
     const start = i === 0 ? arcs.at(-1).end - 360 : arcs[i - 1].end;
-    group.append(draw("path", { d: arc(start + 0.35, Math.max(end - 0.35, start + 0.4), BAND), "data-slot": node % 8, class: "part" }));
+    band.append(draw("path", { d: arc(start + 0.35, Math.max(end - 0.35, start + 0.4), BAND), "data-slot": node % 8, class: "part" }));
     const middle = at((start + end) / 2, NAMES);
     if (end - start > WIDE_ENOUGH) group.append(draw("text", { ...middle, dy: 8, class: "whose" }, film.nodes[node]));
   });

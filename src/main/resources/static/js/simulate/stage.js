@@ -56,8 +56,25 @@ export class Stage {
 function client(film, event) {
   if (!film.messages.some((message) => message.from < 0)) return "";
   const heard = film.messages.findLast((message) => (message.from < 0 || message.to < 0) && message.arrived >= 0 && message.arrived <= event);
-  const answer = heard?.to < 0 ? draw("text", { dy: 22, class: "heard", "data-kind": heard.kind }, shortened(heard.label, 20)) : "";
-  return draw("g", { class: "client", transform: `translate(${CENTRE} ${CENTRE})` }, draw("circle", { r: 42 }), draw("text", { dy: answer ? -4 : 7 }, "client"), answer);
+  const place = { class: "client", transform: `translate(${CENTRE} ${CENTRE})` };
+  const body = (width, height) => draw("rect", { x: -width / 2, y: -height / 2, width, height, rx: 30 });
+  if (!heard || heard.to >= 0) return draw("g", place, body(84, 64), draw("text", { dy: 7 }, "client"));
+  const fault = faultOf(film, heard);
+  const label = shortened(heard.label, 20);
+  const size = Math.max(15, Math.min(24, 220 / label.length));
+  const top = fault ? -18 : -7;
+  return draw("g", { ...place, "data-kind": heard.kind, "data-fault": fault },
+    body(Math.max(fault ? 96 : 84, label.length * size * 0.62 + 30), fault ? 88 : 64),
+    draw("text", { dy: top }, "client"),
+    draw("text", { dy: top + 25, class: "heard", "font-size": size }, label),
+    fault ? draw("text", { dy: top + 48, class: "fault" }, fault) : "");
+}
+
+// Whether an answer is "old", or "wrong" because it breaks a promise. A failed run of the course ends with such an answer, if one is the cause.
+function faultOf({ told, messages, scenes, finding }, answer) {
+  if (scenes && answer.arrived === finding.event) return "wrong";
+  const found = told.contradictions.find(({ answered }) => messages[told.requests[answered].answer] === answer);
+  return found && (found.broken ? "wrong" : "old");
 }
 
 // The ways between nodes, each with room for a finger.

@@ -12,7 +12,7 @@ export function draw(name, attributes = {}, ...children) {
 export const choosable = (film, whom, label) =>
   film.scenes
     ? { role: "img", "aria-label": label }
-    : { "data-act": whom, tabindex: 0, role: "button", "aria-haspopup": "dialog", "aria-label": `${label}: change something` };
+    : { "data-act": whom, tabindex: 0, role: "button", "aria-haspopup": "dialog", [whom ? "aria-description" : "aria-label"]: `${label}: change something` }; // a node is named by what it shows
 
 export const CENTRE = 400;
 

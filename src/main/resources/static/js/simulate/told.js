@@ -62,7 +62,6 @@ function follow({ element, asked, heard, end }, film, event) {
   const answer = state === "asked" ? "…" : heard?.label ?? "no answer";
   element.textContent = state === "later" ? "" : `${asked.label} → ${answer}`;
   element.title = state === "later" ? "a later request" : `${film.nodes[asked.to]}: ${asked.text} → ${state === "asked" ? "…" : heard?.text ?? "no answer"}`;
-  element.setAttribute("aria-label", element.title);
 }
 
 // One stop for the tabulator; the arrows go from bar to bar.

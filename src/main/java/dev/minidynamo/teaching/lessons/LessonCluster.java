@@ -52,7 +52,7 @@ public class LessonCluster {
     private final LessonClient client;
     private final QuorumMode mode;
     private final long beganNanos;
-    private String answer = "";
+    private final List<MessageLabel> answers = new ArrayList<>();
 
     /**
      * The maximum time to wait for an event that may not happen, because a visitor has changed the
@@ -148,7 +148,12 @@ public class LessonCluster {
     }
 
     String answer() {
-        return answer;
+        return answers.isEmpty() ? "" : answers.getLast().label();
+    }
+
+    /** Returns the answers that the script's client has got so far. */
+    List<MessageLabel> answers() {
+        return answers;
     }
 
     // ---- time
@@ -250,7 +255,7 @@ public class LessonCluster {
         boolean[] waiting = {true};
         question.accept(label -> {
             waiting[0] = false;
-            answer = label.label();
+            answers.add(label);
         });
         await(() -> !waiting[0]);
     }

@@ -2,6 +2,7 @@ package dev.minidynamo.teaching.lessons;
 
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.teaching.recording.LessonMessageTopic;
+import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.recording.Recording;
 import dev.minidynamo.teaching.recording.SimClusterRecorder;
 import dev.minidynamo.teaching.simulator.SimCluster;
@@ -53,6 +54,9 @@ public final class LessonScript extends LessonCluster {
 
     /** The visible state after each step, in sentences. */
     private final List<Set<String>> pictures = new ArrayList<>();
+
+    /** For each step, the number of answers that the client has got by its end. */
+    private final List<Integer> answerCounts = new ArrayList<>();
 
     /** The current step, whose text still contains placeholders. */
     private Recording.@Nullable Step open;
@@ -165,6 +169,7 @@ public final class LessonScript extends LessonCluster {
                             choices,
                             ""));
             pictures.add(picture());
+            answerCounts.add(answers().size());
             guess("");
         }
     }
@@ -205,7 +210,7 @@ public final class LessonScript extends LessonCluster {
     private String shares() {
         Ring ring = SimCluster.ring(cluster.spec.config());
         return ring.nodes().stream()
-                .map(node -> node + "\u00a0" + Math.round(100 * ring.ownership(node)) + "\u00a0%")
+                .map(node -> node + ":\u00a0" + Math.round(100 * ring.ownership(node)) + "\u00a0%")
                 .collect(Collectors.joining(", "));
     }
 
@@ -213,11 +218,23 @@ public final class LessonScript extends LessonCluster {
 
     private Set<String> picture() {
         Set<String> picture = new LinkedHashSet<>();
-        if (!answer().isEmpty()) {
-            picture.add("the client has the answer “" + answer() + "”");
+        if (!answers().isEmpty()) {
+            picture.add(aboutClient(answers().getLast()));
         }
         picture.addAll(recorder.picture());
         return picture;
+    }
+
+    private static String aboutClient(MessageLabel answer) {
+        if (answer.equals(MessageLabel.SILENCE)) {
+            return "the client has no answer";
+        }
+        if (answer.equals(MessageLabel.WRITTEN)) {
+            return "the client is told that its write has succeeded";
+        }
+        return answer.kind().equals(MessageLabel.NO)
+                ? "the client is told that " + answer.text()
+                : "the client has the answer “" + answer.label() + "”";
     }
 
     private long millisOf(int step) {
@@ -232,9 +249,10 @@ public final class LessonScript extends LessonCluster {
     private Recording.Step compared(int number, LessonScript usual) {
         Recording.Step step = steps.get(number);
         Recording.Step same = usual.steps.get(number);
-        String text =
-                difference("After this step, ", usual.pictures.get(number), pictures.get(number));
-        if (text.isEmpty()) {
+        String text;
+        if (!differences(number, usual).isEmpty()) {
+            text = news(number, usual);
+        } else {
             Set<String> sentences =
                     recorder.sentencesBetween(step.from() + 1, recorder.lastEvent());
             List<String> untold =
@@ -255,22 +273,48 @@ public final class LessonScript extends LessonCluster {
                 same.text());
     }
 
+    /** Says what a changed step has brought, without repeating what earlier steps have said. */
+    private String news(int number, LessonScript usual) {
+        boolean first = number == 0;
+        Set<String> news = new LinkedHashSet<>();
+        int answers = answerCounts.get(number);
+        if (answers > (first ? 0 : answerCounts.get(number - 1))) {
+            news.add(aboutClient(answers().get(answers - 1)));
+        }
+        List<String> differences = differences(number, usual);
+        differences.removeAll(first ? List.of() : differences(number - 1, usual));
+        news.addAll(differences);
+        news.addAll(
+                without(pictures.get(number), first ? pictures.get(0) : pictures.get(number - 1)));
+        if (news.isEmpty()) {
+            return "With your change, this step leaves everything as it was.";
+        }
+        return news.stream()
+                .limit(MAX_SENTENCES)
+                .map(one -> (one.startsWith("the ") ? "T" + one.substring(1) : one) + ".")
+                .collect(Collectors.joining(" "));
+    }
+
+    private List<String> differences(int step, LessonScript usual) {
+        return differences(usual.pictures.get(step), pictures.get(step));
+    }
+
     /**
      * Describes how the state {@code now} differs from that of the unchanged lesson, {@code
-     * usually}. Returns an empty text if everything in {@code usually} is also in {@code now}.
+     * usually}. Returns no sentence if everything in {@code usually} is also in {@code now}.
      */
-    private static String difference(String when, Set<String> usually, Set<String> now) {
+    private static List<String> differences(Set<String> usually, Set<String> now) {
         List<String> missing = without(usually, now);
         missing.removeIf(sentence -> sentence.endsWith(" is absent")); // the node has joined
         missing.removeIf(sentence -> sentence.startsWith("the ring cannot change"));
         if (missing.isEmpty()) {
-            return "";
+            return missing;
         }
         List<String> others = without(now, usually);
         Set<String> retold = others.stream().map(LessonScript::subject).collect(Collectors.toSet());
         missing.removeIf(sentence -> retold.contains(subject(sentence)));
         missing.stream().map(LessonScript::not).forEach(others::add);
-        return when + some(others);
+        return others;
     }
 
     /** Negates a sentence about a node or the client. */
@@ -302,11 +346,8 @@ public final class LessonScript extends LessonCluster {
     }
 
     private String inTheEnd(Set<String> usually) {
-        String difference = difference("In the end, ", usually, picture());
-        List<String> others = without(picture(), usually);
-        if (!difference.isEmpty()) {
-            return difference;
-        }
+        List<String> differences = differences(usually, picture());
+        List<String> others = differences.isEmpty() ? without(picture(), usually) : differences;
         return "In the end, "
                 + (others.isEmpty() ? "your change makes no difference." : some(others));
     }

@@ -237,11 +237,16 @@ final class RepairLessons {
         script.step(
                 "The second client writes D4 through {3}. D3 and D4 each have a counter that the"
                         + " other lacks, so neither is based on the other.");
+        script.guess(
+                "The second client has read only D2, and now writes D4. Which value replaces the"
+                        + " other?",
+                "D3",
+                "D4",
+                "Neither");
         script.merge(3, "D4");
         script.step(
                 "All nodes can reach each other again. Neither D3 nor D4 replaces the other, so the"
                         + " nodes keep both.");
-        script.guess("D3 and D4 meet. Which one replaces the other?", "D3", "D4", "Neither");
         script.cut(2, 3, false);
         script.await(() -> script.holdAll("D3 + D4") && !script.hasHints());
         script.settle();

@@ -24,6 +24,9 @@ public record MessageLabel(String kind, String label, String text) {
     public static final MessageLabel SILENCE =
             new MessageLabel(NO, "silence", "there is no answer");
 
+    /** The answer to a client whose write has succeeded. */
+    public static final MessageLabel WRITTEN = new MessageLabel(YES, "done", "it is written");
+
     private static final List<String> LEVELS =
             List.of("the root", "the groups", "the partitions", "the leaves");
 

@@ -33,10 +33,9 @@ public record RecordedClientResult(
 
     public static RecordedClientResult of(WriteOutcome outcome) {
         return switch (outcome) {
-            case WriteOutcome.Written done -> {
-                MessageLabel label = new MessageLabel(MessageLabel.YES, "done", "it is written");
-                yield new RecordedClientResult(label, true, done.version(), done.rounds().strict());
-            }
+            case WriteOutcome.Written done ->
+                    new RecordedClientResult(
+                            MessageLabel.WRITTEN, true, done.version(), done.rounds().strict());
             case WriteOutcome.Rejected no -> no(no.why());
             case WriteOutcome.Conflict no -> no(no.why());
             case WriteOutcome.Indeterminate _, WriteOutcome.DiskFull _ ->

@@ -144,6 +144,7 @@ class CourseIT {
                 Page page = chromium.open(link);
                 assertShowsTheFailure(page);
                 assertThat(violations(page)).isEmpty();
+                assertGoesBackByOneMessage(page);
 
                 Path saved = Files.move(REPLAY, folder.resolve("course.json"));
                 page.reload();
@@ -166,6 +167,15 @@ class CourseIT {
         seen(page.locator("#verdict")).containsText("Broken promise \"Durability\"");
         seen(page.locator("#sentence")).containsText("to write lunch = pizza.");
         seen(page.locator("#stage .node").getByText("pizza")).hasCount(1);
+    }
+
+    private static void assertGoesBackByOneMessage(Page page) {
+        seen(page.locator(".client[data-fault=wrong]")).containsText("done");
+        int last = Integer.parseInt(page.locator("#moment").inputValue());
+        page.locator("#back").click();
+        seen(page.locator("#moment")).hasValue(Integer.toString(last - 1));
+        seen(page.locator("#count")).containsText(last + " of ");
+        seen(page.locator(".client[data-fault]")).hasCount(0);
     }
 
     private static void assertLinksTo(Page page, String lessons, String file, String text) {

@@ -6,6 +6,7 @@ import static dev.minidynamo.system.support.Chromium.violations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.deque.html.axecore.playwright.AxeBuilder;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -47,6 +48,28 @@ class LessonsIT {
     private static final RealFolder FOLDER = RealFolder.create();
     private static final int PORT = RealFolder.freePorts(1).getFirst();
     private static final String URL = "http://127.0.0.1:" + PORT + "/simulate";
+
+    /** Goes through all events, and returns the hints that a message overlaps. */
+    private static final String COVERED_HINTS =
+            """
+            () => {
+              const covered = [];
+              const boxes = selector => [...document.querySelectorAll(selector)]
+                .map(element => [element.textContent, element.getBoundingClientRect()]);
+              for (let event = 0; event <= +moment.max; event++) {
+                moment.value = event;
+                moment.dispatchEvent(new Event('input'));
+                for (const [text, a] of boxes('.hint text')) {
+                  for (const [, b] of boxes('.chip-message')) {
+                    if (a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom) {
+                      covered.push(`${event}: ${text}`);
+                    }
+                  }
+                }
+              }
+              return covered;
+            }\
+            """;
 
     private static RealProcess program;
     private static Chromium chromium;
@@ -128,6 +151,39 @@ class LessonsIT {
         seen(page.locator("#knobs [name=r]")).hasValue("2");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1400, 1024, 360})
+    void noSliderMovesWhileTheLessonChanges(int width) {
+        Page page = open("?lesson=quorums&step=3");
+        page.setViewportSize(width, 768);
+        seen(page.locator("#sentence")).containsText("The read returns fish");
+        String place =
+                "e => { const b = e.getBoundingClientRect(); return [b.x, b.y + scrollY,"
+                    + " b.width].map(Math.round) }";
+        Object before = page.locator("#knobs [name=r]").evaluate(place);
+        for (String change : List.of("w=1", "r=1", "n=5", "r=5", "n=1")) {
+            page.locator("#knobs [name=" + change.charAt(0) + "]").fill(change.substring(2));
+            page.waitForURL(Pattern.compile("&" + change));
+            assertThat(page.locator("#knobs [name=r]").evaluate(place))
+                    .as(change)
+                    .isEqualTo(before);
+        }
+    }
+
+    @Test
+    void aVectorClockIsWrittenAsInThePaper() {
+        Page page = open("?lesson=vector-clocks&step=2");
+        seen(page.locator(".history text").last()).hasText("D3 [n1, 1] [n3, 2]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sloppy-quorum", "shopping-cart", "read-repair", "delete"})
+    void noMessageCoversAHint(String lesson) {
+        Page page = open("?lesson=" + lesson);
+        seen(page.locator("#count")).containsText("1 of ");
+        assertThat(page.evaluate(COVERED_HINTS)).isEqualTo(List.of());
+    }
+
     @Test
     void theArrowsStayWithTheLessonAfterASliderAndLeadOnToTheNextOne() {
         Page page = open("?lesson=slow-node&step=4");
@@ -153,6 +209,13 @@ class LessonsIT {
         seen(requests.last()).hasText("? → soup");
         seen(page.locator("#told span")).isVisible();
         seen(verdict).containsText("although lunch was already “fish”");
+        seen(page.locator(".client[data-fault=old] .heard")).hasText("soup");
+        assertThat(
+                        new AxeBuilder(page)
+                                .withRules(List.of("label-content-name-mismatch"))
+                                .analyze()
+                                .getViolations())
+                .isEmpty();
         assertThat(violations(page)).isEmpty();
         page.keyboard().press("ArrowLeft");
         page.keyboard().press("Enter");

@@ -152,6 +152,14 @@ class LessonCatalogTest {
     }
 
     @Test
+    void theQuestionAboutD4ComesBeforeAnyStepHasShownIt() {
+        assertThat(lesson("vector-clocks", Map.of()).steps())
+                .filteredOn(step -> (step.text() + step.question()).contains("D4"))
+                .first()
+                .satisfies(step -> assertThat(step.question()).contains("D4"));
+    }
+
+    @Test
     void oneSlowNodeIsMetByTheSlowestReadsOfThreeAnswersAlone() {
         assertThat(SlowNodeLesson.slowest(3)).isGreaterThan(40_000_000);
         assertThat(SlowNodeLesson.slowest(2)).isLessThan(5_000_000);

@@ -104,6 +104,18 @@ class VisitorActionTest {
         assertThat(recording.steps().getLast().text()).contains(end);
     }
 
+    /** n3 coordinates the writes of this lesson. */
+    @ParameterizedTest
+    @ValueSource(strings = {"1ms:kill:n3", "4ms:kill:n3", "20ms:kill:n3"})
+    void aKilledCoordinatorIsToldOnceAndInPlainWords(String act) {
+        List<String> texts =
+                life("lesson", "quorums", act).steps().stream().map(Recording.Step::text).toList();
+        assertThat(texts.subList(0, texts.size() - 1))
+                .filteredOn(text -> text.contains("n3 is down"))
+                .hasSize(1);
+        assertThat(texts).noneMatch(text -> text.contains("silence") || text.contains("“done”"));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"3ms:kill:n2", "130ms:join"}) // n2 is no owner
     void whatAnActDoesNotTouchIsToldAsBefore(String act) {
