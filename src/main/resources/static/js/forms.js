@@ -1,5 +1,6 @@
 // Sends forms without leaving the page. data-act: a control; data-part: fetches a part of the page into place.
 import { informed, value } from "./bind.js";
+import { tell } from "./bus.js";
 import { fetchPart, PATIENCE } from "./part.js";
 import { toast } from "./toast.js";
 
@@ -69,6 +70,7 @@ async function act(form, body, action) {
   });
   const told = await answer.json().catch(() => ({}));
   if (!answer.ok || !form.dataset.quiet) toast(told.detail ?? `Status ${answer.status}`, answer.ok);
+  tell("acted");
   if (answer.ok && form.dataset.then) await fetchPart(`${form.dataset.then}`, `${form.dataset.then}-result`);
 }
 

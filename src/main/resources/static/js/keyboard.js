@@ -24,6 +24,7 @@ const showHelp = () => document.getElementById("keys-help").showModal();
 function press(event) {
   const key = keyName(event);
   if (key === "?") showHelp();
+  else if (key === "Escape" && document.getElementById("plan")) closePlan();
   else if (key === "h") document.getElementById("heal")?.click();
   else if (key === "a") document.getElementById("add-node")?.click();
   else if (key === "w") document.getElementById("traffic")?.click();
@@ -32,7 +33,7 @@ function press(event) {
   else if (key === "c" && !document.getElementById("scenarios").offsetParent) document.querySelector("[data-nav=scenarios]").click();
   else if (key === "t") document.getElementById("theme").click();
   else if (key === "m") document.getElementById("everything").click();
-  else if (key === "v") location.hash = document.body.matches(":target") ? "main" : "hall";
+  else if (key === "v") document.getElementById("big-screen").click();
   else if (key === "n") document.getElementById("next-step")?.click();
   else if (key === "p") document.getElementById("timeline-pause").click();
   else if (JUMPS[key]) focus(document.getElementById(JUMPS[key]));
@@ -40,6 +41,11 @@ function press(event) {
   else if (key >= "1" && key <= "9") focus(document.querySelectorAll(".node")[key - 1]);
   else if (!ACTIONS[key] || !actOnNode(ACTIONS[key])) return;
   event.preventDefault();
+}
+
+function closePlan() {
+  document.querySelector("#plan [data-fetch=plan] button").click();
+  document.getElementById("add-node")?.focus({ preventScroll: true });
 }
 
 function focus(element) {

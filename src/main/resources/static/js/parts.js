@@ -15,6 +15,7 @@ export function startParts() {
   on("changed", ({ part, version }) => changed(part, version));
   on("snapshot", ({ parts }) => catchUp(parts));
   on("delta", refresh);
+  on("snapshot", refresh);
   on("part", (place) => place === "console-result" && awaitLateAnswers());
   on("part", (place) => place === "scenarios-part" && followSteps());
   document.addEventListener("submit", ({ target }) => (started = target.matches(".scenario-list")));

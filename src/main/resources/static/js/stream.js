@@ -20,8 +20,11 @@ let polling;
 let retry;
 let state = "static";
 let changing = false;
+let renewMembers;
 
-export function follow() {
+// "whenMembersChange" renews the parts of the page that name the nodes.
+export function follow(whenMembersChange = () => renew("./", "ring-head", "ring", "node-table", "console-node", "links", "actions")) {
+  renewMembers = whenMembersChange;
   document.getElementById("stream").hidden = false;
   show("connecting");
   if (!document.hidden) connect();
@@ -69,7 +72,7 @@ async function changeMembers() {
   changing = true;
   const page = value("page");
   try {
-    await renew("./", "ring-head", "ring", "node-table", "console-node", "links", "actions");
+    await renewMembers();
     document.body.dataset.page = page;
     applyAll();
     tell("members");

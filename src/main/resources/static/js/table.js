@@ -10,6 +10,11 @@ let outdated = false;
 export function startTable() {
   const { key, encoded } = document.getElementById("nodes").dataset;
   if (key) chosen = query(key, encoded);
+  const bigScreen = document.getElementById("big-screen");
+  bigScreen.addEventListener("click", () => (bigScreen.search = chosen));
+  const leadOn = () => location.hash === "#hall" && location.replace(`big-screen?${chosen}`); // its address in earlier releases
+  addEventListener("hashchange", leadOn);
+  leadOn();
   for (const news of ["snapshot", "delta", "members"]) on(news, refresh);
   on("part", (place) => place === "hints-result" && showHints());
   document.addEventListener("click", chooseByLink);

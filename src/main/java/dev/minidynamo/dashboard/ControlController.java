@@ -276,7 +276,8 @@ record ControlController(
 
     private RedirectView backToPage(Notice notice) {
         RequestContextUtils.getOutputFlashMap(request).put("notice", notice);
-        return redirect("#nodes");
+        boolean fromBigScreen = BigScreenController.PAGE.equals(request.getParameter("from"));
+        return redirect(fromBigScreen ? BigScreenController.PAGE : "#nodes");
     }
 
     @ExceptionHandler({

@@ -1,6 +1,7 @@
 package dev.minidynamo.dashboard;
 
 import dev.minidynamo.client.HintPage;
+import dev.minidynamo.dashboard.bigscreen.ConsoleHistory;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
@@ -43,6 +44,7 @@ record PageController(
         ClusterPoller watch,
         EventStreamHub hub,
         ConsoleService keys,
+        ConsoleHistory history,
         ControlService control,
         ScenarioService scenarios,
         SecurityHeadersFilter headers) {
@@ -142,13 +144,16 @@ record PageController(
             Model model) {
         try {
             ConsoleForm form = ConsoleForm.of(given, watch.snapshot().config());
+            ConsoleResult result = keys.run(form);
+            if (choose(given) != null) {
+                history.add(form, result, watch.snapshot());
+            }
             model.addAttribute("form", form)
-                    .addAttribute("result", keys.run(form))
+                    .addAttribute("result", result)
                     .addAttribute("now", System.currentTimeMillis()); // the time of the answer
         } catch (IllegalArgumentException e) {
             model.addAttribute("result", ConsoleResult.refused(String.valueOf(e.getMessage()), ""));
         }
-        choose(given);
         if (fragment != null) {
             watch.lookSoon();
             return "parts/console :: result";

@@ -44,6 +44,7 @@ public final class SecurityHeadersFilter extends OncePerRequestFilter {
                     + " blob:; worker-src blob:; frame-ancestors 'self'";
 
     private static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS");
+    private static final Set<String> CONSOLES = Set.of("/console", "/" + BigScreenController.PAGE);
 
     final boolean readOnly;
 
@@ -90,7 +91,7 @@ public final class SecurityHeadersFilter extends OncePerRequestFilter {
      */
     private static boolean changes(HttpServletRequest request) {
         boolean read =
-                UrlPathHelper.defaultInstance.getPathWithinApplication(request).equals("/console")
+                CONSOLES.contains(UrlPathHelper.defaultInstance.getPathWithinApplication(request))
                         && "get".equals(request.getParameter("operation"));
         return !SAFE.contains(request.getMethod()) && !read;
     }

@@ -13,9 +13,17 @@ import org.springframework.mock.web.MockHttpServletResponse;
 class ReadOnlyTest {
 
     @ParameterizedTest
-    @CsvSource({"get, 200", "put, 403", "delete, 403", "'', 403"})
-    void aReadOnlyConsoleReadsAndDoesNotWrite(String operation, int status) throws Exception {
-        MockHttpServletRequest request = new MockHttpServletRequest("POST", "/console");
+    @CsvSource({
+        "/console, get, 200",
+        "/console, put, 403",
+        "/console, delete, 403",
+        "/console, '', 403",
+        "/big-screen, get, 200",
+        "/big-screen, put, 403"
+    })
+    void aReadOnlyConsoleReadsAndDoesNotWrite(String path, String operation, int status)
+            throws Exception {
+        MockHttpServletRequest request = new MockHttpServletRequest("POST", path);
         request.setParameter("operation", operation);
         MockHttpServletResponse response = new MockHttpServletResponse();
 

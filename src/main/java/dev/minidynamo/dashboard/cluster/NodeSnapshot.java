@@ -3,6 +3,9 @@ package dev.minidynamo.dashboard.cluster;
 import dev.minidynamo.client.JsonMapping;
 import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.dashboard.process.NodeProcessView;
+import dev.minidynamo.store.model.NodeId;
+
+import java.util.List;
 
 /** The state of one node at one moment, and the time since which it is in this condition. */
 public record NodeSnapshot(
@@ -40,6 +43,13 @@ public record NodeSnapshot(
     /** Returns how long the process had run at its last report. */
     public long uptimeMillis() {
         return report().clock().wallMillis() - report().startedMillis();
+    }
+
+    /** Returns the nodes without which this node cannot finish catching up. */
+    public List<String> awaited() {
+        return report().pending().isEmpty()
+                ? List.of()
+                : report().waitsFor().stream().map(NodeId::value).toList();
     }
 
     /** Whether anti-entropy is on, and has run since the node started. */

@@ -50,11 +50,11 @@ public record ConsoleForm(
                 sameKey ? given.getOrDefault("context", "").strip() : "");
     }
 
-    boolean reads() {
+    public boolean reads() {
         return operation.equals("get");
     }
 
-    boolean puts() {
+    public boolean puts() {
         return operation.equals("put");
     }
 

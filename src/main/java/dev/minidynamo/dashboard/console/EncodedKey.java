@@ -21,10 +21,14 @@ public record EncodedKey(String text, String encoded) {
 
     /** Returns the key in the fields of a form or a link. */
     public static EncodedKey of(Map<String, String> fields) {
-        String text = fields.getOrDefault("key", "");
+        return of(fields.getOrDefault("key", ""), fields.getOrDefault("keyEncoded", ""));
+    }
+
+    /** Returns the key with this text, or with these bytes if the text represents them. */
+    public static EncodedKey of(String text, String encoded) {
         try {
             // In ISO 8859-1, each character is one byte.
-            String bytes = URLDecoder.decode(fields.getOrDefault("keyEncoded", ""), ISO_8859_1);
+            String bytes = URLDecoder.decode(encoded, ISO_8859_1);
             if (Key.of(bytes.getBytes(ISO_8859_1)).toString().equals(text)) {
                 return new EncodedKey(text, encode(bytes, ISO_8859_1));
             }

@@ -115,7 +115,10 @@ public final class CopyPoller {
         Set<Key> unsettled = new HashSet<>();
         for (Key key : List.copyOf(changed.keySet())) {
             KeyCopyComparison copies = all.compare(key, ring);
-            if (copies.isNowhere()) {
+            if (TrafficKeys.contains(key) && copies.isGone()) {
+                changed.remove(key);
+                rows.remove(key); // the end of the traffic would look like the effect of a fault
+            } else if (copies.isNowhere()) {
                 changed.remove(key);
             } else if (copies.differs() || copies.hasHints()) {
                 unsettled.add(key);

@@ -1,17 +1,21 @@
 package dev.minidynamo.dashboard.copies;
 
+import static dev.minidynamo.dashboard.copies.LatestNodeCopiesReport.NONE;
+
 import dev.minidynamo.client.CellPreview;
 import dev.minidynamo.client.LocalCopiesReport.Change;
 import dev.minidynamo.client.LocalCopiesReport.Hint;
 import dev.minidynamo.client.LocalCopiesReport.KeyState;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.Request.Cause;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * What each node has of one key, compared with all copies and hints that are known.
@@ -19,6 +23,12 @@ import java.util.Map;
  * @param owners the primaries, in the order of the preference list
  */
 public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> holdings) {
+
+    /**
+     * The time within which a write reaches every healthy node. The nodes also report at slightly
+     * different moments, so an earlier difference says nothing about a fault.
+     */
+    static final long WRITE_MILLIS = 2_000;
 
     /** How a node's copy compares with the others. */
     public enum State {
@@ -30,6 +40,8 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
         CONCURRENT,
         /** The node owns the key and has no copy, although there is a value elsewhere. */
         MISSING,
+        /** The node lacks a write that was made a moment ago, and that is probably on its way. */
+        PENDING,
         /** The node has no copy and needs none. */
         ABSENT,
         UNREADABLE,
@@ -63,7 +75,39 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
                             : State.UNKNOWN;
             holdings.add(new Holding(node, state, held.copy(), held.change(), held.hints()));
         });
-        return new KeyCopyComparison(key, owners, holdings);
+        KeyCopyComparison reported = new KeyCopyComparison(key, owners, holdings);
+        return reported.hasHints() ? reported : reported.allowingForWriteUnderWay(nodes);
+    }
+
+    /** Marks the owners that lack a write as pending, if that write may still be on its way. */
+    private KeyCopyComparison allowingForWriteUnderWay(Map<NodeId, LatestNodeCopiesReport> nodes) {
+        long now =
+                nodes.values().stream().mapToLong(LatestNodeCopiesReport::atMillis).max().orElse(0);
+        if (holdings.stream().noneMatch(one -> isJustWritten(one, nodes, now))) {
+            return this;
+        }
+        List<Holding> judged = new ArrayList<>();
+        for (Holding one : holdings) {
+            long reportMillis = nodes.getOrDefault(one.node, NONE).atMillis();
+            boolean pending =
+                    one.lacksWrite()
+                            && owners.contains(one.node)
+                            && now - reportMillis < 2 * WRITE_MILLIS;
+            judged.add(
+                    pending
+                            ? new Holding(one.node, State.PENDING, one.copy, one.change, one.hints)
+                            : one);
+        }
+        return new KeyCopyComparison(key, owners, judged);
+    }
+
+    private static boolean isJustWritten(
+            Holding holding, Map<NodeId, LatestNodeCopiesReport> nodes, long nowMillis) {
+        Change change = holding.change;
+        return change != null
+                && change.cause() == Cause.CLIENT
+                && holding.state != State.OLD
+                && nowMillis - nodes.getOrDefault(holding.node, NONE).timeOf(change) < WRITE_MILLIS;
     }
 
     private static List<CellPreview> readableCells(
@@ -110,8 +154,21 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
         return holdings.stream().anyMatch(one -> owners.contains(one.node) && one.lacksWrite());
     }
 
-    boolean hasHints() {
+    public boolean hasHints() {
         return holdings.stream().anyMatch(one -> !one.hints.isEmpty());
+    }
+
+    /** Whether the newest known write of the key is a delete, or has expired. */
+    boolean isGone() {
+        List<CellPreview> cells =
+                holdings.stream()
+                        .flatMap(one ->
+                                Stream.concat(
+                                        Stream.ofNullable(one.copy),
+                                        one.hints.stream().map(Hint::cell)))
+                        .filter(cell -> !cell.unreadable())
+                        .toList();
+        return !cells.isEmpty() && cells.stream().noneMatch(cell -> hasValue(cell, cells));
     }
 
     /** Whether no node is known to have a copy or a hint. */

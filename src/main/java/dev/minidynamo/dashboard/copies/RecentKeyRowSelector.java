@@ -42,6 +42,11 @@ final class RecentKeyRowSelector {
         return rows.stream().map(Row::key).toList();
     }
 
+    /** Removes the row of a key at once, if it has one. */
+    void remove(Key key) {
+        rows.removeIf(row -> row.key.equals(key));
+    }
+
     void update(Observation seen) {
         rows.replaceAll(row -> refreshed(row, seen));
         rows.removeIf(row -> mayGo(row, seen) && !seen.changedMillis.containsKey(row.key));

@@ -3,23 +3,24 @@ package dev.minidynamo.dashboard.live;
 import dev.minidynamo.client.LocalCopiesReport;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.cluster.NetworkSplit;
 import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The headline of the page: what is wrong, whether writes go on, and who keeps hints. */
-record ClusterHeadline(ClusterSnapshot snapshot) {
+public record ClusterHeadline(ClusterSnapshot snapshot) {
 
     /** The time for which the headline says how a restarted node has caught up. */
     private static final long BACK_MILLIS = 30_000;
 
     String text() {
-        List<String> faults = faults();
+        List<String> faults = faults(ClusterHeadline::describeWithSides);
         String hints = hints();
         if (faults.isEmpty() && hints.isEmpty()) {
             return back().orElseGet(() -> allUp() + ", and " + service("reads and writes succeed"))
@@ -31,13 +32,30 @@ record ClusterHeadline(ClusterSnapshot snapshot) {
                         : DisplayFormat.list(faults)
                                 + (isServing() ? ", but " : ", so ")
                                 + service(writesGoOn());
-        String sentence = state + (hints.isEmpty() ? "" : "; " + hints) + ".";
+        return sentence(state + (hints.isEmpty() ? "" : "; " + hints));
+    }
+
+    /** Says only what is wrong and which requests fail, for a page that shows the rest. */
+    public String brief() {
+        List<String> faults = faults(ClusterHeadline::describe);
+        String state = faults.isEmpty() ? allUp() : DisplayFormat.list(faults);
+        String failing = service("");
+        return sentence(
+                failing.isEmpty()
+                        ? state
+                        : state + (faults.isEmpty() ? ", but " : ", so ") + failing);
+    }
+
+    private static String sentence(String clauses) {
+        String sentence = clauses + ".";
         return sentence.startsWith("the ") ? "T" + sentence.substring(1) : sentence;
     }
 
     private String writesGoOn() {
         boolean allRun = snapshot.running().count() == snapshot.nodes().size();
-        return allRun && split().isPresent() ? "each side takes writes" : "writes go on";
+        return allRun && NetworkSplit.of(snapshot).isPresent()
+                ? "each side takes sloppy writes"
+                : "writes go on";
     }
 
     private String allUp() {
@@ -45,9 +63,9 @@ record ClusterHeadline(ClusterSnapshot snapshot) {
         return nodes == 1 ? "The only node is up" : "All " + nodes + " nodes are up";
     }
 
-    private List<String> faults() {
+    private List<String> faults(Function<NetworkSplit, String> splitText) {
         List<String> faults = new ArrayList<>();
-        Optional<String> split = split();
+        Optional<String> split = NetworkSplit.of(snapshot).map(splitText);
         split.ifPresent(faults::add);
         for (NodeCondition condition : NodeCondition.values()) {
             if (condition != NodeCondition.UP
@@ -68,7 +86,19 @@ record ClusterHeadline(ClusterSnapshot snapshot) {
         clause(faults, snapshot.shortOfMemory(), "almost out of memory for keys");
         List<NodeSnapshot> late =
                 snapshot.catchingUp().stream().filter(NodeSnapshot::healthy).toList();
-        clause(faults, ids(late), "catching up");
+        clause(
+                faults,
+                ids(late.stream().filter(node -> node.awaited().isEmpty()).toList()),
+                "catching up");
+        for (NodeSnapshot node : late) {
+            if (!node.awaited().isEmpty()) {
+                faults.add(
+                        node.id()
+                                + " needs "
+                                + DisplayFormat.list(node.awaited())
+                                + " to catch up");
+            }
+        }
         return faults;
     }
 
@@ -99,37 +129,15 @@ record ClusterHeadline(ClusterSnapshot snapshot) {
         }
     }
 
-    /** Names the sides if cut links divide the nodes, or if the nodes believe that they do. */
-    private Optional<String> split() {
-        BiPredicate<NodeSnapshot, NodeSnapshot> cut =
-                (a, b) -> snapshot.links().stream().anyMatch(link -> link.cuts(a.id(), b.id()));
-        BiPredicate<NodeSnapshot, NodeSnapshot> unheard =
-                (a, b) -> a.report().misses(b.id()) && b.report().misses(a.id());
-        List<NodeSnapshot> running = snapshot.running().toList();
-        return sides(snapshot.nodes(), cut)
-                .or(() -> sides(running, cut))
-                .map(sides -> "the network is split " + sides)
-                .or(() -> sides(running, unheard).map(sides -> "the nodes see a split " + sides));
+    private static String describe(NetworkSplit split) {
+        return split.cut() ? "the network is split" : "the nodes see a split";
     }
 
-    private static Optional<String> sides(
-            List<NodeSnapshot> nodes, BiPredicate<NodeSnapshot, NodeSnapshot> apart) {
-        List<NodeSnapshot> left = new ArrayList<>(nodes);
-        List<String> sides = new ArrayList<>();
-        while (!left.isEmpty()) {
-            List<NodeSnapshot> side = new ArrayList<>(List.of(left.removeFirst()));
-            for (int i = 0; i < side.size(); i++) {
-                NodeSnapshot member = side.get(i);
-                List<NodeSnapshot> near =
-                        left.stream().filter(n -> !apart.test(member, n)).toList();
-                side.addAll(near);
-                left.removeIf(node -> !apart.test(member, node));
-            }
-            sides.add(String.join(", ", ids(side)));
-        }
-        return sides.size() < 2
-                ? Optional.empty()
-                : Optional.of(sides.stream().collect(Collectors.joining(" | ", "(", ")")));
+    private static String describeWithSides(NetworkSplit split) {
+        return describe(split)
+                + split.sides().stream()
+                        .map(side -> String.join(", ", side))
+                        .collect(Collectors.joining(" | ", " (", ")"));
     }
 
     private static List<String> ids(List<NodeSnapshot> nodes) {

@@ -123,6 +123,11 @@ public final class EventStreamHub {
                 "parts", new TreeMap<>(parts));
     }
 
+    /** Returns the current texts of {@link LivePageTexts} and of the traffic, by name. */
+    public synchronized Map<String, String> values() {
+        return values;
+    }
+
     private synchronized void publish(String name, Object body) {
         if (!pages.isEmpty()) {
             String data = JsonMapper.shared().writeValueAsString(body);

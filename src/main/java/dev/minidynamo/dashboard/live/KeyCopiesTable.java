@@ -4,12 +4,12 @@ import dev.minidynamo.client.CellPreview;
 import dev.minidynamo.client.LocalCopiesReport;
 import dev.minidynamo.client.LocalCopiesReport.Change;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
-import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.console.EncodedKey;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison.Holding;
 import dev.minidynamo.dashboard.copies.KeyCopyComparison.State;
 import dev.minidynamo.dashboard.copies.LatestNodeCopiesReport;
+import dev.minidynamo.dashboard.copies.TrafficKeys;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Request.Cause;
@@ -36,10 +36,18 @@ public record KeyCopiesTable(
     private static final long WRITTEN_MILLIS = 1_500;
     private static final long REPAIRED_MILLIS = 8_000;
     private static final long DELIVERY_MILLIS = 2_500;
-    private static final int MAX_LABEL = 14;
+
+    /** The time for which the ring prefers a key that a client has written to the traffic. */
+    private static final long FOLLOWED_MILLIS = 10_000;
 
     /** One key; {@code angle} is its place on the ring. */
-    public record KeyRow(EncodedKey key, String label, double angle, List<CopyCell> cells) {}
+    public record KeyRow(EncodedKey key, String label, double angle, List<CopyCell> cells) {
+
+        /** Returns the label in the parts between which a line may break. */
+        public List<String> labelParts() {
+            return List.of(label.split("(?<=[/:…])"));
+        }
+    }
 
     /**
      * What one node has of one key.
@@ -83,8 +91,9 @@ public record KeyCopiesTable(
         if (chosen != null && keys.stream().noneMatch(row -> row.key().equals(chosen))) {
             keys.add(snapshot.copies().compare(chosen, snapshot.ring()));
         }
-        Key shown = chosen != null || keys.isEmpty() ? chosen : lastWritten(snapshot, keys);
-        List<KeyRow> rows = keys.stream().map(key -> row(snapshot, key)).toList();
+        Key shown = chosen != null || keys.isEmpty() ? chosen : mostActive(snapshot, keys);
+        List<String> names = keys.stream().map(row -> row.key().toString()).toList();
+        List<KeyRow> rows = keys.stream().map(key -> row(snapshot, key, names)).toList();
         int shownRow = keys.stream().map(KeyCopyComparison::key).toList().indexOf(shown);
         List<Delivery> deliveries = new ArrayList<>();
         for (int row = 0; row < keys.size(); row++) {
@@ -99,13 +108,28 @@ public record KeyCopiesTable(
                 deliveries);
     }
 
-    /** Returns the key that a client other than the traffic wrote last, or else the first key. */
-    private static Key lastWritten(ClusterSnapshot snapshot, List<KeyCopyComparison> keys) {
-        return keys.stream()
-                .filter(row -> !row.key().toString().startsWith(TrafficGenerator.PREFIX))
-                .filter(row -> writtenMillis(snapshot, row) > 0)
-                .max(Comparator.comparingLong(row -> writtenMillis(snapshot, row)))
-                .orElse(keys.getFirst())
+    /**
+     * Chooses the key for the ring. A key of another client comes first while it has hints or has
+     * just been written. Otherwise the ring follows the traffic, whose keys show every fault.
+     */
+    private static Key mostActive(ClusterSnapshot snapshot, List<KeyCopyComparison> keys) {
+        List<KeyCopyComparison> traffic =
+                keys.stream().filter(row -> TrafficKeys.contains(row.key())).toList();
+        List<KeyCopyComparison> others =
+                keys.stream()
+                        .filter(row -> !TrafficKeys.contains(row.key()))
+                        .sorted(Comparator.comparingLong(row -> -writtenMillis(snapshot, row)))
+                        .toList();
+        long recently = snapshot.atMillis() - FOLLOWED_MILLIS;
+        return Stream.of(
+                        others.stream().filter(row -> writtenMillis(snapshot, row) > recently),
+                        others.stream().filter(KeyCopyComparison::hasHints),
+                        traffic.stream().filter(KeyCopyComparison::hasHints),
+                        traffic.stream(),
+                        others.stream())
+                .flatMap(candidates -> candidates)
+                .findFirst()
+                .orElseThrow()
                 .key();
     }
 
@@ -120,11 +144,12 @@ public record KeyCopiesTable(
         return last;
     }
 
-    private static KeyRow row(ClusterSnapshot snapshot, KeyCopyComparison key) {
+    /** Builds the row of a key, whose label differs from those of the keys {@code beside} it. */
+    public static KeyRow row(ClusterSnapshot snapshot, KeyCopyComparison key, List<String> beside) {
         EncodedKey typed = EncodedKey.of(key.key());
         return new KeyRow(
                 typed,
-                DisplayFormat.shortened(typed.text(), MAX_LABEL),
+                KeyLabels.of(typed.text(), beside),
                 RingGeometry.degrees(key.key().token()),
                 key.holdings().stream().map(one -> cell(snapshot, key.owners(), one)).toList());
     }
@@ -148,7 +173,7 @@ public record KeyCopiesTable(
 
     private static String note(State state) {
         return switch (state) {
-            case CURRENT, UNREADABLE -> "";
+            case CURRENT, PENDING, UNREADABLE -> "";
             case OLD -> "old";
             case CONCURRENT -> "incomplete";
             case MISSING -> "missing";
@@ -161,8 +186,14 @@ public record KeyCopiesTable(
         if (change == null || change.ageMillis() > REPAIRED_MILLIS) {
             return "";
         }
+        boolean written = change.cause() == Cause.CLIENT && change.ageMillis() <= WRITTEN_MILLIS;
+        return written ? "written" : repair(change);
+    }
+
+    /** Names the repair that made a change; returns an empty text for the write of a client. */
+    public static String repair(Change change) {
         return switch (change.cause()) {
-            case CLIENT -> change.ageMillis() > WRITTEN_MILLIS ? "" : "written";
+            case CLIENT -> "";
             case HINT -> "by a hint from " + change.from();
             case READ_REPAIR -> "by read repair";
             case ANTI_ENTROPY -> "by anti-entropy";

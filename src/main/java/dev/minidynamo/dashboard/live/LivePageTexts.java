@@ -5,6 +5,7 @@ import dev.minidynamo.client.NodeReport;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot.Link;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.cluster.NetworkSplit;
 import dev.minidynamo.dashboard.cluster.NodeCondition;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.copies.LatestNodeCopiesReport;
@@ -17,8 +18,10 @@ import dev.minidynamo.store.storage.StoreStatus;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * All changing texts of the page, by name.
@@ -48,6 +51,7 @@ final class LivePageTexts {
         live.health();
         snapshot.nodes().forEach(node -> live.node(node, pending.getOrDefault(node.id(), "")));
         live.links();
+        live.sides();
         return live.values;
     }
 
@@ -72,6 +76,7 @@ final class LivePageTexts {
         values.put(id + "icon", "#icon-" + condition.key());
         values.put(id + "word", doing.isEmpty() ? condition.word() : doing);
         values.put(id + "detail", detail(node));
+        values.put(id + "state", state(node));
         values.put(id + "asof", asOf(node));
         values.put(id + "stale", flag(!node.answering()));
         values.put(id + "confirm", flag(snapshot.losesWritesWithout(node.id())));
@@ -114,27 +119,45 @@ final class LivePageTexts {
         return figures;
     }
 
+    /** Returns the short line below a node's name: its progress, or else the age of its state. */
     private String detail(NodeSnapshot node) {
-        String lasted = "for " + DisplayFormat.duration(snapshot.atMillis() - node.sinceMillis());
-        String note = node.view().note();
-        if (!note.isEmpty()) {
-            return lasted + " · " + note;
+        String remark = remark(node);
+        return !remark.isEmpty() && remark.equals(moving(node))
+                ? remark
+                : joined(lasted(node), remark);
+    }
+
+    /** Returns the state of a node with all that is known about it, for the row "State". */
+    private String state(NodeSnapshot node) {
+        return joined(node.condition().word() + " " + lasted(node), remark(node), received(node));
+    }
+
+    private static String joined(String... parts) {
+        return Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(" · "));
+    }
+
+    private String lasted(NodeSnapshot node) {
+        return "for " + DisplayFormat.duration(snapshot.atMillis() - node.sinceMillis());
+    }
+
+    private String remark(NodeSnapshot node) {
+        if (!node.view().note().isEmpty()) {
+            return node.view().note();
         }
         if (node.condition() == NodeCondition.DOWN) {
-            return lasted + " · " + node.view().state().word();
+            return node.view().state().word();
         }
         if (node.condition() == NodeCondition.DISK_FULL) {
-            return lasted + " · reads only";
-        }
-        if (node.view().controllable() && !node.view().pausable()) {
-            return lasted + " · cannot be paused, because its system has no SIGSTOP";
+            return "reads only";
         }
         String moving = moving(node);
         if (!moving.isEmpty()) {
             return moving;
         }
-        boolean young = node.healthy() && !node.report().synchronised();
-        return lasted + (young ? " · not yet synchronised" : received(node));
+        if (node.view().controllable() && !node.view().pausable()) {
+            return "cannot be paused, because its system has no SIGSTOP";
+        }
+        return node.healthy() && !node.report().synchronised() ? "not yet synchronised" : "";
     }
 
     private String divergence(NodeReport node) {
@@ -154,7 +177,7 @@ final class LivePageTexts {
         LocalCopiesReport report = copies.report();
         return report == null || !copies.isCurrent() || report.hintsReceived() == 0
                 ? ""
-                : " · got " + DisplayFormat.count(report.hintsReceived(), "hint");
+                : "got " + DisplayFormat.count(report.hintsReceived(), "hint");
     }
 
     /**
@@ -168,11 +191,14 @@ final class LivePageTexts {
             long left = node.report().antiEntropy().strays();
             return "leaving, " + DisplayFormat.count(left, "key") + " left to hand over";
         }
+        if (!node.awaited().isEmpty()) {
+            return "waits for " + DisplayFormat.list(node.awaited());
+        }
         int pending = node.report().pending().cardinality();
         double owned = ring.ownership(id) * Ring.PARTITIONS * snapshot.config().n();
         return pending == 0 || owned == 0 || ring.members().epoch() == 0
                 ? ""
-                : "has " + (int) (100 - 100 * pending / owned) + " % of its data";
+                : (int) (100 - 100 * pending / owned) + " % caught up";
     }
 
     private String asOf(NodeSnapshot node) {
@@ -206,6 +232,18 @@ final class LivePageTexts {
                 + ", "
                 + DisplayFormat.number(done.totalPulled())
                 + " pulled";
+    }
+
+    /** Names the side of each node in a split, and marks the columns at which a side begins. */
+    private void sides() {
+        Optional<NetworkSplit> split = NetworkSplit.of(snapshot);
+        int before = 0;
+        for (NodeSnapshot node : snapshot.nodes()) {
+            int side = split.map(sides -> sides.sideOf(node.id())).orElse(0);
+            values.put(node.id() + ".side", side == 0 ? "" : "side " + side);
+            values.put(node.id() + ".divided", flag(side != 0 && before != 0 && side != before));
+            before = side == 0 ? before : side;
+        }
     }
 
     private void links() {

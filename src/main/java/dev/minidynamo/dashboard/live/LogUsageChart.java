@@ -22,7 +22,8 @@ import java.util.Objects;
  * far as its records are live. The strips of all nodes have the same scale.
  *
  * @param paths null if the node has not reported where its records lie
- * @param replay says what a restart would do
+ * @param replay says what the restart of a node that is down will do, or how much a running node
+ *     has written since its snapshot
  * @param start says what the last start did
  * @param justStarted whether the last start was a moment ago, and found data
  */
@@ -94,7 +95,7 @@ public record LogUsageChart(
             return "At least " + records + ".";
         }
         return log.unsyncedRecords() == 0
-                ? records + ", all synced to disk."
+                ? records + "."
                 : records + ", " + DisplayFormat.number(log.unsyncedRecords()) + " not yet synced.";
     }
 
@@ -102,14 +103,14 @@ public record LogUsageChart(
         if (log.records() == 0) {
             return "";
         }
-        String restart = down ? "The log is still on its disk. A restart " : "A restart ";
-        return log.snapshotBytes() == null
-                ? restart + "replays the whole log."
-                : "%sloads the snapshot and replays %s%s."
-                        .formatted(
-                                restart,
-                                down ? "at least " : "",
-                                DisplayFormat.count(log.replayRecords(), "record"));
+        String records = DisplayFormat.count(log.replayRecords(), "record");
+        if (!down) {
+            return log.snapshotBytes() == null ? "" : records + " since the snapshot.";
+        }
+        return "The log is still on its disk. A restart "
+                + (log.snapshotBytes() == null
+                        ? "replays the whole log."
+                        : "loads the snapshot and replays at least " + records + ".");
     }
 
     private static String start(StoreStatus.Start start) {

@@ -8,6 +8,7 @@ import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.console.EncodedKey;
+import dev.minidynamo.dashboard.copies.TrafficKeys;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.store.model.Key;
 
@@ -42,7 +43,6 @@ import java.util.stream.Stream;
 @Service
 public final class TrafficGenerator {
 
-    static final String PREFIX = "traffic/";
     static final String CONTENT_TYPE = "text/plain; charset=utf-8; writer=traffic";
 
     private static final Duration PAUSE = Duration.ofMillis(500);
@@ -73,9 +73,13 @@ public final class TrafficGenerator {
     /**
      * The time to live of a key. It removes keys that the dashboard cannot delete: those of a
      * dashboard that was killed, and a write that a paused node received and carries out when it is
-     * resumed.
+     * resumed. It is much longer than a run and than any link fault, because a copy that expires on
+     * the other side of a split looks as if the split had destroyed it.
      */
-    private static final Duration TTL = Duration.ofMinutes(1);
+    static final Duration TTL = Duration.ofHours(1);
+
+    /** The time for which a failed delete is repeated. After it, the key is left to expire. */
+    private static final Duration DELETE_PATIENCE = Duration.ofMinutes(1);
 
     private final ClusterPoller poller;
     private final NodeClient http;
@@ -219,11 +223,11 @@ public final class TrafficGenerator {
         }
 
         /**
-         * Deletes the keys. Repeats a failed delete until the time to live of the keys is over, or
-         * until another run has taken the keys over.
+         * Deletes the keys. Repeats a failed delete for {@link #DELETE_PATIENCE}, or until another
+         * run has taken the keys over.
          */
         private void removeKeys() throws InterruptedException {
-            long deadline = System.nanoTime() + TTL.toNanos();
+            long deadline = System.nanoTime() + DELETE_PATIENCE.toNanos();
             int turn = 0;
             while (turn < SUBJECTS.size() && System.nanoTime() < deadline && equals(last())) {
                 Subject subject = SUBJECTS.get(turn);
@@ -245,7 +249,7 @@ public final class TrafficGenerator {
     }
 
     private static String key(Subject subject, int number) {
-        return PREFIX + subject.name + (number == 1 ? "" : "-" + number);
+        return TrafficKeys.PREFIX + subject.name + (number == 1 ? "" : "-" + number);
     }
 
     private static String path(String key) {

@@ -1,8 +1,13 @@
 package dev.minidynamo.dashboard.live;
 
 import dev.minidynamo.client.CellPreview;
+import dev.minidynamo.client.ExplainResponse;
+import dev.minidynamo.client.ValueTextDecoder;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,16 +27,38 @@ public record ValueLabel(String text, boolean literal) {
         if (cell.unreadable() || alive.isEmpty()) {
             return List.of(newest(cell));
         }
-        List<ValueLabel> labels = new ArrayList<>();
-        alive.stream().limit(MAX_VALUES).forEach(value -> labels.add(of(value)));
-        if (alive.size() > MAX_VALUES) {
-            labels.add(new ValueLabel(alive.size() - MAX_VALUES + " more", false));
+        return firstOf(alive.stream().map(ValueLabel::of).toList());
+    }
+
+    /** Returns the labels of the values that a read has returned. */
+    public static List<ValueLabel> of(ExplainResponse read) {
+        if (!read.siblings().isEmpty()) {
+            return firstOf(
+                    read.siblings().stream()
+                            .map(sibling -> of(sibling.bytes(), sibling.contentType()))
+                            .toList());
+        }
+        if (read.valueBase64() != null) {
+            return List.of(of(read.valueBase64(), read.contentType()));
+        }
+        return read.valueBytes() == null ? List.of() : List.of(of(null, read.valueBytes()));
+    }
+
+    /** Returns the label of a value that a user has typed. */
+    public static ValueLabel ofText(String value) {
+        return of(value.getBytes(StandardCharsets.UTF_8), null);
+    }
+
+    private static List<ValueLabel> firstOf(List<ValueLabel> all) {
+        List<ValueLabel> labels = new ArrayList<>(all.subList(0, Math.min(MAX_VALUES, all.size())));
+        if (all.size() > MAX_VALUES) {
+            labels.add(new ValueLabel(all.size() - MAX_VALUES + " more", false));
         }
         return labels;
     }
 
     /** Returns the label of the value that was written last. */
-    static ValueLabel newest(CellPreview cell) {
+    public static ValueLabel newest(CellPreview cell) {
         if (cell.unreadable()) {
             return new ValueLabel("unreadable", false);
         }
@@ -41,12 +68,22 @@ public record ValueLabel(String text, boolean literal) {
     }
 
     private static ValueLabel of(CellPreview.Value value) {
-        String text = value.text();
-        if (value.bytes() == 0) {
+        return of(value.text(), value.bytes());
+    }
+
+    private static ValueLabel of(byte[] value, @Nullable String contentType) {
+        String text = ValueTextDecoder.decode(value, contentType);
+        return of(
+                text == null ? null : ValueTextDecoder.cut(text, CellPreview.MAX_CHARACTERS),
+                value.length);
+    }
+
+    private static ValueLabel of(@Nullable String text, long bytes) {
+        if (bytes == 0) {
             return new ValueLabel("empty", false);
         }
         if (text == null) {
-            return new ValueLabel(DisplayFormat.bytes(value.bytes()), false);
+            return new ValueLabel(DisplayFormat.bytes(bytes), false);
         }
         String line = text.replaceAll("\r\n|\r|\n", "↵").replace('\t', '⇥');
         return new ValueLabel(line.isBlank() ? line.replace(' ', '␣') : line, true);

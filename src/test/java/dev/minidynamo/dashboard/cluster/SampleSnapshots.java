@@ -94,6 +94,20 @@ public final class SampleSnapshots {
                         new LastReport(report, old.told().atMillis(), old.answering())));
     }
 
+    /** The same cluster, in which a node cannot catch up without another one. */
+    public static ClusterSnapshot waiting(ClusterSnapshot all, String id, String awaited) {
+        return told(
+                all,
+                id,
+                Map.of(
+                        "ringFingerprint",
+                        Long.toHexString(all.ring().fingerprint()),
+                        "pendingPartitions",
+                        List.of(List.of(0, 9)),
+                        "antiEntropy",
+                        Map.of("waitsFor", List.of(awaited))));
+    }
+
     /** A cluster in which n1 keeps this many hints for n2. */
     public static ClusterSnapshot hinted(long count, NodeCondition... conditions) {
         ClusterSnapshot all = snapshot(conditions);

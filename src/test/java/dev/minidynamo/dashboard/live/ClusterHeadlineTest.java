@@ -8,6 +8,7 @@ import static dev.minidynamo.dashboard.cluster.SampleSnapshots.cut;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.healthy;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.hinted;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.snapshot;
+import static dev.minidynamo.dashboard.cluster.SampleSnapshots.waiting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -52,6 +53,20 @@ class ClusterHeadlineTest {
         ClusterSnapshot five = snapshot(CUT_OFF, CUT_OFF, UP, UP, UP);
         assertThat(headline(cut(five, "n1-n3", "n1-n4", "n1-n5", "n2-n3", "n2-n4", "n2-n5")))
                 .isEqualTo(
-                        "The network is split (n1, n2 | n3, n4, n5), but each side takes writes.");
+                        "The network is split (n1, n2 | n3, n4, n5), but each side takes sloppy"
+                            + " writes.");
+    }
+
+    @Test
+    void theBriefFormLeavesOutWhatTheBigScreenDraws() {
+        assertThat(new ClusterHeadline(hinted(4, UP, DOWN, UP)).brief()).isEqualTo("n2 is down.");
+        assertThat(new ClusterHeadline(cut(snapshot(CUT_OFF, UP, UP), "n1-n2", "n1-n3")).brief())
+                .isEqualTo("The network is split, so writes succeed only through n2 and n3.");
+    }
+
+    @Test
+    void itNamesTheNodeWithoutWhichAnotherCannotCatchUp() {
+        assertThat(headline(waiting(snapshot(UP, DOWN, UP, UP, UP), "n5", "n2")))
+                .startsWith("n2 is down and n5 needs n2 to catch up, ");
     }
 }

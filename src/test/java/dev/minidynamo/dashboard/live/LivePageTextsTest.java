@@ -6,6 +6,7 @@ import static dev.minidynamo.dashboard.cluster.SampleSnapshots.healthy;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.hinted;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.snapshot;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.view;
+import static dev.minidynamo.dashboard.cluster.SampleSnapshots.waiting;
 import static dev.minidynamo.dashboard.cluster.SampleSnapshots.with;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -33,7 +34,29 @@ class LivePageTextsTest {
     void hintsThatWereDeliveredToAnEarlierProcessAreNotCounted() {
         Map<String, String> live =
                 values(hinted(0, NodeCondition.UP, NodeCondition.UP, NodeCondition.UP));
-        assertThat(live.get("n2.detail")).doesNotContain("hint");
+        assertThat(live.get("n2.state")).isEqualTo("up for 12 s");
+    }
+
+    @Test
+    void aNodeThatCannotCatchUpSaysForWhichNodeItWaits() {
+        ClusterSnapshot all = snapshot(NodeCondition.UP, NodeCondition.DOWN, NodeCondition.UP);
+        assertThat(values(waiting(all, "n3", "n2")))
+                .containsEntry("n3.detail", "waits for n2")
+                .containsEntry("n3.state", "up for 12 s · waits for n2");
+    }
+
+    @Test
+    void eachNodeOfASplitNamesItsSideAndALineRunsBetweenTheSides() {
+        assertThat(values(cut(healthy(3), "n1-n2", "n2-n3")))
+                .containsEntry("n1.side", "side 1")
+                .containsEntry("n2.side", "side 2")
+                .containsEntry("n3.side", "side 1")
+                .containsEntry("n1.divided", "")
+                .containsEntry("n2.divided", "true")
+                .containsEntry("n3.divided", "true");
+        assertThat(values(cut(healthy(3), "n1-n2")))
+                .containsEntry("n2.side", "")
+                .containsEntry("n2.divided", "");
     }
 
     @Test

@@ -51,10 +51,10 @@ class LogUsageChartTest {
         assertThat(large.paths()).isEqualTo(small.paths());
         assertThat(small.paths().bars().split("z")).hasSize(20);
         assertThat(small.paths().mark()).isEqualTo("M61.0 0V24");
-        assertThat(small.size()).isEqualTo("80 records (5.0 KiB), 40 dead, all synced to disk.");
+        assertThat(small.size()).isEqualTo("80 records (5.0 KiB), 40 dead.");
         assertThat(large.size()).startsWith("80,000,000 records (5.0 GiB), 40,000,000 dead");
         assertThat(small.replay())
-                .isEqualTo("A restart loads the snapshot and replays 40 records.");
+                .isEqualTo("40 records since the snapshot.");
         assertThat(small.start())
                 .isEqualTo(
                         "At its start it loaded a snapshot of 5 keys and replayed 12 records, in 9"

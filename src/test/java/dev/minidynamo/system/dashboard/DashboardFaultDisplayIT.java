@@ -1,13 +1,11 @@
 package dev.minidynamo.system.dashboard;
 
 import static dev.minidynamo.system.support.Chromium.seen;
-import static dev.minidynamo.system.support.Chromium.violations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
-import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.BoundingBox;
 
 import org.junit.jupiter.api.Tag;
@@ -21,7 +19,7 @@ import java.util.List;
 @Tag("thorough")
 class DashboardFaultDisplayIT extends DashboardFixture {
 
-    private static final List<String> BUTTONS = List.of("Kill n2", "Restart n2", "Kill n3");
+    private static final List<String> BUTTONS = List.of("Kill n1", "Remove n2", "Kill n3");
 
     /** Whether a button of a node's card lies over the words that tell the age of its figures. */
     private static final String COVERS_AGE =
@@ -37,23 +35,6 @@ class DashboardFaultDisplayIT extends DashboardFixture {
             }\
             """;
 
-    /** All texts that are to be seen in letters of less than 20 pixels. */
-    private static final String SMALL_LETTERS =
-            """
-            () => {
-              const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-              const seen = [];
-              while (texts.nextNode()) {
-                const place = texts.currentNode.parentElement;
-                if (!texts.currentNode.data.trim() || !place.checkVisibility()) continue;
-                if (place.closest('option, .sr, title, desc') || !place.getBoundingClientRect().width) continue;
-                const scale = place.closest('svg :is(text, foreignObject)')?.getScreenCTM().a ?? 1;
-                seen.push([scale * parseFloat(getComputedStyle(place).fontSize), texts.currentNode.data]);
-              }
-              return seen.filter(([size]) => size < 20).map(one => one.join(' ')).join('; ');
-            }\
-            """;
-
     private static List<String> places(DashboardPage page) {
         return BUTTONS.stream()
                 .map(label -> page.labelled(label).boundingBox())
@@ -66,35 +47,19 @@ class DashboardFaultDisplayIT extends DashboardFixture {
     void noButtonMovesAndNoneTakesThePlaceOfAnother(int width) {
         DashboardPage page = live(new Browser.NewContextOptions().setViewportSize(width, 2400));
         List<String> before = places(page);
+        seen(page.visible("#node-n2 button")).hasText(new String[] {"Kill", "Pause", "Remove"});
+        BoundingBox kill = page.labelled("Kill n2").boundingBox();
         page.labelled("Kill n2").click();
         page.isIn("n2", "down");
         assertThat(places(page)).isEqualTo(before);
-        seen(page.labelled("Kill n2")).isDisabled();
+        seen(page.visible("#node-n2 button")).hasText(new String[] {"Restart", "Remove"});
+        BoundingBox restart = page.labelled("Restart n2").boundingBox();
+        assertThat(restart.x >= kill.x + kill.width || restart.y >= kill.y + kill.height).isTrue();
         seen(page.find("#node-n2 .asof")).containsText("as of");
         assertThat(page.find("#node-n2").evaluate(COVERS_AGE)).isEqualTo(false);
         page.labelled("Restart n2").click();
         page.isIn("n2", "up");
         assertThat(places(page)).isEqualTo(before);
-    }
-
-    @Test
-    void theBigScreenHasRingConsoleAndTableAtOnceInLettersForTheLastRow() {
-        DashboardPage page = live(new Browser.NewContextOptions().setViewportSize(1024, 768));
-        page.press("v");
-        page.succeed("put", "lunch", "soup");
-        seen(page.find("#key-mark")).hasText("lunch");
-        for (String part : List.of("#ring", "#console-result", "#copies", "#heal")) {
-            seen(page.find(part))
-                    .isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
-        }
-        assertThat(page.page().evaluate(SMALL_LETTERS)).isEqualTo("");
-        assertThat(violations(page.page())).isEmpty();
-        page.find("#split").click();
-        seen(page.find(".link[data-state=cut]")).hasCount(2);
-        page.find("#heal").click();
-        seen(page.find(".link[data-state=cut]")).hasCount(0);
-        page.press("v");
-        seen(page.find("#charts")).isVisible();
     }
 
     @Test

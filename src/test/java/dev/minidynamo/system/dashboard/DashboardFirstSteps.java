@@ -101,25 +101,11 @@ abstract class DashboardFirstSteps {
     void theKeysWorkWithCapsLockAndOnACyrillicKeyboard() {
         Page page = newcomer(1400, 900);
         page.keyboard().press("V");
-        seen(page.locator("body:target")).isVisible();
+        seen(page.locator(".big-screen #stream")).hasAttribute("data-state", "live");
         page.evaluate(
                 "document.body.dispatchEvent(new KeyboardEvent('keydown',"
                         + " { key: 'м', code: 'KeyV', bubbles: true }))");
-        seen(page.locator("body:target")).hasCount(0);
-    }
-
-    /** A screen of 1366 by 768 at 125 % leaves 1093 by 490 points for the page. */
-    @Test
-    void theRingTakesHalfOfTheBigScreenOfASmallLaptop() {
-        Page page = newcomer(1093, 490);
-        page.keyboard().press("v");
-        seen(page.locator("body:target")).isVisible();
-        page.locator("#console-key").fill("small");
-        page.locator("#console-value").fill("laptop");
-        page.locator("#console-form button[value=put]").click();
-        seen(page.locator("#console-result .headline")).containsText("Stored on");
-
-        assertThat(page.locator(".ring-svg").boundingBox().height).isGreaterThanOrEqualTo(245);
+        seen(page.locator("#copies")).isVisible();
     }
 
     @Test

@@ -18,6 +18,9 @@ class DashboardIT extends DashboardFixture {
     class Table extends DashboardTable {}
 
     @Nested
+    class BigScreen extends DashboardBigScreen {}
+
+    @Nested
     class Access extends DashboardAccess {}
 
     @Nested

@@ -13,6 +13,7 @@ import dev.minidynamo.system.support.RealCluster;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +32,18 @@ class DashboardOfFiveIT {
     static void start() {
         cluster = RealCluster.of(5).flags("--ae-interval=1s").startWithDashboard();
         chromium = new Chromium();
+    }
+
+    @BeforeEach
+    void theClusterIsWhole() {
+        String url = cluster.dashboardUrl();
+        cluster.send("POST", url + "/control/heal", "", "Origin", url);
+        cluster.await(
+                "all nodes have caught up",
+                () ->
+                        cluster.send("GET", url + "/events/state", null)
+                                .body()
+                                .contains("no hints waiting · can lose 2"));
     }
 
     @AfterAll
@@ -53,6 +66,40 @@ class DashboardOfFiveIT {
         seen(report).hasAttribute("data-state", "running");
         seen(report).hasAttribute("data-state", "passed", LONG);
         seen(report).containsText("is next on the ring and stands in for n2");
+    }
+
+    @Test
+    void theBigScreenHasRoomForFiveNodesWithValuesAndHints() {
+        BigScreenPage screen = BigScreenPage.open(chromium, cluster, 1024, 768);
+        screen.find("#split").click();
+        cluster.awaitDown("n1", "n5");
+        cluster.awaitDown("n4", "n1");
+        screen.put("n1", "cart/ann", "milk, bread");
+        screen.put("n4", "cart/ann", "eggs");
+        screen.shows(screen.node("n2").locator(".values"), "milk, bread incomplete");
+        screen.shows(screen.node("n3").locator(".tag"), "hint for n2: eggs");
+        screen.isLegible();
+
+        screen.find("#heal").click();
+        screen.shows(screen.node("n5").locator(".values"), "milk, bread eggs");
+        screen.isLegible();
+    }
+
+    @Test
+    void aRestartedNodeSaysThatItWaitsForTheNodeWithItsHint() {
+        DashboardPage page = live();
+        cluster.kill("n5");
+        cluster.awaitDown("n1", "n5");
+        page.succeed("put", "lunch", "taco");
+        seen(page.cell("lunch", "n2")).containsText("hint for n5");
+        cluster.kill("n2");
+        page.labelled("Restart n5").click();
+
+        seen(page.card("n5").locator(".detail")).hasText("waits for n2");
+        seen(page.find("#headline")).containsText("n5 needs n2 to catch up");
+        page.labelled("Restart n2").click();
+        seen(page.find(".sentence")).containsText("can lose 2");
+        seen(page.card("n5").locator(".detail")).not().containsText("waits");
     }
 
     @Test

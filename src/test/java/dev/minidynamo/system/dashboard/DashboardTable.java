@@ -53,7 +53,7 @@ abstract class DashboardTable {
         Locator disk = page.find(".disks [data-node=n2]");
         onFirstScreen(copy, "soup");
         page.labelled("Snapshot now on n2").click();
-        seen(disk).containsText("A restart loads the snapshot and replays 0 records.");
+        seen(disk).containsText("0 records since the snapshot.");
         cluster.send("PUT", cluster.url("n1") + "/kv/supper?w=3", "toast");
 
         page.labelled("Kill n2").click();
@@ -85,6 +85,19 @@ abstract class DashboardTable {
         onFirstScreen(page.find(".hints [data-node=n2]"), "received 1 since its start");
         seen(page.cell("lunch", "n1")).hasText("fish");
         assertThat(debug("n2", "persist").at("/start/recovery/records").asInt()).isOne();
+    }
+
+    @Test
+    void similarKeysLookDifferentAndASplitIsALineBetweenTheColumns() {
+        cluster.put("n1", "user/1001/profile", "Ann");
+        DashboardPage page = open("user/1001/profile", true);
+        seen(page.find("#copies [data-shown] th")).hasText("user/1001/profile");
+
+        page.find("#split").click();
+        seen(page.find(".node .side")).hasText(new String[] {"side 1", "side 2", "side 2"});
+        seen(page.find(".node[data-divided]")).hasAttribute("data-node", "n2");
+        page.find("#heal").click();
+        seen(page.find(".node[data-divided]")).hasCount(0);
     }
 
     @Test

@@ -224,7 +224,7 @@ abstract class DashboardUse {
         page.labelled("Restart n2").click();
         page.isIn("n2", "up");
         seen(page.find(".hints [data-node=n1]")).hasText(Pattern.compile("keeps none|received"));
-        seen(page.find("[data-figure='n2.detail']")).containsText("got 7 hints");
+        seen(page.find("[data-figure='n2.state']")).containsText("got 7 hints");
         seen(page.find(".sentence")).containsText("no hints waiting");
         assertThat(cluster.processOf("n2").orElseThrow().pid()).isNotEqualTo(pid);
         assertThat(cluster.get("n2", "missed-6")).isEqualTo("while n2 was dead");
@@ -243,6 +243,7 @@ abstract class DashboardUse {
         int before = page.succeededRequests();
         cluster.await("requests succeed", () -> page.succeededRequests() > before + 12);
         seen(page.find(".traffic span")).containsText("succeeded, 0 failed");
+        seen(page.find(".held .tag").first()).containsText("for n2");
 
         page.find("#traffic").click();
         seen(page.find("#traffic")).hasAttribute("aria-checked", "false");
@@ -250,6 +251,7 @@ abstract class DashboardUse {
         cluster.await(
                 "the keys are gone",
                 () -> cluster.send("GET", keys, null).body().startsWith("{\"keys\":[]"));
+        seen(page.find("#copies [data-key^='traffic/']")).hasCount(0);
     }
 
     /** Asks the system, which knows nothing of the agent. */

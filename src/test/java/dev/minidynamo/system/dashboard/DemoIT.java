@@ -1,11 +1,15 @@
 package dev.minidynamo.system.dashboard;
 
 import static dev.minidynamo.system.support.Chromium.seen;
+import static dev.minidynamo.system.support.Chromium.violations;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
 
 import dev.minidynamo.system.support.Chromium;
 import dev.minidynamo.system.support.RealCluster;
@@ -15,13 +19,28 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The steps on the dashboard of {@code docs/demo.md}, on a projector with 1024×768 pixels. */
-@Tag("soak")
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The steps of {@code docs/demo.md} on the live cluster, on a projector with 1024×768 pixels. It
+ * leaves a picture of each step in {@code target/demo}.
+ */
+@Tag("thorough")
 class DemoIT {
+
+    /** The requests that the traffic makes while a speaker explains a split: 75 seconds. */
+    private static final int REQUESTS_WHILE_SPEAKING = 300;
+
+    private static final List<String> OWNERS_OF_LUNCH = List.of("n1", "n2", "n4");
+    private static final List<String> OWNERS_OF_CART = List.of("n2", "n3", "n4");
 
     private static RealCluster cluster;
     private static Chromium chromium;
-    private DashboardPage page;
+    private Page page;
+    private BigScreenPage screen;
+    private int pictures;
 
     @BeforeAll
     static void start() {
@@ -35,123 +54,230 @@ class DemoIT {
         cluster.close();
     }
 
-    private void through(String node) {
-        page.find("#console-node").selectOption(node);
+    @Test
+    void theAudienceSeesWhatTheScriptSays() {
+        page =
+                chromium.open(
+                        cluster.dashboardUrl() + "/",
+                        new Browser.NewContextOptions().setViewportSize(1024, 768));
+        toTheBigScreen();
+
+        anyNodeAnswers();
+        aNodeMissesAWrite();
+        replay();
+        twoAnswers();
+        theCartKeepsBoth();
+        strictOnBothSides();
+        aNodeJoins();
+
+        assertThat(chromium.scriptErrors()).isEmpty();
     }
 
-    private void put(String node, String key, String value) {
-        through(node);
-        page.succeed("put", key, value);
+    private void anyNodeAnswers() {
+        screen.find("#traffic").click();
+        screen.shows(traffic(), "succeeded, 0 failed");
+        headlineSays("All 4 nodes are up.");
+        endOfStep();
+
+        screen.put("n1", "lunch", "soup");
+        screen.get("n3", "lunch");
+        OWNERS_OF_LUNCH.forEach(node -> has(node, "soup"));
+        screen.shows(screen.node("n3"), "not an owner");
+        screen.shows(screen.answer("Get through n3"), "soup n3 is not an owner");
+        endOfStep();
     }
 
-    private void returns(String node, String key, String value) {
-        through(node);
-        page.succeed("get", key, "");
-        seen(page.result().locator(".value")).hasText(value);
-    }
+    private void aNodeMissesAWrite() {
+        page.getByLabel("Kill n2").click();
+        cluster.awaitDown("n1", "n2");
+        screen.put("n1", "lunch", "fish");
+        screen.shows(screen.node("n2"), "down Restart soup old");
+        screen.shows(screen.node("n3"), "hint for n2: fish");
+        screen.shows(screen.answer("Put fish"), "stored");
+        headlineSays("n2 has missed a write of lunch. n3 keeps it as a hint.");
+        screen.shows(traffic(), "succeeded, 0 failed");
+        endOfStep();
 
-    private void shows(String key, String node, String text) {
-        seen(page.cell(key, node)).containsText(text);
-        seen(page.cell(key, node)).isInViewport();
+        page.getByLabel("Restart n2").click();
+        screen.shows(screen.node("n2"), "fish by a");
+        seen(screen.find(".tag")).hasCount(0);
+        headlineSays("All 4 nodes are up.");
+        endOfStep();
     }
 
     private void replay() {
-        page.press("v");
-        page.find("[data-nav=replay]").click();
-        seen(page.find("#count")).containsText(" of ");
-        Locator sentence = page.find("#sentence");
+        page.locator("[data-nav=replay]").click();
+        seen(page.locator("#count")).containsText(" of ");
+        Locator sentence = page.locator("#sentence");
         StringBuilder steps = new StringBuilder(sentence.textContent());
-        for (int i = 0; i < 15 && page.find("#next").isEnabled(); i++) {
-            String count = page.find("#count").textContent();
-            page.press("ArrowRight");
-            seen(page.find("#count")).not().hasText(count);
+        for (int i = 0; i < 15 && page.locator("#next").isEnabled(); i++) {
+            String count = page.locator("#count").textContent();
+            page.keyboard().press("ArrowRight");
+            seen(page.locator("#count")).not().hasText(count);
             steps.append(' ').append(sentence.textContent());
         }
         assertThat(steps)
                 .containsPattern("n2 is killed.*lunch = fish.*hint for n2.*n2 is up.*hint");
-        page.find("[data-nav=live]").click();
-        seen(page.find("#stream")).hasAttribute("data-state", "live");
-        page.press("v");
+        page.locator("[data-nav=live]").click();
+        toTheBigScreen();
+        screen.shows(screen.answer("Put fish"), "stored");
+    }
+
+    private void twoAnswers() {
+        split();
+        screen.put("n1", "lunch", "rice");
+        screen.put("n4", "lunch", "cake");
+        has("n1", "rice old");
+        has("n2", "rice old");
+        has("n4", "cake");
+        screen.shows(screen.node("n1"), "hint for n4: rice");
+        screen.shows(screen.node("n3"), ": cake");
+        headlineSays("The sides have different values of lunch.");
+        endOfStep();
+
+        screen.get("n1", "lunch");
+        screen.get("n4", "lunch");
+        mode("strict");
+        screen.put("n4", "lunch", "pie");
+        mode("sloppy");
+        speak();
+        screen.shows(
+                screen.answer("Get through n1"),
+                "rice old n1 could not reach the other side, which had “cake”.");
+        screen.shows(screen.answer("Get through n4"), "cake n4 answered from");
+        screen.shows(
+                screen.answer("Strict put pie"),
+                "refused It needed 2 of the 3 owners, but n4 could not reach n1 and n2.");
+        assertThat(violations(page)).isEmpty();
+        endOfStep();
+
+        heal();
+        OWNERS_OF_LUNCH.forEach(node -> has(node, "cake"));
+        screen.get("n1", "lunch");
+        screen.shows(screen.answer("Get through n1"), "cake The last write wins");
+        endOfStep();
+    }
+
+    private void theCartKeepsBoth() {
+        split();
+        screen.put("n1", "cart/ann", "milk");
+        screen.put("n4", "cart/ann", "bread");
+        speak();
+        has("n2", "milk incomplete");
+        has("n3", "bread incomplete");
+        has("n4", "bread incomplete");
+        endOfStep();
+
+        heal();
+        OWNERS_OF_CART.forEach(node -> has(node, "milk bread"));
+        screen.get("n2", "cart/ann");
+        screen.shows(
+                screen.answer("Get through n2"), "milk bread Neither write had seen the other");
+        screen.shows(screen.find(".merge"), "Merge to “milk, bread”");
+        endOfStep();
+
+        screen.find(".merge button").click();
+        OWNERS_OF_CART.forEach(node -> has(node, "milk, bread"));
+        seen(screen.find(".values .copy")).hasCount(OWNERS_OF_CART.size());
+        endOfStep();
+    }
+
+    private void strictOnBothSides() {
+        split();
+        mode("strict");
+        screen.put("n1", "lunch", "tea");
+        screen.put("n4", "lunch", "pie");
+        speak();
+        screen.shows(screen.answer("Strict put tea through n1"), "stored");
+        screen.shows(screen.answer("Strict put pie through n4"), "refused");
+        has("n1", "tea");
+        has("n4", "cake old");
+        endOfStep();
+        heal();
+    }
+
+    private void aNodeJoins() {
+        page.keyboard().press("v");
+        seen(page.locator("#copies")).isVisible();
+        seen(page.locator("#stream")).hasAttribute("data-state", "live");
+        page.keyboard().press("m");
+        page.locator("#add-node").click();
+        Locator preview = page.locator("#plan");
+        screen.shows(preview, "With hash modulo number of nodes, it would change for 80 %.");
+        seen(preview).containsText("n5 will take about 19 % of all copies");
+
+        page.keyboard().press("Escape");
+        seen(preview).hasCount(0);
+        page.locator("#add-node").click();
+        preview.getByText("Add n5").click();
+        await().atMost(Duration.ofMinutes(2))
+                .pollInSameThread()
+                .until(() -> page.locator(".sentence").textContent().startsWith("5 of 5"));
+    }
+
+    private void toTheBigScreen() {
+        seen(page.locator("#stream")).hasAttribute("data-state", "live");
+        page.keyboard().press("v");
+        screen = BigScreenPage.on(page);
     }
 
     private void split() {
-        page.visible("#split").click();
-        seen(page.find(".link[data-state=cut]")).hasCount(4);
-        cluster.awaitDown("n1", "n4");
-        cluster.awaitDown("n4", "n1");
+        screen.find("#split").click();
+        screen.shows(screen.find(".divide"), "split");
+        for (String left : List.of("n1", "n2")) {
+            for (String right : List.of("n3", "n4")) {
+                cluster.awaitDown(left, right);
+                cluster.awaitDown(right, left);
+            }
+        }
     }
 
     private void heal() {
-        page.visible("#heal").click();
-        seen(page.find(".link[data-state=cut]")).hasCount(0);
-        cluster.ids().forEach(cluster::awaitReady);
+        screen.find("#heal").click();
+        headlineSays("All 4 nodes are up.");
+        seen(screen.find(".tag")).hasCount(0);
     }
 
-    @Test
-    void theAudienceSeesWhatTheScriptSays() {
-        page =
-                new DashboardPage(
-                        chromium.open(
-                                cluster.dashboardUrl() + "/",
-                                new Browser.NewContextOptions().setViewportSize(1024, 768)));
-        seen(page.find("#stream")).hasAttribute("data-state", "live");
-        page.press("v");
+    /** Lets the split last, and checks on the whole page that no value of the traffic has ended. */
+    private void speak() {
+        int before = succeededRequests();
+        await().atMost(Duration.ofMinutes(3))
+                .pollInSameThread()
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> succeededRequests() >= before + REQUESTS_WHILE_SPEAKING);
+        String table = cluster.send("GET", cluster.dashboardUrl() + "/parts/live", null).body();
+        assertThat(table).contains("traffic/tea").doesNotContain("expired", "deleted");
+    }
 
-        page.visible("#traffic").click();
-        Locator traffic = page.visible(".traffic span");
-        seen(traffic).containsText("succeeded, 0 failed");
-        put("n1", "lunch", "soup");
-        returns("n3", "lunch", "soup");
-        seen(page.cell("lunch", "n3")).hasAttribute("data-place", "0");
+    private int succeededRequests() {
+        return Integer.parseInt(traffic().textContent().split(" ")[0].replace(",", ""));
+    }
 
-        page.labelled("Kill n2").click();
-        cluster.awaitDown("n1", "n2");
-        put("n1", "lunch", "fish");
-        shows("lunch", "n2", "soup old");
-        shows("lunch", "n3", "for n2");
-        seen(traffic).containsText("succeeded, 0 failed");
-        page.labelled("Restart n2").click();
-        shows("lunch", "n2", "fish");
-        seen(page.cell("lunch", "n3").locator(".tag")).hasCount(0);
-        seen(page.find("#headline")).containsText("n2 is back");
+    private Locator traffic() {
+        return screen.find(".traffic span");
+    }
 
-        replay();
+    private void mode(String mode) {
+        screen.find("#console-mode").selectOption(mode);
+    }
 
-        split();
-        seen(page.find("#headline")).containsText("split (n1, n2 | n3, n4), but each side takes");
-        put("n1", "lunch", "rice");
-        put("n4", "lunch", "cake");
-        shows("lunch", "n1", "rice old");
-        shows("lunch", "n4", "cake");
-        returns("n1", "lunch", "rice");
-        returns("n4", "lunch", "cake");
-        heal();
-        cluster.await("the last write wins", () -> "cake".equals(cluster.get("n1", "lunch")));
-        returns("n1", "lunch", "cake");
+    private void has(String node, String values) {
+        screen.shows(screen.node(node).locator(".values"), values);
+    }
 
-        split();
-        put("n1", "cart/ann", "milk");
-        put("n4", "cart/ann", "bread");
-        heal();
-        cluster.await(
-                "the cart has both values",
-                () ->
-                        cluster.send("GET", cluster.url("n2") + "/kv/cart/ann", null).statusCode()
-                                == 300);
-        through("n2");
-        page.succeed("get", "cart/ann", "");
-        seen(page.result().locator(".fork li")).hasCount(2);
-        page.visible(".merge [value=put]").click();
-        seen(page.result().locator(".fork")).hasCount(0);
-        seen(page.result().locator(".value")).hasText("milk, bread");
-        shows("cart/ann", "n2", "milk, bread");
+    private void headlineSays(String sentence) {
+        screen.shows(screen.find("#headline"), sentence);
+    }
 
-        page.press("v", "m");
-        split();
-        page.find("#console select[name=mode]").selectOption("strict");
-        put("n1", "lunch", "tea");
-        through("n4");
-        page.operate("put", "lunch", "tea");
-        seen(page.result().locator(".headline")).containsText("Refused");
+    /** Checks that every text of the screen is whole and large, and takes its pictures. */
+    private void endOfStep() {
+        screen.isLegible();
+        pictures++;
+        for (ColorScheme theme : List.of(ColorScheme.DARK, ColorScheme.LIGHT)) {
+            page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(theme));
+            String name =
+                    "%02d%s.png".formatted(pictures, theme == ColorScheme.DARK ? "-dark" : "");
+            page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target/demo", name)));
+        }
     }
 }

@@ -1,0 +1,111 @@
+package dev.minidynamo.dashboard;
+
+import dev.minidynamo.dashboard.bigscreen.BigScreen;
+import dev.minidynamo.dashboard.bigscreen.BigScreenForm;
+import dev.minidynamo.dashboard.bigscreen.ConsoleHistory;
+import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.console.ConsoleForm;
+import dev.minidynamo.dashboard.console.ConsoleService;
+import dev.minidynamo.dashboard.console.EncodedKey;
+import dev.minidynamo.dashboard.live.EventStreamHub;
+import dev.minidynamo.dashboard.live.RingGeometry;
+import dev.minidynamo.store.model.Key;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ProblemDetail;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+
+import java.net.URI;
+import java.util.Set;
+
+/** Serves the big screen, and carries out the requests of its console. */
+@Controller
+class BigScreenController {
+
+    static final String PAGE = "big-screen";
+
+    private static final Set<String> OPERATIONS = Set.of("get", "put", "delete");
+
+    private final ClusterPoller poller;
+    private final EventStreamHub hub;
+    private final ConsoleService console;
+    private final ConsoleHistory history;
+    private final SecurityHeadersFilter headers;
+
+    BigScreenController(
+            ClusterPoller poller,
+            EventStreamHub hub,
+            ConsoleService console,
+            ConsoleHistory history,
+            SecurityHeadersFilter headers) {
+        this.poller = poller;
+        this.hub = hub;
+        this.console = console;
+        this.history = history;
+        this.headers = headers;
+    }
+
+    @GetMapping("/" + PAGE)
+    String page(BigScreenForm form, Model model) {
+        Key key = follow(form);
+        if (key != null && !poller.snapshot().copies().covers(key)) {
+            poller.look();
+        }
+        return update(form, model);
+    }
+
+    /** Returns the page without waiting for the nodes. Its script takes the changing parts. */
+    @GetMapping("/parts/" + PAGE)
+    String update(BigScreenForm form, Model model) {
+        ClusterSnapshot snapshot = poller.snapshot();
+        model.addAttribute("screen", BigScreen.of(snapshot, follow(form), history))
+                .addAttribute("form", form.request(snapshot.config()))
+                .addAttribute("values", hub.values())
+                .addAttribute("config", snapshot.config())
+                .addAttribute("ring", RingGeometry.of(snapshot.shown(), snapshot.ring()))
+                .addAttribute("readOnly", headers.readOnly);
+        return PAGE;
+    }
+
+    /** Returns the key of the link or else of the last request, and makes the nodes report it. */
+    private @Nullable Key follow(BigScreenForm form) {
+        EncodedKey named = form.encodedKey();
+        Key key = named.text().isEmpty() ? history.lastKey().orElse(null) : named.key();
+        if (key != null) {
+            poller.choose(key);
+        }
+        return key;
+    }
+
+    /** Sends a request to a node, and redirects to the page, which lists the answer. */
+    @PostMapping("/" + PAGE)
+    ResponseEntity<Void> send(BigScreenForm form) {
+        ConsoleForm request = form.request(poller.snapshot().config());
+        if (!OPERATIONS.contains(request.operation())) {
+            throw new IllegalArgumentException("The operation must be get, put or delete.");
+        }
+        poller.choose(request.key().key());
+        history.add(request, console.run(request), poller.snapshot());
+        poller.lookSoon();
+        // The address is relative, because a proxy may serve the dashboard below another path.
+        String page =
+                "%s?node=%s&mode=%s"
+                        .formatted(
+                                PAGE,
+                                EncodedKey.encode(request.node()),
+                                EncodedKey.encode(request.mode()));
+        return ResponseEntity.status(HttpStatus.SEE_OTHER).location(URI.create(page)).build();
+    }
+
+    @ExceptionHandler
+    ProblemDetail refuse(IllegalArgumentException invalid) {
+        return ProblemDetail.forStatusAndDetail(HttpStatus.BAD_REQUEST, invalid.getMessage());
+    }
+}

@@ -1,0 +1,122 @@
+package dev.minidynamo.dashboard.bigscreen;
+
+import dev.minidynamo.client.LocalCopiesReport.Change;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+import dev.minidynamo.dashboard.cluster.NetworkSplit;
+import dev.minidynamo.dashboard.cluster.NodeSnapshot;
+import dev.minidynamo.dashboard.copies.KeyCopyComparison;
+import dev.minidynamo.dashboard.copies.KeyCopyComparison.Holding;
+import dev.minidynamo.dashboard.copies.KeyCopyComparison.State;
+import dev.minidynamo.dashboard.live.ClusterHeadline;
+import dev.minidynamo.dashboard.live.KeyCopiesTable;
+import dev.minidynamo.dashboard.live.KeyCopiesTable.CopyCell;
+import dev.minidynamo.dashboard.live.KeyCopiesTable.HintTag;
+import dev.minidynamo.dashboard.live.KeyCopiesTable.KeyRow;
+import dev.minidynamo.dashboard.live.ValueLabel;
+import dev.minidynamo.store.model.Key;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * What the big screen shows at one moment.
+ *
+ * @param row the key that the screen follows; null if there is none yet
+ * @param sides the nodes in columns: the sides of a split, or else the halves that <i>Split the
+ *     network</i> would separate, so that no node moves when the button is pressed
+ */
+public record BigScreen(
+        String clusterHeadline,
+        String keyHeadline,
+        @Nullable KeyRow row,
+        boolean split,
+        List<List<NodeCard>> sides,
+        List<ConsoleAnswer> answers) {
+
+    /**
+     * One node.
+     *
+     * @param cell what it has of the key; null if there is no key
+     * @param note the state of its copy or, if the copy is current, the repair that brought it
+     * @param hints its hints. Those with the same values are one tag with several targets
+     */
+    public record NodeCard(
+            String node, @Nullable CopyCell cell, String note, List<HintTag> hints) {}
+
+    public static BigScreen of(ClusterSnapshot cluster, @Nullable Key key, ConsoleHistory history) {
+        String headline = new ClusterHeadline(cluster).brief();
+        NetworkSplit split = NetworkSplit.of(cluster).orElse(null);
+        if (key == null) {
+            return new BigScreen(
+                    headline,
+                    "Put a value, and this screen follows its key.",
+                    null,
+                    split != null,
+                    sides(cluster, split, node -> new NodeCard(node, null, "", List.of())),
+                    List.of());
+        }
+        KeyCopyComparison copies = cluster.copies().compare(key, cluster.ring());
+        KeyRow row = KeyCopiesTable.row(cluster, copies, List.of());
+        return new BigScreen(
+                headline,
+                new KeyHeadline(row.label(), copies, split).text(),
+                row,
+                split != null,
+                sides(cluster, split, node -> card(node, row, copies)),
+                history.about(key));
+    }
+
+    private static List<List<NodeCard>> sides(
+            ClusterSnapshot cluster,
+            @Nullable NetworkSplit split,
+            Function<String, NodeCard> card) {
+        List<String> nodes = cluster.nodes().stream().map(NodeSnapshot::id).toList();
+        int half = nodes.size() / 2;
+        Stream<List<String>> sides =
+                split == null
+                        ? Stream.of(nodes.subList(0, half), nodes.subList(half, nodes.size()))
+                        : Stream.concat(
+                                split.sides().stream(),
+                                Stream.of(
+                                        nodes.stream()
+                                                .filter(node -> split.sideOf(node) == 0)
+                                                .toList()));
+        return sides.filter(side -> !side.isEmpty())
+                .map(side -> side.stream().map(card).toList())
+                .toList();
+    }
+
+    private static NodeCard card(String node, KeyRow row, KeyCopyComparison copies) {
+        for (int i = 0; i < row.cells().size(); i++) {
+            CopyCell cell = row.cells().get(i);
+            if (cell.node().equals(node)) {
+                String note = note(cell, copies.holdings().get(i));
+                return new NodeCard(node, cell, note, joined(cell.hints()));
+            }
+        }
+        return new NodeCard(node, null, "", List.of());
+    }
+
+    private static String note(CopyCell cell, Holding holding) {
+        Change change = holding.change();
+        boolean current = holding.state() == State.CURRENT && cell.place() > 0 && !cell.stale();
+        return current && change != null ? KeyCopiesTable.repair(change) : cell.note();
+    }
+
+    private static List<HintTag> joined(List<HintTag> hints) {
+        Map<List<ValueLabel>, List<String>> targets = new LinkedHashMap<>();
+        for (HintTag hint : hints) {
+            targets.computeIfAbsent(hint.values(), _ -> new ArrayList<>()).add(hint.target());
+        }
+        return targets.entrySet().stream()
+                .map(same -> new HintTag(DisplayFormat.list(same.getValue()), same.getKey()))
+                .toList();
+    }
+}

@@ -1,0 +1,47 @@
+package dev.minidynamo.dashboard.bigscreen;
+
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.console.ConsoleForm;
+import dev.minidynamo.dashboard.console.ConsoleResult;
+import dev.minidynamo.store.model.Key;
+
+import org.springframework.stereotype.Component;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The last answers of the console. All pages share them, as they share the table, so a projector
+ * also shows the requests that the speaker sends from another computer.
+ */
+@Component
+public final class ConsoleHistory {
+
+    static final int MAX_ANSWERS = 50;
+
+    /** The number of answers that fit on a projector. */
+    static final int MAX_SHOWN = 5;
+
+    private final Deque<ConsoleAnswer> answers = new ArrayDeque<>();
+
+    /** Adds the answer to a request; throws {@link IllegalArgumentException} for an invalid key. */
+    public synchronized void add(ConsoleForm form, ConsoleResult result, ClusterSnapshot cluster) {
+        answers.addLast(ConsoleAnswer.of(form, result, cluster));
+        if (answers.size() > MAX_ANSWERS) {
+            answers.removeFirst();
+        }
+    }
+
+    /** Returns the last answers about a key, the oldest first. */
+    synchronized List<ConsoleAnswer> about(Key key) {
+        List<ConsoleAnswer> all = answers.stream().filter(one -> one.key().equals(key)).toList();
+        return all.subList(Math.max(0, all.size() - MAX_SHOWN), all.size());
+    }
+
+    /** Returns the key of the last request. */
+    public synchronized Optional<Key> lastKey() {
+        return Optional.ofNullable(answers.peekLast()).map(ConsoleAnswer::key);
+    }
+}

@@ -1,0 +1,106 @@
+package dev.minidynamo.dashboard.bigscreen;
+
+import static dev.minidynamo.dashboard.cluster.DisplayFormat.list;
+
+import dev.minidynamo.client.CellPreview;
+import dev.minidynamo.client.LocalCopiesReport.Hint;
+import dev.minidynamo.dashboard.cluster.NetworkSplit;
+import dev.minidynamo.dashboard.copies.KeyCopyComparison;
+import dev.minidynamo.dashboard.copies.KeyCopyComparison.Holding;
+import dev.minidynamo.dashboard.copies.KeyCopyComparison.State;
+import dev.minidynamo.dashboard.live.ValueLabel;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The sentence of the big screen about its key: whether the copies agree, and why not. */
+record KeyHeadline(String label, KeyCopyComparison copies, @Nullable NetworkSplit split) {
+
+    String text() {
+        if (sidesDiffer()) {
+            return "The sides have different values of " + label + ".";
+        }
+        List<String> behind = owners(Holding::lacksWrite);
+        if (!behind.isEmpty()) {
+            return missed(behind);
+        }
+        if (!owners(holding -> holding.state() == State.PENDING).isEmpty()) {
+            return "A write of " + label + " is on its way.";
+        }
+        return copies.holdings().stream()
+                .filter(holding -> holding.state() == State.CURRENT)
+                .filter(holding -> copies.owners().contains(holding.node()))
+                .map(Holding::copy)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(this::agreed)
+                .orElse("No owner has reported a value of " + label + ".");
+    }
+
+    private boolean sidesDiffer() {
+        return split != null
+                && split.sides().stream()
+                                .map(this::valuesOn)
+                                .filter(values -> !values.isEmpty())
+                                .distinct()
+                                .count()
+                        > 1;
+    }
+
+    /** Returns the values in the copies and hints of some nodes. */
+    private Set<ValueLabel> valuesOn(List<String> side) {
+        return copies.holdings().stream()
+                .filter(holding -> side.contains(holding.node().value()))
+                .flatMap(holding ->
+                        Stream.concat(
+                                Stream.ofNullable(holding.copy()),
+                                holding.hints().stream().map(Hint::cell)))
+                .flatMap(cell -> ValueLabel.of(cell).stream())
+                .collect(Collectors.toSet());
+    }
+
+    private String missed(List<String> behind) {
+        String missed =
+                "%s %s missed a write of %s."
+                        .formatted(list(behind), behind.size() == 1 ? "has" : "have", label);
+        List<String> keepers =
+                copies.holdings().stream()
+                        .filter(holding ->
+                                holding.hints().stream()
+                                        .anyMatch(hint -> behind.contains(hint.target().value())))
+                        .map(holding -> holding.node().value())
+                        .toList();
+        return keepers.isEmpty()
+                ? missed
+                : "%s %s %s it as a hint."
+                        .formatted(missed, list(keepers), keepers.size() == 1 ? "keeps" : "keep");
+    }
+
+    private String agreed(CellPreview copy) {
+        int values = copy.alive().size();
+        if (values == 0) {
+            return label + (copy.values().isEmpty() ? " is deleted." : " has expired.");
+        }
+        if (values > 1) {
+            return "%s keeps %s values until a client merges them."
+                    .formatted(label, values == 2 ? "both" : "all " + values);
+        }
+        List<String> current = owners(holding -> holding.state() == State.CURRENT);
+        return "%s %s the newest value of %s."
+                .formatted(list(current), current.size() == 1 ? "has" : "have", label);
+    }
+
+    private List<String> owners(Predicate<Holding> which) {
+        return copies.holdings().stream()
+                .filter(holding -> copies.owners().contains(holding.node()))
+                .filter(which)
+                .map(holding -> holding.node().value())
+                .toList();
+    }
+}

@@ -1,0 +1,53 @@
+package dev.minidynamo.dashboard.cluster;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
+
+/**
+ * A division of the nodes into sides that cannot reach each other.
+ *
+ * @param sides at least two; a node that does not run may be on none of them
+ * @param cut whether cut links divide the nodes. If not, the nodes only believe that they do
+ */
+public record NetworkSplit(List<List<String>> sides, boolean cut) {
+
+    public static Optional<NetworkSplit> of(ClusterSnapshot snapshot) {
+        BiPredicate<NodeSnapshot, NodeSnapshot> cut =
+                (a, b) -> snapshot.links().stream().anyMatch(link -> link.cuts(a.id(), b.id()));
+        BiPredicate<NodeSnapshot, NodeSnapshot> unheard =
+                (a, b) -> a.report().misses(b.id()) && b.report().misses(a.id());
+        List<NodeSnapshot> running = snapshot.running().toList();
+        return sides(snapshot.nodes(), cut)
+                .or(() -> sides(running, cut))
+                .map(sides -> new NetworkSplit(sides, true))
+                .or(() -> sides(running, unheard).map(sides -> new NetworkSplit(sides, false)));
+    }
+
+    private static Optional<List<List<String>>> sides(
+            List<NodeSnapshot> nodes, BiPredicate<NodeSnapshot, NodeSnapshot> apart) {
+        List<NodeSnapshot> left = new ArrayList<>(nodes);
+        List<List<String>> sides = new ArrayList<>();
+        while (!left.isEmpty()) {
+            List<NodeSnapshot> side = new ArrayList<>(List.of(left.removeFirst()));
+            for (int i = 0; i < side.size(); i++) {
+                NodeSnapshot member = side.get(i);
+                side.addAll(left.stream().filter(node -> !apart.test(member, node)).toList());
+                left.removeIf(node -> !apart.test(member, node));
+            }
+            sides.add(side.stream().map(NodeSnapshot::id).toList());
+        }
+        return sides.size() < 2 ? Optional.empty() : Optional.of(sides);
+    }
+
+    /** Returns the number of a node's side, from 1; 0 if the node is on no side. */
+    public int sideOf(String node) {
+        return 1
+                + IntStream.range(0, sides.size())
+                        .filter(side -> sides.get(side).contains(node))
+                        .findFirst()
+                        .orElse(-1);
+    }
+}

@@ -1,0 +1,71 @@
+package dev.minidynamo.dashboard.live;
+
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
+
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+
+/** Shortens keys that are shown together, so that different keys keep different labels. */
+public final class KeyLabels {
+
+    /** The number of characters that fit into two lines of the table's first column. */
+    static final int MAX_LENGTH = 26;
+
+    /** The number of characters that are kept at the beginning, and around each difference. */
+    private static final int HEAD = 8;
+
+    private static final int BEFORE_DIFFERENCE = 4;
+    private static final int FROM_DIFFERENCE = 4;
+
+    private KeyLabels() {}
+
+    /**
+     * Returns a key with its middle left out. If another one of {@code all} would look the same,
+     * returns its beginning and the places at which these keys differ.
+     */
+    public static String of(String key, List<String> all) {
+        if (!isAmbiguous(key, all)) {
+            return DisplayFormat.shortened(key, MAX_LENGTH);
+        }
+        List<int[]> ambiguous =
+                all.stream()
+                        .distinct()
+                        .filter(other -> isAmbiguous(other, all))
+                        .map(other -> other.codePoints().toArray())
+                        .toList();
+        return excerpt(key.codePoints().toArray(), differences(ambiguous));
+    }
+
+    private static boolean isAmbiguous(String key, List<String> all) {
+        String label = DisplayFormat.shortened(key, MAX_LENGTH);
+        return all.stream()
+                .filter(other -> !other.equals(key))
+                .anyMatch(other -> DisplayFormat.shortened(other, MAX_LENGTH).equals(label));
+    }
+
+    /** Returns the positions to keep: the beginning, and the first difference of each two keys. */
+    private static BitSet differences(List<int[]> keys) {
+        BitSet kept = new BitSet();
+        kept.set(0, HEAD);
+        for (int i = 0; i < keys.size(); i++) {
+            for (int[] earlier : keys.subList(0, i)) {
+                int at = Arrays.mismatch(keys.get(i), earlier);
+                kept.set(Math.max(0, at - BEFORE_DIFFERENCE), at + FROM_DIFFERENCE);
+            }
+        }
+        return kept;
+    }
+
+    private static String excerpt(int[] key, BitSet kept) {
+        StringBuilder label = new StringBuilder();
+        for (int i = 0; i < key.length; i++) {
+            if (kept.get(i)) {
+                label.appendCodePoint(key[i]);
+            } else if (kept.get(i - 1)) {
+                label.append('…');
+            }
+        }
+        return label.toString();
+    }
+}

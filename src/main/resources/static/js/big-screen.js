@@ -1,0 +1,112 @@
+// Keeps the big screen up to date. Without this file it still works, by forms and reloads.
+import { on } from "./bus.js";
+import { startForms } from "./forms.js";
+import { keyName } from "./key-names.js";
+import { renew } from "./part.js";
+import { follow } from "./stream.js";
+import { startTheme } from "./theme.js";
+
+/** The factors by which the letters of a box may shrink, so that long values stay whole. */
+const SCALES = [1, 0.9, 0.8, 0.7, 0.6, 0.5, 0.4];
+
+/** The newest answers shrink to fit; those before them give way instead. */
+const MIN_ANSWERS = 3;
+
+/** The buttons and links that keys press, by their ids. */
+const SHORTCUTS = { v: "whole-page", h: "heal", w: "traffic", t: "theme" };
+
+let loading = false;
+let outdated = false;
+
+startTheme();
+startForms();
+for (const news of ["snapshot", "delta", "acted"]) on(news, refresh);
+document.addEventListener("keydown", press);
+document.addEventListener("submit", followLastRequest);
+document.addEventListener("click", ignoreDoubleClick);
+addEventListener("resize", fitAll);
+document.fonts.ready.then(fitAll);
+follow(() => renew("parts/big-screen", "console-node", "actions"));
+
+/** Fetches the changing parts, one request at a time. */
+async function refresh() {
+  outdated = true;
+  if (loading) return;
+  loading = true;
+  try {
+    while (outdated) {
+      outdated = false;
+      await renew(`parts/big-screen${location.search}`, "headline", "nodes", "answers");
+      fitAll();
+      announce();
+    }
+  } catch {
+    // The stream reports that the dashboard is gone.
+  } finally {
+    loading = false;
+  }
+}
+
+/**
+ * Removes a key from the address once the console is used, so that the screen follows the console.
+ * @param {SubmitEvent} event
+ */
+function followLastRequest({ target }) {
+  if (target.id === "console-form") history.replaceState(null, "", location.pathname);
+}
+
+/**
+ * Kill and Restart take each other's place, so the second click of a double click would undo the first.
+ * @param {MouseEvent} event
+ */
+function ignoreDoubleClick(event) {
+  if (event.detail > 1 && event.target.closest(".node button")) event.preventDefault();
+}
+
+/** Tells screen readers the newest answer. */
+function announce() {
+  const text = document.querySelector("#answers [data-outcome]:last-child")?.textContent.replace(/\s+/g, " ") ?? "";
+  const status = document.getElementById("last-answer");
+  if (status.textContent !== text) status.textContent = text;
+}
+
+function fitAll() {
+  const list = document.getElementById("answers");
+  list.style.removeProperty("--scale");
+  for (const answer of list.children) answer.hidden = false;
+  for (const answer of [...list.children].slice(0, -MIN_ANSWERS)) answer.hidden = overflows(list);
+  document.querySelectorAll("[data-fit]").forEach(shrink);
+}
+
+/** @param {HTMLElement} box */
+function shrink(box) {
+  for (const scale of SCALES) {
+    box.style.setProperty("--scale", scale);
+    if (!overflows(box)) return;
+  }
+}
+
+/** @param {HTMLElement} box */
+function overflows(box) {
+  return box.scrollHeight > box.clientHeight || box.scrollWidth > box.clientWidth;
+}
+
+/** @param {KeyboardEvent} event */
+function press(event) {
+  if (event.ctrlKey || event.metaKey || event.altKey || document.querySelector("dialog[open]")) return;
+  const { target } = event;
+  const key = keyName(event);
+  if (key === "Enter" && target.id === "console-value" && !event.isComposing) {
+    target.form.requestSubmit(target.form.querySelector("[value=put]"));
+  } else if (target.matches("input, select")) {
+    if (key === "Escape") target.blur();
+    return;
+  } else if (key === "k") {
+    document.getElementById("console-key").focus();
+  } else if (key in SHORTCUTS) {
+    document.getElementById(SHORTCUTS[key])?.click();
+  } else {
+    return;
+  }
+  event.preventDefault();
+}

@@ -1,0 +1,56 @@
+package dev.minidynamo.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.jsonPath;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.redirectedUrl;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+
+class BigScreenControllerTest extends AbstractDashboardTest {
+
+    private static MockHttpServletRequestBuilder request(
+            String path, String operation, String key) {
+        return post(path)
+                .header("Host", "localhost")
+                .header("Origin", "http://localhost")
+                .param("operation", operation)
+                .param("key", key);
+    }
+
+    /** The other tests of the page share the nodes, and expect them to be empty. */
+    @AfterEach
+    void removeTheKeys() {
+        nodes.all().forEach(node -> node.values.keySet().removeIf(key -> key.startsWith("screen-")));
+        poller.look();
+    }
+
+    @Test
+    void theScreenFollowsTheLastRequestOfEitherConsoleUnlessItsAddressNamesAKey() throws Exception {
+        mvc.perform(request("/big-screen", "put", "screen-a").param("value", "<b>rice</b>"))
+                .andExpect(redirectedUrl("big-screen?node=n1&mode=sloppy"));
+        assertThat(body(get("/big-screen"))).contains(">screen-a<", "&lt;b&gt;rice");
+
+        mvc.perform(request("/console", "put", "screen-b").param("value", "cake"));
+        assertThat(body(get("/parts/big-screen")))
+                .contains(">screen-b<", ">cake<")
+                .doesNotContain("rice");
+        assertThat(body(get("/big-screen").param("key", "screen-a"))).contains("rice");
+    }
+
+    @Test
+    void anInvalidRequestIsRefusedWithASentence() throws Exception {
+        mvc.perform(request("/big-screen", "put", ""))
+                .andExpect(status().isBadRequest())
+                .andExpect(jsonPath("$.detail").value("a key has 1 to 1024 bytes, not 0"));
+        mvc.perform(request("/big-screen", "post", "key"))
+                .andExpect(status().isBadRequest())
+                .andExpect(jsonPath("$.detail").value("The operation must be get, put or delete."));
+        mvc.perform(get("/big-screen").param("key", "k".repeat(1025)))
+                .andExpect(status().isBadRequest());
+    }
+}

@@ -1,0 +1,159 @@
+package dev.minidynamo.dashboard.bigscreen;
+
+import static dev.minidynamo.dashboard.cluster.SampleSnapshots.NOW;
+import static dev.minidynamo.dashboard.cluster.SampleSnapshots.cut;
+import static dev.minidynamo.dashboard.cluster.SampleSnapshots.healthy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.client.ExplainResponse;
+import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.console.ConsoleForm;
+import dev.minidynamo.dashboard.console.ConsoleResult;
+import dev.minidynamo.dashboard.copies.SampleCopies;
+import dev.minidynamo.store.model.Key;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The answers that the big screen lists. The owners of the key are n1, n2 and n4. */
+class ConsoleHistoryTest {
+
+    private static final Key LUNCH = Key.utf8("lunch");
+    private static final long WRITTEN_AGO = 5_000;
+
+    private final ConsoleHistory history = new ConsoleHistory();
+    private final Map<String, Object> response = new HashMap<>();
+    private ClusterSnapshot cluster = healthy(4);
+
+    /**
+     * @param request the mode, the operation and the node
+     * @param replicas the answers, such as "n1:ack", or "n3:ack:n2" for a fallback
+     */
+    private ConsoleAnswer answer(String request, String outcome, String replicas) {
+        String[] words = request.split(" ");
+        response.putAll(
+                Map.of(
+                        "primaries",
+                        List.of("n1", "n2", "n4"),
+                        "mode",
+                        words[0],
+                        "required",
+                        2,
+                        "outcome",
+                        outcome,
+                        "why",
+                        "the newest version is a delete",
+                        "writtenAtMillis",
+                        NOW - WRITTEN_AGO,
+                        "replicas",
+                        Stream.of(replicas.split(" ")).map(this::replica).toList(),
+                        "hinted",
+                        Stream.of(replicas.split(" "))
+                                .filter(one -> one.endsWith("hinted"))
+                                .map(one -> one.split(":")[0])
+                                .toList()));
+        ExplainResponse told = JsonMapping.MAPPER.convertValue(response, ExplainResponse.class);
+        history.add(
+                form(
+                        Map.of(
+                                "mode",
+                                words[0],
+                                "operation",
+                                words[1],
+                                "node",
+                                words[2],
+                                "key",
+                                "lunch")),
+                new ConsoleResult(
+                        true, false, "As in the console.", told, null, Map.of(), "", List.of()),
+                cluster);
+        return history.about(LUNCH).getLast();
+    }
+
+    private Map<String, String> replica(String answer) {
+        String[] parts = answer.split(":");
+        return parts.length == 2
+                ? Map.of("node", parts[0], "answer", parts[1])
+                : Map.of("node", parts[0], "answer", parts[1], "standsFor", parts[2]);
+    }
+
+    private ConsoleForm form(Map<String, String> fields) {
+        return ConsoleForm.of(fields, cluster.config());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+"""
+sloppy put n1    | written       | n1:ack n2:pending n4:ack              | stored: The copies on n1 and n4 were enough.
+sloppy put n1    | written       | n1:ack n2:down n4:ack n3:pending:n2   | stored: It went to n1 and n4, and to n3 as a hint for n2.
+sloppy put n3    | written       | n1:hinted n2:hinted n4:ack n3:ack:n2  | stored: It went to n4, and to n3 as a hint for n1 and n2.
+strict delete n1 | written       | n1:ack n2:ack n4:hinted               | deleted: It went to n1 and n2, with a hint for n4.
+strict put n4    | rejected      | n1:down n2:down n4:unasked            | refused: It needed 2 of the 3 owners, but n4 could not reach n1 and n2.
+strict put n4    | rejected      | n1:down n2:refused n4:newest          | refused: As in the console.
+sloppy put n1    | indeterminate | n1:ack n2:failed n4:failed            | uncertain: As in the console.
+sloppy get n3    | found         | n1:newest n2:pending n4:newest        | found: n3 is not an owner, so it got the answers of n1 and n4.
+sloppy get n1    | not found     | n1:newest n2:newest n4:pending        | not found: n1 and n2 answered, and the newest version is a delete.
+""")
+    void eachAnswerHasAWordAndAReason(
+            String request, String outcome, String replicas, String shown) {
+        ConsoleAnswer answer = answer(request, outcome, replicas);
+        assertThat(answer.outcome().word() + ": " + answer.why()).isEqualTo(shown);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    4000 | old: n1 could not reach the other side, which had “cake”.
+                    6000 | found: n1 answered from what its own side had.
+                    """)
+    void aReadInASplitIsOldOnlyIfTheOtherSideHasALaterWrite(long cakeAgo, String shown) {
+        cluster =
+                new SampleCopies()
+                        .copy("lunch", "rice", WRITTEN_AGO, "n1", "n2")
+                        .copy("lunch", "cake", cakeAgo, "n4")
+                        .in(cut(cluster, "n1-n3", "n1-n4", "n2-n3", "n2-n4"));
+        ConsoleAnswer answer = answer("sloppy get n1", "found", "n1:newest n2:newest n4:down");
+        assertThat(answer.outcome().word() + ": " + answer.why()).isEqualTo(shown);
+    }
+
+    @Test
+    void siblingsAreOfferedForAMergeUnlessTheyAreTooLong() {
+        response.put("context", "seen");
+        response.put("siblings", List.of(Map.of("value", "milk"), Map.of("value", "bread")));
+        assertThat(answer("sloppy get n1", "found", "n1:newest").merge())
+                .isEqualTo(new ConsoleAnswer.Merge("milk, bread", "seen"));
+
+        String much = "x".repeat(ConsoleAnswer.MAX_MERGED_LENGTH);
+        response.put("siblings", List.of(Map.of("value", "milk"), Map.of("value", much)));
+        assertThat(answer("sloppy get n1", "found", "n1:newest").merge()).isNull();
+    }
+
+    @Test
+    void onlyTheLastAnswersAreKeptAndTheirTextsAreLimited() {
+        String huge = "x".repeat(10_000);
+        for (int i = 0; i <= ConsoleHistory.MAX_ANSWERS; i++) {
+            Map<String, String> fields =
+                    Map.of("key", i == 0 ? "first" : "lunch", "node", i + huge);
+            history.add(form(fields), ConsoleResult.refused(huge, ""), cluster);
+        }
+
+        assertThat(history.about(Key.utf8("first"))).isEmpty();
+        assertThat(history.lastKey()).contains(LUNCH);
+        assertThat(history.about(LUNCH)).hasSize(ConsoleHistory.MAX_SHOWN);
+        ConsoleAnswer last = history.about(LUNCH).getLast();
+        assertThat(last.node()).startsWith("50x").hasSize(ConsoleAnswer.MAX_TEXT_LENGTH);
+        assertThat(last.why()).hasSize(ConsoleAnswer.MAX_TEXT_LENGTH);
+    }
+}

@@ -1,0 +1,61 @@
+package dev.minidynamo.dashboard.live;
+
+import static dev.minidynamo.dashboard.cluster.SampleSnapshots.healthy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.dashboard.copies.SampleCopies;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+
+class KeyCopiesTableTest {
+
+    private static final long MINUTE = 60_000;
+
+    private final SampleCopies copies = new SampleCopies();
+
+    private KeyCopiesTable table() {
+        return KeyCopiesTable.of(copies.in(healthy(3)), null);
+    }
+
+    private List<String> states() {
+        return table().shown().cells().stream()
+                .map(cell -> cell.state() + " " + cell.note())
+                .map(String::strip)
+                .toList();
+    }
+
+    @Test
+    void aWriteThatIsOnItsWayMakesNoCopyOld() {
+        copies.copy("tea", "black", MINUTE, "n2").copy("tea", "mint", 300, "n1");
+        assertThat(states()).containsExactly("current", "pending", "pending");
+    }
+
+    @Test
+    void aWriteThatHasNotArrivedInTimeDoes() {
+        copies.copy("tea", "black", MINUTE, "n2").copy("tea", "mint", 2_000, "n1");
+        assertThat(states()).containsExactly("current", "old old", "missing missing");
+    }
+
+    @Test
+    void aHintShowsAtOnceThatAWriteWasMissed() {
+        copies.copy("tea", "black", MINUTE, "n2")
+                .copy("tea", "mint", 300, "n1", "n3")
+                .hint("tea", "mint", 300, "n1", "n2");
+        assertThat(states()).containsExactly("current", "old old", "current");
+    }
+
+    @Test
+    void theRingLeavesAQuietKeyForTheTrafficAndPrefersKeysWithHints() {
+        copies.copy("hello", "world", MINUTE, "n1", "n2", "n3");
+        assertThat(table().shown().label()).isEqualTo("hello");
+        copies.copy("traffic/tea", "mint", 500, "n1").copy("traffic/herb", "dill", 100, "n1");
+        assertThat(table().shown().label()).isEqualTo("traffic/tea");
+        copies.hint("traffic/herb", "dill", 100, "n1", "n2");
+        assertThat(table().shown().label()).isEqualTo("traffic/herb");
+        copies.copy("lunch", "soup", 3_000, "n1");
+        assertThat(table().shown().label()).isEqualTo("lunch");
+    }
+}

@@ -1,0 +1,83 @@
+package dev.minidynamo.system.dashboard;
+
+import static dev.minidynamo.system.dashboard.DashboardFixture.chromium;
+import static dev.minidynamo.system.dashboard.DashboardFixture.cluster;
+import static dev.minidynamo.system.support.Chromium.seen;
+import static dev.minidynamo.system.support.Chromium.violations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Page;
+
+import org.junit.jupiter.api.Test;
+
+/** The big screen with three nodes. {@link DemoIT} plays the whole demo script on it. */
+abstract class DashboardBigScreen {
+
+    @Test
+    void aSplitIsALineAndItsAnswersStandTogether() {
+        BigScreenPage screen = BigScreenPage.open(chromium, cluster, 1024, 768);
+        screen.put("n1", "shopping", "milk, bread");
+        screen.shows(screen.node("n1"), "milk, bread");
+
+        screen.find("#split").click();
+        cluster.awaitDown("n1", "n2");
+        cluster.awaitDown("n1", "n3");
+        cluster.awaitDown("n2", "n1");
+        screen.put("n2", "shopping", "milk, eggs");
+        screen.put("n1", "shopping", "tea");
+
+        screen.shows(screen.find(".divide"), "split");
+        screen.shows(screen.node("n1"), "milk, bread old");
+        screen.shows(screen.node("n2"), "hint for n1: milk, eggs");
+        screen.shows(
+                screen.answer("Put milk, eggs"),
+                "stored It went to n2 and n3, with a hint for n1.");
+        screen.shows(
+                screen.answer("Put tea"),
+                "refused It needed 2 nodes, but n1 could not reach n2 and n3.");
+        screen.isLegible();
+        assertThat(violations(screen.page())).isEmpty();
+    }
+
+    /** A screen of 1366 by 768 at 125 % leaves 1093 by 490 points for the page. */
+    @Test
+    void longValuesStayWholeOnASmallLaptopAndAreShownAsText() {
+        BigScreenPage screen = BigScreenPage.open(chromium, cluster, 1093, 490);
+        String key = "cart/" + "long-".repeat(20);
+        String value = "<img src=x onerror=alert(1)> and more ";
+        for (int i = 1; i <= 4; i++) {
+            screen.put("n1", key, value + i);
+        }
+        screen.get("n2", key);
+
+        screen.shows(screen.node("n3").locator(".copy").last(), value + 4);
+        screen.shows(screen.find(".merge"), "Merge to");
+        screen.isWhole();
+
+        screen.page().setViewportSize(360, 740);
+        assertThat(screen.page().evaluate("document.documentElement.scrollWidth")).isEqualTo(360);
+    }
+
+    @Test
+    void theAddressOfEarlierReleasesLeadsToIt() {
+        Page page = chromium.open(cluster.dashboardUrl() + "/?key=bookmarked#hall");
+        seen(BigScreenPage.on(page).find(".key-name")).hasText("bookmarked");
+    }
+
+    @Test
+    void withoutJavaScriptItsFormsLeadBackToIt() {
+        BigScreenPage screen =
+                new BigScreenPage(
+                        chromium.open(
+                                cluster.dashboardUrl() + "/big-screen",
+                                new Browser.NewContextOptions().setJavaScriptEnabled(false)));
+        screen.put("n2", "by-form", "plain");
+        seen(screen.answer("Put plain through n2")).containsText("stored");
+        seen(screen.find("#console-node")).hasValue("n2");
+
+        screen.find("#heal").click();
+        seen(screen.find(".key-name")).hasText("by-form");
+    }
+}
