@@ -16,6 +16,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.util.FileSystemUtils;
+
+import java.io.IOException;
+import java.util.List;
 
 /** A cluster with more nodes than replicas, where other nodes stand in. */
 @Tag("thorough")
@@ -85,14 +89,15 @@ class DashboardOfFiveIT {
         screen.isLegible();
     }
 
+    /** A node without its disk must catch up, as one must that was away for long. */
     @Test
-    void aRestartedNodeSaysThatItWaitsForTheNodeWithItsHint() {
+    void aNodeThatCannotCatchUpSaysForWhichNodeItWaits() throws IOException {
         DashboardPage page = live();
-        cluster.kill("n5");
-        cluster.awaitDown("n1", "n5");
-        page.succeed("put", "lunch", "taco");
-        seen(page.cell("lunch", "n2")).containsText("hint for n5");
-        cluster.kill("n2");
+        for (String node : List.of("n5", "n2")) {
+            cluster.kill(node);
+            page.isIn(node, "down");
+        }
+        assertThat(FileSystemUtils.deleteRecursively(cluster.folder().resolve("data/n5"))).isTrue();
         page.labelled("Restart n5").click();
 
         seen(page.card("n5").locator(".detail")).hasText("waits for n2");
