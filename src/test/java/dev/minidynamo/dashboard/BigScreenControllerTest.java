@@ -25,7 +25,8 @@ class BigScreenControllerTest extends AbstractDashboardTest {
     /** The other tests of the page share the nodes, and expect them to be empty. */
     @AfterEach
     void removeTheKeys() {
-        nodes.all().forEach(node -> node.values.keySet().removeIf(key -> key.startsWith("screen-")));
+        nodes.all()
+                .forEach(node -> node.values.keySet().removeIf(key -> key.startsWith("screen-")));
         poller.look();
     }
 

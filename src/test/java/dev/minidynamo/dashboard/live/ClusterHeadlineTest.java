@@ -54,7 +54,7 @@ class ClusterHeadlineTest {
         assertThat(headline(cut(five, "n1-n3", "n1-n4", "n1-n5", "n2-n3", "n2-n4", "n2-n5")))
                 .isEqualTo(
                         "The network is split (n1, n2 | n3, n4, n5), but each side takes sloppy"
-                            + " writes.");
+                                + " writes.");
     }
 
     @Test

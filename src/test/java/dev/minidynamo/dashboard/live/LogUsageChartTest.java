@@ -53,8 +53,7 @@ class LogUsageChartTest {
         assertThat(small.paths().mark()).isEqualTo("M61.0 0V24");
         assertThat(small.size()).isEqualTo("80 records (5.0 KiB), 40 dead.");
         assertThat(large.size()).startsWith("80,000,000 records (5.0 GiB), 40,000,000 dead");
-        assertThat(small.replay())
-                .isEqualTo("40 records since the snapshot.");
+        assertThat(small.replay()).isEqualTo("40 records since the snapshot.");
         assertThat(small.start())
                 .isEqualTo(
                         "At its start it loaded a snapshot of 5 keys and replayed 12 records, in 9"

@@ -159,7 +159,7 @@ class LessonsIT {
         seen(page.locator("#sentence")).containsText("The read returns fish");
         String place =
                 "e => { const b = e.getBoundingClientRect(); return [b.x, b.y + scrollY,"
-                    + " b.width].map(Math.round) }";
+                        + " b.width].map(Math.round) }";
         Object before = page.locator("#knobs [name=r]").evaluate(place);
         for (String change : List.of("w=1", "r=1", "n=5", "r=5", "n=1")) {
             page.locator("#knobs [name=" + change.charAt(0) + "]").fill(change.substring(2));
