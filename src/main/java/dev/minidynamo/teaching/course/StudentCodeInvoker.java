@@ -67,7 +67,7 @@ final class StudentCodeInvoker {
     /** Chooses and initializes the student's class. It must come before the first step. */
     StudentClass load() {
         return call(
-                () -> "Java initializes the static fields of your classes.",
+                () -> "The grader loads your classes.",
                 () -> {
                     StudentClass chosen = StudentClass.choose(factory, named);
                     factory = chosen.factory();
