@@ -1,7 +1,5 @@
 package dev.minidynamo.dashboard;
 
-import dev.minidynamo.dashboard.process.ControlAccessFilter;
-
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -78,9 +76,6 @@ public final class SecurityHeadersFilter extends OncePerRequestFilter {
     }
 
     private static String policyFor(HttpServletRequest request) {
-        if (ControlAccessFilter.isForKeys(request)) {
-            return "sandbox"; // a stored page must not act with the origin of the dashboard
-        }
         String path = UrlPathHelper.defaultInstance.getPathWithinApplication(request);
         return path.equals(SANDBOX) ? SANDBOX_POLICY : POLICY;
     }

@@ -4,7 +4,6 @@ import dev.minidynamo.server.http.AuthorizationHeader;
 import dev.minidynamo.server.http.HostAndOriginCheck;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.server.http.RawRequest;
-import dev.minidynamo.server.kv.UriKeyParser;
 
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -131,13 +130,6 @@ public final class ControlAccessFilter extends OncePerRequestFilter {
     /** Whether every request needs the secret. */
     public boolean needsSecret() {
         return !secrets.isEmpty() && guarded != Guarded.OPEN_DASHBOARD;
-    }
-
-    /** Whether a request is for {@code /kv} or below, by the path that Spring MVC maps. */
-    public static boolean isForKeys(HttpServletRequest request) {
-        String path = request.getRequestURI();
-        String root = request.getContextPath();
-        return path.startsWith(root) && UriKeyParser.isKeyRoute(path.substring(root.length()));
     }
 
     /** Returns the header that was sent. A page of another site could set X-Forwarded-Host. */
