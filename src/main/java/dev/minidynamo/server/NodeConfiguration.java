@@ -221,7 +221,11 @@ public class NodeConfiguration {
     @Bean
     LocalNodeRingView nodeView(Node node, HttpTransport transport) {
         return new LocalNodeRingView(
-                self, node.ring(), transport::otherRings, node.rings()::sloppyConfig);
+                self,
+                node.ring(),
+                transport::otherRings,
+                node.rings()::sloppyConfig,
+                node::contextCodec);
     }
 
     @Bean

@@ -24,6 +24,7 @@ import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.protocol.BatchAdmissionCheck;
 import dev.minidynamo.store.protocol.BatchHeader;
 import dev.minidynamo.store.protocol.BatchHeaderExchange;
+import dev.minidynamo.store.protocol.ContextCodec;
 import dev.minidynamo.store.protocol.LinkFaults;
 import dev.minidynamo.store.protocol.RecordCountWatermark;
 import dev.minidynamo.store.protocol.Reply;
@@ -159,7 +160,8 @@ public final class TestNode implements AutoCloseable {
                                                     self,
                                                     ring,
                                                     transport::otherRings,
-                                                    () -> ring.members().config()));
+                                                    () -> ring.members().config(),
+                                                    () -> ContextCodec.DEFAULT));
                             c.registerBean(Ring.class, () -> ring);
                             c.registerBean(ApiOptions.class, () -> options);
                             c.registerBean(BatchHeaderExchange.class, () -> identity);

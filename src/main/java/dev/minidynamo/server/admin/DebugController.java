@@ -150,7 +150,7 @@ record DebugController(EventLoopCaller loop, Node node, LinkFaults faults) {
                         : Map.of();
         return json(
                 new KeyReplicasReport(
-                        new ExplainResponseBuilder(node.ring()).place(key),
+                        ExplainResponseBuilder.place(node.ring(), key),
                         new KeyReplicasReportBuilder(answers, copies).replicas()));
     }
 

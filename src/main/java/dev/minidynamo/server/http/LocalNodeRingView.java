@@ -4,6 +4,7 @@ import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.protocol.ContextCodec;
 import dev.minidynamo.store.ring.Ring;
 
 import java.util.Set;
@@ -16,12 +17,14 @@ import java.util.function.Supplier;
  *     members or settings
  * @param sloppyConfig the settings for sloppy requests, which follow {@code nodes.json} before the
  *     ring does
+ * @param contextCodec the codec for contexts that every member can read; only on the event loop
  */
 public record LocalNodeRingView(
         NodeId self,
         Ring ring,
         Supplier<Set<NodeId>> otherRings,
-        Supplier<ClusterConfig> sloppyConfig) {
+        Supplier<ClusterConfig> sloppyConfig,
+        Supplier<ContextCodec> contextCodec) {
 
     public ClusterConfig config() {
         return ring.members().config();

@@ -12,16 +12,18 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.ContextCodec;
 import dev.minidynamo.store.ring.PreferenceList;
 import dev.minidynamo.store.ring.Ring;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Creates the answers to {@code explain=true}: a key's nodes, their answers, and the result. */
-public record ExplainResponseBuilder(Ring ring) {
+public record ExplainResponseBuilder(Ring ring, Supplier<ContextCodec> contextCodec) {
 
     /** The maximum total size of values in an answer; beyond it, only their length is shown. */
     private static final int MAX_SHOWN_BYTES = 64 * 1024;
@@ -100,7 +102,7 @@ public record ExplainResponseBuilder(Ring ring) {
         Version version = result.version();
         return new ExplainResponse(
                 null,
-                place(request.key()),
+                place(ring, request.key()),
                 request.options().mode() == QuorumMode.STRICT ? "strict" : "sloppy",
                 request.options().quorum(),
                 rounds.strict() ? "strict" : "sloppy",
@@ -113,7 +115,7 @@ public record ExplainResponseBuilder(Ring ring) {
                 one == null || !isShown ? null : one.value(),
                 one == null ? null : SiblingResponses.expiry(one),
                 held == null ? List.of() : SiblingResponses.json(values),
-                held == null ? null : SiblingResponses.context(request.key(), held),
+                held == null ? null : contextCodec.get().ofRead(request.key(), held),
                 version == null ? null : version.toString(),
                 version == null ? null : version.writer().value(),
                 version == null ? null : (Long) version.wallMillis(),
@@ -123,7 +125,7 @@ public record ExplainResponseBuilder(Ring ring) {
                 having(replicas, reads ? ReplicaAnswer.Kind.STALE : null));
     }
 
-    public KeyPlacement place(Key key) {
+    public static KeyPlacement place(Ring ring, Key key) {
         long token = key.token();
         PreferenceList nodes = ring.preferenceList(key);
         return new KeyPlacement(

@@ -25,12 +25,13 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Converts outcomes to HTTP answers. These distinguish rejected writes, which will never appear,
  * from indeterminate writes, which may still appear (promise P2).
  */
-public record KeyResponses(Ring ring, Clock clock) {
+public record KeyResponses(Ring ring, Clock clock, Supplier<ContextCodec> contextCodec) {
 
     private static final Set<String> UNCHOSEN_TYPES =
             Set.of(Cell.DEFAULT_CONTENT_TYPE, "application/x-www-form-urlencoded");
@@ -44,7 +45,8 @@ public record KeyResponses(Ring ring, Clock clock) {
         return request.explained()
                 ? explained(
                         status(outcome),
-                        new ExplainResponseBuilder(ring).explain(request, outcome, micros))
+                        new ExplainResponseBuilder(ring, contextCodec)
+                                .explain(request, outcome, micros))
                 : read(request, outcome);
     }
 
@@ -53,7 +55,8 @@ public record KeyResponses(Ring ring, Clock clock) {
         return request.explained()
                 ? explained(
                         status(outcome),
-                        new ExplainResponseBuilder(ring).explain(request, outcome, micros))
+                        new ExplainResponseBuilder(ring, contextCodec)
+                                .explain(request, outcome, micros))
                 : written(request, outcome);
     }
 
@@ -91,7 +94,7 @@ public record KeyResponses(Ring ring, Clock clock) {
                                             : SiblingResponses.several(several, headers))
                                     .header(
                                             SiblingResponses.CONTEXT,
-                                            SiblingResponses.context(key, several.held()));
+                                            contextCodec.get().ofRead(key, several.held()));
                     case ReadOutcome.NotFound nothing -> nothing(key, nothing.winner());
                     case ReadOutcome.Unavailable(String why, int answered, int needed, _) ->
                             ProblemException.retryLater(
@@ -105,10 +108,10 @@ public record KeyResponses(Ring ring, Clock clock) {
         return consistency(answer, outcome.replicas(), outcome.rounds().strict());
     }
 
-    private static BufferedResponse nothing(Key key, @Nullable Cell winner) {
+    private BufferedResponse nothing(Key key, @Nullable Cell winner) {
         BufferedResponse answer = new ProblemException(404, "this key has no value").answer();
         return winner instanceof Siblings replaced
-                ? answer.header(SiblingResponses.CONTEXT, SiblingResponses.context(key, replaced))
+                ? answer.header(SiblingResponses.CONTEXT, contextCodec.get().ofRead(key, replaced))
                 : answer;
     }
 
@@ -183,7 +186,7 @@ public record KeyResponses(Ring ring, Clock clock) {
         };
     }
 
-    private static BufferedResponse written(KeyRequest request, WriteOutcome outcome) {
+    private BufferedResponse written(KeyRequest request, WriteOutcome outcome) {
         BufferedResponse answer =
                 switch (outcome) {
                     case WriteOutcome.Written written ->
@@ -230,8 +233,8 @@ public record KeyResponses(Ring ring, Clock clock) {
                         + " this answer, so that the new write replaces it";
     }
 
-    private static @Nullable String context(KeyRequest request, @Nullable Siblings again) {
-        return again == null ? null : ContextCodec.DEFAULT.ofFailedWrite(request.key(), again);
+    private @Nullable String context(KeyRequest request, @Nullable Siblings again) {
+        return again == null ? null : contextCodec.get().ofFailedWrite(request.key(), again);
     }
 
     /** Returns the reason that a replica with a full disk gave. */

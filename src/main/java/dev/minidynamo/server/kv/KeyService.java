@@ -56,7 +56,7 @@ public class KeyService {
         this.clock = clock;
         this.node = node;
         this.defaultMode = options.defaultMode();
-        this.answers = new KeyResponses(node.ring(), clock);
+        this.answers = new KeyResponses(node.ring(), clock, node.contextCodec());
         this.permits = new Semaphore(options.bounds().operations());
     }
 

@@ -31,14 +31,6 @@ public final class SiblingResponses {
     private SiblingResponses() {}
 
     /**
-     * Returns the context for a client that reads a cell: the versions in the cell, encoded as
-     * text. The client sends the context back when it writes the key.
-     */
-    static String context(Key key, Siblings held) {
-        return ContextCodec.DEFAULT.ofRead(key, held);
-    }
-
-    /**
      * Returns the versions that the client has read, or null if it sent no context. Throws 400 if
      * the context is not valid or belongs to another key.
      */

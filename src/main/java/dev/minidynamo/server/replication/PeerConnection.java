@@ -63,8 +63,12 @@ final class PeerConnection {
         this.tls = tls;
         String token = secret == null ? "" : "Authorization: Bearer " + secret + "\r\n";
         this.head =
-                ("POST /internal/batch HTTP/1.1\r\nHost: %s\r\n%s%s: %s\r\n"
-                                + "Content-Type: application/octet-stream\r\n")
+                """
+                POST /internal/batch HTTP/1.1\r
+                Host: %s\r
+                %s%s: %s\r
+                Content-Type: application/octet-stream\r
+                """
                         .formatted(address, token, HttpTransport.PROCESS, THIS_PROCESS)
                         .getBytes(StandardCharsets.UTF_8);
     }

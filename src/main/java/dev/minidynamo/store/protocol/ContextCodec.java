@@ -23,11 +23,15 @@ import java.util.function.Function;
  * belong to values that have been replaced already, and the replicas still have these entries.
  *
  * @param maxChars the maximum length of a context
+ * @param mayBeCompact whether the compact form may be used, which older releases cannot read
  */
-public record ContextCodec(int maxChars) {
+public record ContextCodec(int maxChars, boolean mayBeCompact) {
 
     public static final ContextCodec DEFAULT =
-            new ContextCodec(SiblingLimits.DEFAULT.maxContextChars());
+            new ContextCodec(SiblingLimits.DEFAULT.maxContextChars(), true);
+
+    /** The codec for a cluster in which a member may run an older release. */
+    public static final ContextCodec PLAIN = new ContextCodec(DEFAULT.maxChars, false);
 
     /** The writer of the entry that identifies the key, in the plain form. */
     private static final NodeId KEY = Siblings.NOTHING.writer();
@@ -65,16 +69,16 @@ public record ContextCodec(int maxChars) {
 
     /**
      * Uses the plain form, which all releases can read, if the needed entries fit into it. If they
-     * do not fit into the compact form either, the client's write replaces only the newest values.
+     * fit into no form that may be used, the client's write replaces only the newest values.
      */
-    private static String encode(
+    private String encode(
             Key key, Version floor, List<Version> needed, List<Version> others, int chars) {
         int maxBytes = chars * 3 / 4;
         Function<List<Version>, byte[]> plain = entries -> plain(key, floor, entries);
         List<Version> all = new ArrayList<>(needed);
         all.addAll(others);
         byte[] form =
-                plain.apply(needed).length <= maxBytes
+                !mayBeCompact || plain.apply(needed).length <= maxBytes
                         ? longestPrefix(all, plain, maxBytes)
                         : longestPrefix(needed, entries -> compact(key, floor, entries), maxBytes);
         return Base64.getUrlEncoder().withoutPadding().encodeToString(form);

@@ -14,6 +14,7 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.ContextCodec;
 import dev.minidynamo.store.ring.Ring;
 
 import org.eclipse.jetty.http.HttpFields;
@@ -33,7 +34,7 @@ class ExplainResponseBuilderTest {
                     1);
 
     private static final ExplainResponseBuilder VIEW =
-            new ExplainResponseBuilder(new Ring(CLUSTER));
+            new ExplainResponseBuilder(new Ring(CLUSTER), () -> ContextCodec.DEFAULT);
 
     /** A read that found two values of this length. */
     private static ExplainResponse two(int bytes) {

@@ -8,6 +8,7 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.ContextCodec;
 import dev.minidynamo.store.protocol.SiblingsCodec;
 
 import org.eclipse.jetty.http.HttpFields;
@@ -28,13 +29,13 @@ class SiblingResponsesTest {
 
     @Test
     void aContextComesBackAsItWasGiven() {
-        String context = SiblingResponses.context(ANN, SEEN);
+        String context = ContextCodec.DEFAULT.ofRead(ANN, SEEN);
         assertThat(SiblingResponses.contextOf(sent(context), ANN)).isEqualTo(SEEN);
     }
 
     @Test
     void theContextOfAnotherKeyIsRefused() {
-        String context = SiblingResponses.context(ANN, SEEN);
+        String context = ContextCodec.DEFAULT.ofRead(ANN, SEEN);
         assertThatExceptionOfType(ProblemException.class)
                 .isThrownBy(() -> SiblingResponses.contextOf(sent(context), Key.utf8("cart/bob")))
                 .withMessageContaining("another key")

@@ -201,7 +201,8 @@ public final class SiblingHistoryChecker {
                         .options()
                         .coordinator()
                         .siblingLimits()
-                        .maxContextChars());
+                        .maxContextChars(),
+                true);
     }
 
     /** S5. Returns what a node makes of the context that a client has got. */

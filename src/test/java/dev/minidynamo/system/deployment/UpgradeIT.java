@@ -2,6 +2,10 @@ package dev.minidynamo.system.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.SiblingLimits;
+import dev.minidynamo.store.protocol.ContextCodec;
+import dev.minidynamo.store.protocol.Horizon;
 import dev.minidynamo.system.support.ClusterPlan;
 import dev.minidynamo.system.support.KeysWrittenOnce;
 import dev.minidynamo.system.support.ParallelClients;
@@ -15,9 +19,12 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -108,9 +115,14 @@ class UpgradeIT {
     }
 
     @Test
-    @Tag("ci")
     void nodesOfTheFifthReleaseWorkInOneClusterWithNewOnes() throws Exception {
         workTogether(ReleasedJar.FIFTH.get());
+    }
+
+    @Test
+    @Tag("ci")
+    void nodesOfTheSixthReleaseWorkInOneClusterWithNewOnes() throws Exception {
+        workTogether(ReleasedJar.SIXTH.get());
     }
 
     @Test
@@ -131,6 +143,57 @@ class UpgradeIT {
             assertThat(context(cluster, "n1")).hasSizeLessThanOrEqualTo(MAX_CONTEXT_CHARS);
             eachReplacesWhatTheOtherHasRead(cluster, "n1", "n2");
             eachReplacesWhatTheOtherHasRead(cluster, "n2", "n1");
+        }
+    }
+
+    @Test
+    void contextsAreCompactAndTheHorizonIsSetOnlyWhenAllMembersAreUpgraded() throws Exception {
+        try (RealCluster cluster = RealCluster.of(3).jar(ReleasedJar.FIFTH.get()).start()) {
+            String longName = "dynamo-with-a-long-name-0";
+            cluster.join(longName);
+            for (int i = 0; i < SiblingLimits.DEFAULT.maxValues(); i++) {
+                write(cluster, longName, "cart/ann?w=3", "a" + i);
+                write(cluster, longName, "cart/bob?w=3", "b" + i);
+            }
+
+            cluster.upgrade("n1");
+            write(cluster, "n2", "cart/ann", "merged", CONTEXT, context(cluster, "n1"));
+
+            List.of("n2", "n3").forEach(cluster::upgrade);
+            assertThat(removalKnownTo(cluster, "n1")).isEqualTo(Horizon.UNKNOWN.removed());
+            cluster.upgrade(longName);
+            String bob = cluster.url("n1") + "/kv/cart/bob";
+            cluster.await(
+                    "a context has all values",
+                    () -> {
+                        String context =
+                                cluster.send("GET", bob, null)
+                                        .headers()
+                                        .firstValue(CONTEXT)
+                                        .orElseThrow();
+                        return ContextCodec.decode(Key.utf8("cart/bob"), context).seen().size()
+                                == SiblingLimits.DEFAULT.maxValues();
+                    });
+
+            // The reaper has one pass a minute.
+            cluster.await(
+                    "all have agreed on a horizon",
+                    Duration.ofMinutes(3),
+                    () ->
+                            cluster.ids().stream()
+                                    .allMatch(node -> removalKnownTo(cluster, node) > 0));
+        }
+    }
+
+    /** Reads the second number of the file {@code kv/horizon}. */
+    private static long removalKnownTo(RealCluster cluster, String node) {
+        try {
+            return ByteBuffer.wrap(
+                            Files.readAllBytes(
+                                    cluster.folder().resolve("data/" + node + "/kv/horizon")))
+                    .getLong(18);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

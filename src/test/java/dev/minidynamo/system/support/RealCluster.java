@@ -230,10 +230,15 @@ public final class RealCluster implements AutoCloseable {
 
     /** Waits for a condition, at most a minute; the failure carries what the nodes printed. */
     public void await(String what, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        await(what, TIMEOUT, condition);
+    }
+
+    public void await(String what, Duration timeout, BooleanSupplier condition) {
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > deadline) {
-                throw new AssertionError("Not within a minute: " + what + "\n" + folder.logs());
+                throw new AssertionError(
+                        "Not within " + timeout.toSeconds() + " s: " + what + "\n" + folder.logs());
             }
             LockSupport.parkNanos(LOOK_AGAIN_MILLIS * 1_000_000);
         }

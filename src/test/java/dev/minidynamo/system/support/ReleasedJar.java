@@ -19,7 +19,9 @@ public enum ReleasedJar {
     THIRD("ba463cc9", "target", "-Dexec.skip=true"),
     FOURTH("269a168b", "target", "-Dexec.skip=true"),
     /** A context has all entries of the version vector, however many there are. */
-    FIFTH("f78f614b", "target", "-Dexec.skip=true");
+    FIFTH("f78f614b", "target", "-Dexec.skip=true"),
+    /** With compact contexts, and without the purge horizon. */
+    SIXTH("5574bf33", "target", "-Dexec.skip=true");
 
     private static final Path FOLDER = Path.of("target", "released").toAbsolutePath();
 

@@ -49,7 +49,7 @@ public final class OperatorPlanGenerator {
     private static final int MAX_DELAY_MILLIS = (int) SimNodeOptions.GRACE_MILLIS + 10_000;
 
     /** The time by which nodes that start together have met, and have taken some writes. */
-    private static final int SETTLED_MILLIS = 4_000;
+    private static final long SETTLED_MILLIS = 4_000;
 
     private enum Action {
         /** Starts a new cluster. */
@@ -125,7 +125,7 @@ public final class OperatorPlanGenerator {
         long all = (1L << nodes) - 1;
         long at = SETTLED_MILLIS + random.nextInt(4_000);
         if (random.nextInt(2) == 0) { // The cluster has had a change before.
-            steps.add(new PlanStep.NewRing(SETTLED_MILLIS, (1L << first + 1) - 1, 0));
+            steps.add(new PlanStep.NewRing(SETTLED_MILLIS, (1L << (first + 1)) - 1, 0));
             first++;
             at += SETTLED_MILLIS;
         }
@@ -182,7 +182,7 @@ public final class OperatorPlanGenerator {
         int dead = random.nextInt(nodes);
         int restarted = another(dead);
         long at = SETTLED_MILLIS + random.nextInt(4_000);
-        long down = 100 + random.nextInt(5_000);
+        long down = 100L + random.nextInt(5_000);
         long connected = at + down + random.nextInt(8_000);
         SimClusterSpec spec = spec(connected + 20_000);
         fault(
@@ -225,7 +225,7 @@ public final class OperatorPlanGenerator {
     }
 
     private SimClusterSpec restoreBesideCurrentFolders() {
-        long copied = random.nextInt(2 * SETTLED_MILLIS);
+        long copied = random.nextInt(2 * (int) SETTLED_MILLIS);
         long at = copied + 1_000 + delay() + delay();
         int node = random.nextInt(nodes);
         fault(copied, anyBackup(), node, 0, at - copied, 0);
@@ -245,7 +245,7 @@ public final class OperatorPlanGenerator {
         FaultKind backup = anyBackup();
         for (int node = 0; node < nodes; node++) {
             if (node == first || (backup == MANUAL_BACKUP && random.nextInt(3) == 0)) {
-                long copied = SETTLED_MILLIS + random.nextInt((int) at - SETTLED_MILLIS + 1);
+                long copied = SETTLED_MILLIS + random.nextInt((int) (at - SETTLED_MILLIS + 1));
                 fault(copied, backup, node, 0, at - copied, 0);
             } else {
                 fault(at, WIPE, node, 0, 100, 0);
@@ -272,7 +272,7 @@ public final class OperatorPlanGenerator {
     }
 
     /** Returns a delay that is as often below three seconds as it is long. */
-    private int delay() {
+    private long delay() {
         return random.nextInt(random.nextInt(2) == 0 ? 3_000 : MAX_DELAY_MILLIS);
     }
 
@@ -289,12 +289,12 @@ public final class OperatorPlanGenerator {
         for (int faults = random.nextInt(4); faults > 0; faults--) {
             int node = random.nextInt(nodes);
             FaultKind kind = kinds[random.nextInt(kinds.length)];
-            long at = SETTLED_MILLIS + random.nextInt((int) endMillis - SETTLED_MILLIS);
-            fault(at, kind, node, another(node), 100 + random.nextInt(4_000), random.nextInt(50));
+            long at = SETTLED_MILLIS + random.nextInt((int) (endMillis - SETTLED_MILLIS));
+            fault(at, kind, node, another(node), 100L + random.nextInt(4_000), random.nextInt(50));
         }
         ClientRequestGenerator requests =
                 new ClientRequestGenerator(random, PlanTheme.ANYTHING, spec, steps);
-        requests.addMix(0, 3 * SETTLED_MILLIS);
+        requests.addMix(0, 3 * (int) SETTLED_MILLIS);
         requests.addMix(actionMillis, (int) (endMillis - actionMillis));
         return spec;
     }

@@ -1,0 +1,44 @@
+package dev.minidynamo.system.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.system.support.ClusterPlan;
+import dev.minidynamo.system.support.RealCluster;
+
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+
+/** One node of a real cluster starts with a {@code nodes.json} that lists only itself. */
+class WrongNodesFileIT {
+
+    @Test
+    void theFileIsRefusedInTheLogAndInHealth() throws IOException {
+        ClusterPlan plan = RealCluster.of(3);
+        try (RealCluster cluster = plan.start()) {
+            assertThat(cluster.put("n1", "key", "value")).isEqualTo(204);
+            Path ring = cluster.folder().resolve("data/n1/ring");
+            cluster.await("the ring is agreed", () -> Files.exists(ring));
+            Files.writeString(
+                    cluster.folder().resolve("nodes.json"),
+                    plan.quorum(1, 1, 1).nodesJson(Map.of("n1", cluster.port("n1"))));
+
+            cluster.kill("n1");
+            cluster.restart("n1");
+
+            String refusal = "nodes.json is refused, because it would remove [n2, n3]";
+            cluster.await("the log says so", () -> cluster.log("n1").contains(refusal));
+            assertThat(cluster.send("GET", cluster.url("n1") + "/health", null).body())
+                    .startsWith("ok, but " + refusal);
+            HttpResponse<String> health =
+                    cluster.send("GET", cluster.url("n1") + "/actuator/health", null);
+            assertThat(health.statusCode()).isEqualTo(503);
+            assertThat(health.body()).contains(refusal);
+            assertThat(cluster.get("n2", "key?r=3")).isEqualTo("value");
+        }
+    }
+}
