@@ -38,7 +38,7 @@ public enum RuleExercise {
             "forget",
             "When may a delete be forgotten?",
             "A deleted key still takes space. If it is freed too early, the old value comes back.",
-            List.of(3L, 2L, 4L),
+            List.of(50L, 95L, 99L),
             RuleExercisePlanGenerator::longAbsence,
             BrokenPromiseFinder::deleteIsForgotten),
     MERGE(
