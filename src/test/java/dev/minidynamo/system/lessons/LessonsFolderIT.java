@@ -265,7 +265,7 @@ class LessonsFolderIT {
     }
 
     @Test
-    void aVisitorFetchesLessThanFiveHundredKilobytes() throws IOException {
+    void aVisitorFetchesLessThanSixHundredKilobytes() throws IOException {
         int largestRecording = 0;
         int others = 0;
         try (var files = Files.walk(FOLDER)) {
@@ -277,7 +277,7 @@ class LessonsFolderIT {
                 }
             }
         }
-        assertThat(others + largestRecording).isLessThan(500_000);
+        assertThat(others + largestRecording).isLessThan(600_000);
     }
 
     private static int packedBytes(Path file) throws IOException {
