@@ -124,7 +124,13 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
         Key key = cluster.keys.get(request.key());
         RecordedOperation operation = new RecordedOperation(request, key, cluster.loop.nowNanos());
         operation.began = ++moment;
-        operation.heldEverywhere = monitor.heldByAll().held(target.ring(), key);
+        // A change of the ring hides nothing either that the first owners held.
+        operation.heldEverywhere =
+                higher(
+                        monitor.heldByAll().held(target.ring(), key),
+                        node.ring().members().changes() > 0
+                                ? monitor.heldByAll().held(0, key)
+                                : null);
         operation.deletedEverywhere = monitor.heldByAll().deleted(target.ring(), key);
         operation.stampFloor = monitor.stamps().lastOf(target);
         operations.put(request.id(), operation);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.simulation.invariants.InvariantViolation;
 import dev.minidynamo.simulation.support.Simulation;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
+import dev.minidynamo.teaching.simulator.generator.OperatorPlanGenerator;
 import dev.minidynamo.teaching.simulator.generator.PlanGenerator;
 
 import org.junit.jupiter.api.Tag;
@@ -40,7 +41,8 @@ class MutantTest {
                     PlanGenerator.MEMBERS,
                     PlanGenerator.FILES,
                     PlanGenerator.BACKUPS,
-                    PlanGenerator.SPEEDS);
+                    PlanGenerator.SPEEDS,
+                    OperatorPlanGenerator.FIRST_SEED);
 
     /** So few seeds catch these that the search takes long. */
     private static final Set<String> RARE =

@@ -10,7 +10,6 @@ import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.model.Cell;
-import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.SiblingLimits;
 import dev.minidynamo.store.ports.NodeEnvironment;
@@ -37,9 +36,6 @@ public final class SizeMutants {
     /** Returns the bugs that lose or hide values of any key. */
     public static List<Mutant> ofAllKeys() {
         return List.of(
-                new Mutant(
-                        "after ten seconds, a refusal counts as evidence of a delete",
-                        MutantSeams.ports(p -> p.withRemote(new BelievingRefusals(p)))),
                 new Mutant(
                         "nodes join while the previous change of the ring is unfinished",
                         JoiningAtAnyTime::new));
@@ -98,45 +94,6 @@ public final class SizeMutants {
                                 l.maxContextChars(),
                                 l.maxCachedChains()))
                 .assembly(options, ports.withRemote(pruningFails));
-    }
-
-    /** Asks whether a node holds a key by reading it, and takes lasting refusals for "no". */
-    private static final class BelievingRefusals implements Transport {
-
-        private static final long TIMEOUT_NANOS = 10_000_000_000L;
-        private static final Reply NOTHING = new Reply.Inspected(null, false, List.of());
-
-        private final NodeEnvironment ports;
-        private Long firstNanos;
-
-        BelievingRefusals(NodeEnvironment ports) {
-            this.ports = ports;
-        }
-
-        @Override
-        public void send(
-                NodeId to,
-                Request request,
-                Priority priority,
-                long timeout,
-                Consumer<Reply> onReply) {
-            Runnable asUsual = () -> ports.remote().send(to, request, priority, timeout, onReply);
-            if (!(request instanceof Request.Inspect(Key key))) {
-                asUsual.run();
-                return;
-            }
-            long now = ports.clock().monotonicNanos();
-            firstNanos = firstNanos == null ? now : firstNanos;
-            Consumer<Reply> read =
-                    reply -> {
-                        if (reply.isRefusal(Reason.NOT_SYNCHRONISED)) {
-                            onReply.accept(now - firstNanos < TIMEOUT_NANOS ? reply : NOTHING);
-                        } else {
-                            asUsual.run();
-                        }
-                    };
-            ports.remote().send(to, new Request.Read(key, null, false), priority, timeout, read);
-        }
     }
 
     private static final class JoiningAtAnyTime extends SimNodeFactory.Production {

@@ -56,6 +56,8 @@ public final class OperatorPlanGenerator {
         START,
         /** Adds nodes to {@code nodes.json}, and restarts all. */
         GROW,
+        /** Replaces a disk while a new node still copies, and cannot reach the other old nodes. */
+        REPLACE_DISK_DURING_JOIN,
         /** Starts one node with a wrong file, an old one, or the default that stands for none. */
         USE_WRONG_FILE,
         /** Restarts a node whose network comes up late, while another one is dead. */
@@ -73,13 +75,14 @@ public final class OperatorPlanGenerator {
     private final SimRandom random;
     private final Set<FaultKind> menu;
     private final List<PlanStep> steps = new ArrayList<>();
-    private final int keys;
+    private int keys;
     private int nodes;
     private int spares;
     private int n;
     private int r;
     private int w;
     private boolean strictHolds = true;
+    private SimClusterSpec.Sizes sizes = SimClusterSpec.Sizes.USUAL;
 
     private OperatorPlanGenerator(long seed, Set<FaultKind> menu) {
         this.random = new SimRandom(seed);
@@ -99,6 +102,7 @@ public final class OperatorPlanGenerator {
                 switch (Action.values()[(int) (seed % Action.values().length)]) {
                     case START -> generator.start();
                     case GROW -> generator.grow();
+                    case REPLACE_DISK_DURING_JOIN -> generator.replaceDiskDuringJoin();
                     case USE_WRONG_FILE -> generator.useWrongFile();
                     case RESTART_BESIDE_DEAD_NODE -> generator.restartBesideDeadNode();
                     case RESTORE_BESIDE_CUT_OFF_NODE -> generator.restoreBesideCutOffNode();
@@ -154,6 +158,32 @@ public final class OperatorPlanGenerator {
                                 .filter(list -> list.isPrimary(node))
                                 .allMatch(list ->
                                         list.primaries().stream().filter(isNew).count() >= w));
+    }
+
+    private SimClusterSpec replaceDiskDuringJoin() {
+        nodes = 4;
+        spares = 1;
+        n = 3;
+        w = 2 + random.nextInt(2);
+        r = n - w + 1;
+        keys = 30;
+        sizes = SimClusterSpec.Sizes.TIGHT; // Copying takes many seconds.
+        long at = SETTLED_MILLIS + 1_000 + random.nextInt(3_000);
+        SimClusterSpec spec = spec(at + 20_000);
+        int replaced = random.nextInt(3);
+        steps.add(new PlanStep.Members(SETTLED_MILLIS, 0b1111));
+        fault(at, WIPE, replaced, 0, 100, 0);
+        int down = (replaced + 1 + random.nextInt(2)) % 3;
+        fault(at, KILL, down, 0, delay(), 0);
+        fault(at, CUT, 3, 3 - replaced - down, delay(), 0);
+        ClientRequestGenerator requests =
+                new ClientRequestGenerator(random, PlanTheme.ANYTHING, spec, steps);
+        for (int key = 0; key < keys; key++) {
+            requests.addServed(2_000L + 10L * key, Verb.PUT, random.nextInt(3), key, true);
+        }
+        requests.addReads(at, 5_000);
+        requests.addReads(at, 20_000);
+        return spec;
     }
 
     private SimClusterSpec useWrongFile() {
@@ -313,7 +343,8 @@ public final class OperatorPlanGenerator {
                 SimClusterSpec.Comparison.ALWAYS,
                 SyncMode.ALWAYS,
                 SimClusterSpec.DEFAULT_VNODES,
-                false);
+                false,
+                sizes);
     }
 
     private void fault(long at, FaultKind kind, int node, int other, long millis, long amount) {
