@@ -6,7 +6,9 @@ import dev.minidynamo.teaching.lessons.LessonScript;
 import dev.minidynamo.teaching.lessons.PlanRecorder;
 import dev.minidynamo.teaching.recording.PuzzleOrRuleVerdict;
 import dev.minidynamo.teaching.recording.Recording;
+import dev.minidynamo.teaching.simulator.FeatureDisablingNodeFactory;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import java.util.Arrays;
@@ -38,7 +40,7 @@ public enum RuleExercise {
             "forget",
             "When may a delete be forgotten?",
             "A deleted key still takes space. If it is freed too early, the old value comes back.",
-            List.of(50L, 95L, 99L),
+            List.of(3L, 2L, 4L),
             RuleExercisePlanGenerator::longAbsence,
             BrokenPromiseFinder::deleteIsForgotten),
     MERGE(
@@ -102,7 +104,10 @@ public enum RuleExercise {
     public Recording run(int number, LessonRunOverrides overrides) {
         long seed = number <= telling.size() ? telling.get(number - 1) : number;
         Key key = Key.utf8(this == MERGE ? SimClusterSpec.SIBLINGS + "ann" : LessonScript.KEY);
-        Recording played = new PlanRecorder(scenario.apply(seed), key, overrides).record();
+        // The purge horizon would hide most mistakes in the rule for tombstones.
+        SimNodeFactory nodes =
+                new FeatureDisablingNodeFactory(overrides.without()).withoutHorizon();
+        Recording played = new PlanRecorder(scenario.apply(seed), key, overrides, nodes).record();
         return played.with(judge.apply(new RecordedRunQueries(played)));
     }
 }

@@ -23,6 +23,7 @@ import dev.minidynamo.teaching.simulator.SimClients;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimNode;
+import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
 
 import org.jspecify.annotations.Nullable;
@@ -66,15 +67,16 @@ public final class PlanRecorder implements SimClients.Invoker {
     private @Nullable String chapter;
 
     public PlanRecorder(SimulationPlan plan, LessonRunOverrides overrides) {
-        this(plan, SimClusterSpec.key(0), overrides);
+        this(plan, SimClusterSpec.key(0), overrides, overrides.nodeFactory());
     }
 
     /**
      * @param first the plan's first key
      */
-    public PlanRecorder(SimulationPlan plan, Key first, LessonRunOverrides overrides) {
+    public PlanRecorder(
+            SimulationPlan plan, Key first, LessonRunOverrides overrides, SimNodeFactory nodes) {
         this.plan = plan;
-        cluster = new SimCluster(plan, overrides.nodeFactory());
+        cluster = new SimCluster(plan, nodes);
         cluster.keys.set(0, first);
         recorder =
                 new SimClusterRecorder(

@@ -2,10 +2,14 @@ package dev.minidynamo.teaching.simulator;
 
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
+import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.hints.HintManager;
+import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.NodeEnvironment;
+import dev.minidynamo.store.protocol.Horizon;
 import dev.minidynamo.store.protocol.RecordCountWatermark;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
@@ -22,12 +26,23 @@ import java.util.function.Consumer;
 /**
  * Builds nodes in which some {@link OptionalStoreFeature}s are disabled, for example read repair. A
  * request to a disabled part gets a fake success or a refusal.
+ *
+ * @param usesHorizon false if the nodes believe that each peer has consented to every removal of
+ *     tombstones, and knows of none
  */
-public record FeatureDisablingNodeFactory(Set<OptionalStoreFeature> parts)
+public record FeatureDisablingNodeFactory(Set<OptionalStoreFeature> parts, boolean usesHorizon)
         implements SimNodeFactory {
 
     private static final long ANSWER_MILLIS = 200;
     private static final Reply OFF = new Reply.Refused(Reason.UNSUPPORTED, "this part is disabled");
+
+    public FeatureDisablingNodeFactory(Set<OptionalStoreFeature> parts) {
+        this(parts, true);
+    }
+
+    public FeatureDisablingNodeFactory withoutHorizon() {
+        return new FeatureDisablingNodeFactory(parts, false);
+    }
 
     @Override
     public NodeAssembly assembly(NodeOptions options, NodeEnvironment ports) {
@@ -105,6 +120,24 @@ public record FeatureDisablingNodeFactory(Set<OptionalStoreFeature> parts)
 
         PartialNode(NodeOptions options, NodeEnvironment ports) {
             super(options, ports);
+        }
+
+        @Override
+        protected AntiEntropyScheduler antiEntropy(
+                RepairStoreAndPeerAccess own, HintManager hints) {
+            if (usesHorizon) {
+                return super.antiEntropy(own, hints);
+            }
+            return new AntiEntropyScheduler(own, hints::all) {
+                @Override
+                public void observeHorizon(NodeId member, @Nullable Horizon theirs) {
+                    long consented =
+                            Math.max(
+                                    own.store().horizon().own().consented(),
+                                    theirs == null ? 0 : theirs.consented());
+                    super.observeHorizon(member, new Horizon(consented, 0));
+                }
+            };
         }
 
         @Override

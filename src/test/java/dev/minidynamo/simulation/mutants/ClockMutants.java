@@ -10,36 +10,41 @@ import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
 import dev.minidynamo.store.Node;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.ReplicaAnswersReport;
-import dev.minidynamo.store.hints.HintManager;
-import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.BatchAnswer;
-import dev.minidynamo.store.protocol.Horizon;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.RequestBatch;
 import dev.minidynamo.store.storage.WalStore;
 import dev.minidynamo.store.version.HybridLogicalClock;
 import dev.minidynamo.teaching.simulator.FaultKind;
+import dev.minidynamo.teaching.simulator.FeatureDisablingNodeFactory;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Bugs of clocks, of the admission of messages and of the view of peers. */
 final class ClockMutants {
+
+    /**
+     * The mutants that admit late messages need this too, because the horizon would stop their
+     * values.
+     */
+    private static final SimNodeFactory WITHOUT_HORIZON =
+            new FeatureDisablingNodeFactory(Set.of()).withoutHorizon();
 
     private ClockMutants() {}
 
@@ -58,7 +63,7 @@ final class ClockMutants {
                 new Mutant(
                         "a message is taken however old it is",
                         new Admitting(
-                                IgnoringRemovals::new,
+                                WITHOUT_HORIZON,
                                 (real, batch) -> {
                                     var refusal = real.refusal(batch);
                                     return refusal != null
@@ -71,7 +76,7 @@ final class ClockMutants {
                 new Mutant(
                         "a node with another ring is listened to",
                         new Admitting(
-                                IgnoringRemovals::new,
+                                WITHOUT_HORIZON,
                                 (real, batch) -> {
                                     var refusal = real.refusal(batch);
                                     return refusal != null
@@ -91,7 +96,7 @@ final class ClockMutants {
         all.add(
                 new Mutant(
                         "a folder from before a removal of tombstones keeps its values",
-                        IgnoringRemovals::new));
+                        WITHOUT_HORIZON));
     }
 
     private static NodeOptions withEndlessDrift(NodeOptions o) {
@@ -122,29 +127,6 @@ final class ClockMutants {
         @Override
         protected HybridLogicalClock hybridClock(WalStore store) {
             return new HybridLogicalClock(ports.clock(), 0);
-        }
-    }
-
-    /**
-     * Believes that each peer has consented to everything, and knows of no removal. The mutants
-     * that admit late messages need this too, because the horizon would stop their values.
-     */
-    private static final class IgnoringRemovals extends SimNodeFactory.Production {
-        IgnoringRemovals(NodeOptions options, NodeEnvironment ports) {
-            super(options, ports);
-        }
-
-        @Override
-        protected AntiEntropyScheduler antiEntropy(
-                RepairStoreAndPeerAccess own, HintManager hints) {
-            return new AntiEntropyScheduler(own, hints::all) {
-                @Override
-                public void observeHorizon(NodeId member, Horizon horizon) {
-                    long consented =
-                            Math.max(horizon.consented(), own.store().horizon().own().consented());
-                    super.observeHorizon(member, new Horizon(consented, 0));
-                }
-            };
         }
     }
 
