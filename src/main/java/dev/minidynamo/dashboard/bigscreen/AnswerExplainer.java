@@ -107,7 +107,7 @@ final class AnswerExplainer {
         int values = response.siblings().size();
         if (values > 1) {
             return values == 2
-                    ? "Neither write had seen the other, so this key kept both."
+                    ? "Neither write had seen the other. Unlike most keys, this one keeps both."
                     : "No write had seen the others, so this key kept all %d.".formatted(values);
         }
         String answered = list(nodes(response, one -> one.kind().isAnswer()));
@@ -125,7 +125,7 @@ final class AnswerExplainer {
                     .formatted(form.node(), answered);
         }
         return response.context() == null
-                ? "The last write wins, and %s knew of no later one.".formatted(answered)
+                ? "The last write wins; earlier ones are lost. %s answered.".formatted(answered)
                 : "%s knew of no other value.".formatted(answered);
     }
 
