@@ -264,7 +264,13 @@ public final class SegmentedLog {
         if (upTo.position() > durable.position()) {
             durable = upTo;
         }
-        // These tasks wait only for records written before this sync: the worker works in order.
+        runAfterSync();
+    }
+
+    /**
+     * These tasks wait only for records written before the last sync: the worker works in order.
+     */
+    private void runAfterSync() {
         List<Runnable> callbacks = List.copyOf(afterSync);
         afterSync.clear();
         callbacks.forEach(Runnable::run);
@@ -322,6 +328,9 @@ public final class SegmentedLog {
             durable = begun.header().start();
         }
         end = outcome.end();
+        if (begun != null) {
+            runAfterSync(); // A rotation syncs too, and may leave nothing for the next sync.
+        }
         if (outcome.full() == null) {
             batches += batch.isEmpty() ? 0 : 1;
             appended += batch.size();
