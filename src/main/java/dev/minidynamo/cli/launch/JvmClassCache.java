@@ -38,6 +38,12 @@ record JvmClassCache(Path jar) {
     static final List<String> FOR_ANY_PROCESSOR =
             List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching");
 
+    /**
+     * Leaves the profiles of methods (JEP 515) out of the cache. They would describe only a start,
+     * and make Java optimise that code during each start.
+     */
+    private static final String WITHOUT_PROFILES = "-XX:-AOTRecordTraining";
+
     /** Whether Java has accepted a cache together with the options in the environment. */
     private static final Map<Path, Boolean> FITS_ENVIRONMENT = new ConcurrentHashMap<>();
 
@@ -114,7 +120,7 @@ record JvmClassCache(Path jar) {
             // up.
             run(
                     scratch,
-                    List.of("-XX:AOTMode=record", "-Dends-when-up=true"),
+                    List.of("-XX:AOTMode=record", WITHOUT_PROFILES, "-Dends-when-up=true"),
                     List.of(
                             "--id=n1",
                             "--nodes=1",

@@ -37,15 +37,16 @@ final class NodeCommandLine {
     private static final DataSize MAX_YOUNG_HEAP = DataSize.ofMegabytes(32);
 
     /**
-     * Twenty times Java's usual thresholds for its optimising compiler. It then leaves out the code
-     * that runs only during the start, which would take a third of the processor time.
+     * Four times Java's usual thresholds for its optimising compiler. It then leaves out most code
+     * that runs only during the start. With higher thresholds, a node would need minutes of load to
+     * reach its full speed.
      */
     private static final List<String> LATE_OPTIMISATION =
             List.of(
-                    "-XX:Tier4InvocationThreshold=100000",
-                    "-XX:Tier4MinInvocationThreshold=12000",
-                    "-XX:Tier4CompileThreshold=300000",
-                    "-XX:Tier4BackEdgeThreshold=800000");
+                    "-XX:Tier4InvocationThreshold=20000",
+                    "-XX:Tier4MinInvocationThreshold=2400",
+                    "-XX:Tier4CompileThreshold=60000",
+                    "-XX:Tier4BackEdgeThreshold=160000");
 
     /** Options that a child inherits; the container image and spring-boot:run set them. */
     private static final Pattern INHERITED = Pattern.compile("-XX:(AOTCache|TieredStopAtLevel)=");
