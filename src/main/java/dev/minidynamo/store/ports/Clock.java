@@ -2,6 +2,8 @@ package dev.minidynamo.store.ports;
 
 public interface Clock {
 
+    long NANOS_PER_MILLI = 1_000_000;
+
     /**
      * Returns the wall-clock time in milliseconds since 1970, which may jump in either direction.
      */
@@ -9,4 +11,8 @@ public interface Clock {
 
     /** Returns the elapsed time in nanoseconds from an arbitrary origin; never goes back. */
     long monotonicNanos();
+
+    default long monotonicMillis() {
+        return monotonicNanos() / NANOS_PER_MILLI;
+    }
 }
