@@ -32,20 +32,20 @@ public record CellPreview(
 
     /** Returns the preview of a cell, as a reader at {@code nowMillis} would see it. */
     public static CellPreview of(Cell cell, long nowMillis) {
-        Siblings all = Siblings.of(cell);
-        List<Cell.Live> shown = all.shownAt(nowMillis);
+        Siblings siblings = Siblings.of(cell);
+        List<Cell.Live> shown = siblings.shownAt(nowMillis);
         List<Value> values =
-                all.values().stream()
+                siblings.values().stream()
                         .map(live -> value(live, live.isDeadAt(nowMillis), shown.contains(live)))
                         .toList();
-        return new CellPreview(all.floor(), all.seen(), values, false);
+        return new CellPreview(siblings.floor(), siblings.seen(), values, false);
     }
 
     private static Value value(Cell.Live live, boolean expired, boolean shown) {
         String text = expired ? null : ValueTextDecoder.decode(live.value(), live.contentType());
         return new Value(
                 live.version(),
-                text == null ? null : ValueTextDecoder.cut(text, MAX_CHARACTERS),
+                text == null ? null : ValueTextDecoder.truncate(text, MAX_CHARACTERS),
                 live.valueBytes(),
                 expired,
                 !expired && !shown);

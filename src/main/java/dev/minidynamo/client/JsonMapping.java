@@ -24,7 +24,7 @@ public final class JsonMapping {
     public static final JsonMapper MAPPER =
             JsonMapper.builder()
                     .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-                    .addMixIn(NodeId.class, Name.class)
+                    .addMixIn(NodeId.class, NodeIdAsText.class)
                     .addMixIn(LogStatus.class, LogNames.class)
                     .addMixIn(NodeEvent.class, EventNames.class)
                     .addMixIn(CoordinatorStatus.class, IgnoredWhenReading.class)
@@ -34,10 +34,10 @@ public final class JsonMapping {
     private JsonMapping() {}
 
     @SuppressWarnings("UnusedVariable")
-    private abstract static class Name {
+    private abstract static class NodeIdAsText {
 
         @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
-        Name(String value) {}
+        NodeIdAsText(String value) {}
 
         @JsonValue
         abstract String value();

@@ -13,18 +13,18 @@ public record KeyReplicasReport(@JsonUnwrapped KeyPlacement place, List<Replica>
 
     /** Returns a copy with the primaries first, in the order of the preference list. */
     public KeyReplicasReport sorted() {
-        Comparator<Replica> byPlace = Comparator.comparingInt(this::placeOf);
+        Comparator<Replica> byPlace = Comparator.comparingInt(this::indexOf);
         return new KeyReplicasReport(place, replicas.stream().sorted(byPlace).toList());
     }
 
-    private int placeOf(Replica replica) {
+    private int indexOf(Replica replica) {
         int index = place.primaries().indexOf(replica.node());
         return index < 0 ? place.primaries().size() : index;
     }
 
     /** Returns the replica's position in the preference list, from 1, or {@code fallback}. */
     public String place(Replica replica) {
-        int index = placeOf(replica);
+        int index = indexOf(replica);
         return index < place.primaries().size() ? String.valueOf(index + 1) : "fallback";
     }
 

@@ -74,19 +74,22 @@ public record MembersReport(
          */
         public static List<Move> between(
                 Ring before, Ring after, ToDoubleFunction<NodeId> keysPerPartition) {
-            Map<NodeId, Map<NodeId, Integer>> given = new TreeMap<>();
-            for (int p = 0; p < Ring.PARTITIONS; p++) {
-                List<NodeId> old = before.preferenceList(p).primaries();
-                List<NodeId> now = after.preferenceList(p).primaries();
-                List<NodeId> lost = old.stream().filter(node -> !now.contains(node)).toList();
-                List<NodeId> gained = now.stream().filter(node -> !old.contains(node)).toList();
+            Map<NodeId, Map<NodeId, Integer>> partitionsMoved = new TreeMap<>();
+            for (int partition = 0; partition < Ring.PARTITIONS; partition++) {
+                List<NodeId> oldOwners = before.preferenceList(partition).primaries();
+                List<NodeId> newOwners = after.preferenceList(partition).primaries();
+                List<NodeId> lost =
+                        oldOwners.stream().filter(node -> !newOwners.contains(node)).toList();
+                List<NodeId> gained =
+                        newOwners.stream().filter(node -> !oldOwners.contains(node)).toList();
                 for (int i = 0; i < gained.size(); i++) {
-                    given.computeIfAbsent(lost.get(i), _ -> new TreeMap<>())
+                    partitionsMoved
+                            .computeIfAbsent(lost.get(i), _ -> new TreeMap<>())
                             .merge(gained.get(i), 1, Integer::sum);
                 }
             }
             List<Move> moves = new ArrayList<>();
-            given.forEach((from, byTarget) -> {
+            partitionsMoved.forEach((from, byTarget) -> {
                 double keys = keysPerPartition.applyAsDouble(from);
                 byTarget.forEach((to, n) -> moves.add(new Move(from, to, n, Math.round(keys * n))));
             });

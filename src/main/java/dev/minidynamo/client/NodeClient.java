@@ -24,12 +24,12 @@ import javax.net.ssl.SSLContext;
  */
 public final class NodeClient {
 
-    private static final Duration CONNECT = Duration.ofSeconds(1);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
     /** The time that a command waits for a connection; its server may be far away. */
-    private static final Duration CONNECT_FAR = Duration.ofSeconds(3);
+    private static final Duration COMMAND_CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
-    private static final Duration HEALTH = Duration.ofMillis(1500);
+    private static final Duration HEALTH_TIMEOUT = Duration.ofMillis(1500);
 
     private final TimeLimitedHttpClient http;
     private final String scheme;
@@ -38,15 +38,15 @@ public final class NodeClient {
 
     public NodeClient(
             @Nullable String secret, @Nullable String apiToken, @Nullable SSLContext tls) {
-        this(secret, apiToken, tls, CONNECT);
+        this(secret, apiToken, tls, CONNECT_TIMEOUT);
     }
 
     private NodeClient(
             @Nullable String secret,
             @Nullable String apiToken,
             @Nullable SSLContext tls,
-            Duration connect) {
-        this.http = new TimeLimitedHttpClient(connect, tls);
+            Duration connectTimeout) {
+        this.http = new TimeLimitedHttpClient(connectTimeout, tls);
         this.scheme = tls == null ? "http" : "https";
         this.secret = secret;
         this.apiToken = apiToken;
@@ -54,7 +54,7 @@ public final class NodeClient {
 
     /** Returns the client of a command, which sends the same token with each request. */
     public static NodeClient ofCommand(@Nullable String token) {
-        return new NodeClient(token, token, null, CONNECT_FAR);
+        return new NodeClient(token, token, null, COMMAND_CONNECT_TIMEOUT);
     }
 
     /** Returns the URL of the server at {@code host:port}. */
@@ -104,10 +104,10 @@ public final class NodeClient {
             return headers.firstValue(name).orElse(null);
         }
 
-        /** Parses the body as JSON; returns null if it is empty or does not fit {@code kind}. */
-        public <T> @Nullable T as(Class<T> kind) {
+        /** Parses the body as JSON; returns null if it is empty or does not fit {@code type}. */
+        public <T> @Nullable T as(Class<T> type) {
             try {
-                return bytes.length == 0 ? null : JsonMapping.MAPPER.readValue(text(), kind);
+                return bytes.length == 0 ? null : JsonMapping.MAPPER.readValue(text(), type);
             } catch (JacksonException e) {
                 return null;
             }
@@ -155,9 +155,9 @@ public final class NodeClient {
             header(request, "Content-Type", body.contentType());
         }
         header(request, "Dynamo-Context", context);
-        boolean values =
+        boolean needsApiToken =
                 path.startsWith("/kv") || path.startsWith("/notes") || path.startsWith("/copies");
-        String token = values ? apiToken : secret;
+        String token = needsApiToken ? apiToken : secret;
         header(request, "Authorization", token == null ? "" : "Bearer " + token);
         if (path.startsWith("/control/")) { // dashboards accept commands only from their own pages
             URI server = request.build().uri();
@@ -181,7 +181,7 @@ public final class NodeClient {
         }
     }
 
-    public <T> T ask(String address, String path, Class<T> kind, Duration timeout)
+    public <T> T getJson(String address, String path, Class<T> type, Duration timeout)
             throws IOException {
         Response answer;
         try {
@@ -189,7 +189,7 @@ public final class NodeClient {
         } catch (IOException e) {
             throw new IOException(address + " did not answer in time.", e);
         }
-        T response = answer.ok() ? answer.as(kind) : null;
+        T response = answer.ok() ? answer.as(type) : null;
         if (response == null) {
             throw new IOException(answer.refusal(address));
         }
@@ -201,16 +201,16 @@ public final class NodeClient {
      */
     public @Nullable NodeReport status(String address, Duration timeout) {
         try {
-            return ask(address, "/debug/status", NodeReport.class, timeout);
+            return getJson(address, "/debug/status", NodeReport.class, timeout);
         } catch (IOException e) {
             return null;
         }
     }
 
     /** Whether the node at {@code host:port} answers; takes at most about two seconds. */
-    public boolean answers(String address) {
+    public boolean isHealthy(String address) {
         try {
-            return send("GET", address, "/health", null, HEALTH).ok();
+            return send("GET", address, "/health", null, HEALTH_TIMEOUT).ok();
         } catch (IOException e) {
             return false;
         }

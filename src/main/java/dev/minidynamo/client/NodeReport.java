@@ -50,21 +50,21 @@ public record NodeReport(
     }
 
     /** Returns the ranges of set bits, each as its first and last bit. */
-    public static List<List<Integer>> runs(BitSet bits) {
-        List<List<Integer>> runs = new ArrayList<>();
+    public static List<List<Integer>> ranges(BitSet bits) {
+        List<List<Integer>> ranges = new ArrayList<>();
         for (int first = bits.nextSetBit(0); first >= 0; ) {
             int end = bits.nextClearBit(first);
-            runs.add(List.of(first, end - 1));
+            ranges.add(List.of(first, end - 1));
             first = bits.nextSetBit(end);
         }
-        return runs;
+        return ranges;
     }
 
     /** Returns the partitions that the node owns but may not answer for yet. */
     public BitSet pending() {
         BitSet pending = new BitSet();
         if (pendingPartitions != null) { // nodes of older versions do not send it
-            pendingPartitions.forEach(run -> pending.set(run.getFirst(), run.getLast() + 1));
+            pendingPartitions.forEach(range -> pending.set(range.getFirst(), range.getLast() + 1));
         }
         return pending;
     }
@@ -76,7 +76,7 @@ public record NodeReport(
 
     public long hintsFor(String target) {
         return hints.targets().stream()
-                .filter(each -> each.target().value().equals(target))
+                .filter(status -> status.target().value().equals(target))
                 .mapToLong(HintStatus.Target::count)
                 .sum();
     }
@@ -90,19 +90,19 @@ public record NodeReport(
     }
 
     /** Whether this node suspects or believes that a peer is down. */
-    public boolean doubts(String peer) {
+    public boolean suspects(String peer) {
         return liveness(peers, peer) != Liveness.UP;
     }
 
     /** Whether this node believes that a peer is down. */
-    public boolean misses(String peer) {
+    public boolean considersDown(String peer) {
         return liveness(peers, peer) == Liveness.DOWN;
     }
 
     /** Returns the state of a peer as a node sees it; a node sees itself as up. */
-    public static Liveness liveness(FailureDetectorStatus heard, String peer) {
-        return heard.peers().stream()
-                .filter(each -> each.id().value().equals(peer))
+    public static Liveness liveness(FailureDetectorStatus failureDetector, String peer) {
+        return failureDetector.peers().stream()
+                .filter(status -> status.id().value().equals(peer))
                 .map(FailureDetectorStatus.Peer::liveness)
                 .findFirst()
                 .orElse(Liveness.UP);

@@ -39,9 +39,10 @@ public record RingReport(
 
     /** Returns the members of the ring. */
     public Membership members() {
-        List<Member> all = nodes.stream().map(Node::member).toList();
-        List<String> several = siblings == null ? List.of() : siblings;
-        ClusterConfig config = new ClusterConfig(cluster, all, vnodesPerNode, n, r, w, several);
+        List<Member> members = nodes.stream().map(Node::member).toList();
+        List<String> siblingPrefixes = siblings == null ? List.of() : siblings;
+        ClusterConfig config =
+                new ClusterConfig(cluster, members, vnodesPerNode, n, r, w, siblingPrefixes);
         return new Membership(epoch, config, leaving, false);
     }
 }

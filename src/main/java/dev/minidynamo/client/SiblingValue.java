@@ -29,13 +29,13 @@ public record SiblingValue(
     public static @Nullable String text(byte[] bytes) {
         try {
             return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-        } catch (CharacterCodingException none) {
+        } catch (CharacterCodingException binary) {
             return null;
         }
     }
 
     public byte[] bytes() {
-        byte[] none = valueBase64 == null ? new byte[0] : valueBase64;
-        return value == null ? none : value.getBytes(StandardCharsets.UTF_8);
+        byte[] binary = valueBase64 == null ? new byte[0] : valueBase64;
+        return value == null ? binary : value.getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -27,13 +27,13 @@ public final class TimeLimitedHttpClient {
 
     private final HttpClient client;
 
-    public TimeLimitedHttpClient(Duration connect, @Nullable SSLContext tls) {
+    public TimeLimitedHttpClient(Duration connectTimeout, @Nullable SSLContext tls) {
         HttpClient.Builder builder =
                 HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1)
                         .followRedirects(HttpClient.Redirect.NEVER)
                         .proxy(HttpClient.Builder.NO_PROXY)
-                        .connectTimeout(connect);
+                        .connectTimeout(connectTimeout);
         this.client = (tls == null ? builder : builder.sslContext(tls)).build();
     }
 
@@ -45,9 +45,9 @@ public final class TimeLimitedHttpClient {
     public <T> HttpResponse<T> send(
             HttpRequest request, HttpResponse.BodyHandler<T> handler, Duration timeout)
             throws IOException {
-        CompletableFuture<HttpResponse<T>> answer = client.sendAsync(request, handler);
+        CompletableFuture<HttpResponse<T>> response = client.sendAsync(request, handler);
         try {
-            return answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw new IOException(Objects.requireNonNullElse(e.getCause(), e).getMessage(), e);
         } catch (TimeoutException e) {
@@ -57,7 +57,7 @@ public final class TimeLimitedHttpClient {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         } finally {
-            answer.cancel(true);
+            response.cancel(true);
         }
     }
 }

@@ -39,7 +39,7 @@ public final class ValueTextDecoder {
     }
 
     /** Cuts a text to at most {@code max} characters, of which the last is then an ellipsis. */
-    public static String cut(String text, int max) {
+    public static String truncate(String text, int max) {
         return text.codePointCount(0, text.length()) <= max
                 ? text
                 : text.substring(0, text.offsetByCodePoints(0, max - 1)) + "…";

@@ -58,7 +58,7 @@ class DashboardConfiguration implements WebMvcConfigurer {
                 http,
                 access,
                 security.readOnly,
-                Duration.ofMillis(ApiOptions.Times.DEFAULT.bodyMillis()));
+                Duration.ofMillis(ApiOptions.Timeouts.DEFAULT.bodyMillis()));
     }
 
     /** The supervisor knows at once that a node is paused; the poller needs up to two seconds. */

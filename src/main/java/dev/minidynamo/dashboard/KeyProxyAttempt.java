@@ -56,7 +56,7 @@ final class KeyProxyAttempt extends Request.Wrapper {
         String origin = all.get(HttpHeader.ORIGIN);
         // A node would take the dashboard's own origin for that of another site.
         if (origin != null
-                && HostAndOriginCheck.isOwnPage(
+                && HostAndOriginCheck.isSameOrigin(
                         origin, all.get("Sec-Fetch-Site"), all.get(HttpHeader.HOST))) {
             headers.remove(HttpHeader.ORIGIN);
         }

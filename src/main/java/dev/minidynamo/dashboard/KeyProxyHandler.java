@@ -129,7 +129,7 @@ final class KeyProxyHandler extends ProxyHandler {
             }
             return super.handle(new KeyProxyAttempt(request, sent, candidates), response, callback);
         } catch (ProblemException problem) {
-            problem.answer().send(response, callback);
+            problem.toResponse().send(response, callback);
             return true;
         }
     }
@@ -211,9 +211,9 @@ final class KeyProxyHandler extends ProxyHandler {
         if (attempt.mayHaveWritten()) {
             String detail =
                     attempt.node().id() + " did not answer; the write may still take effect";
-            new ProblemException(502, detail).answer().send(response, callback);
+            new ProblemException(502, detail).toResponse().send(response, callback);
         } else if (next == null) {
-            unavailable(failure).answer().send(response, callback);
+            unavailable(failure).toResponse().send(response, callback);
         } else {
             super.handle(next, response, callback);
         }

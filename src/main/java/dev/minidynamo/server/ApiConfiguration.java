@@ -56,41 +56,41 @@ class ApiConfiguration implements WebMvcConfigurer {
      * The JSON mapper for answers. It adds the fields {@code lastPushed} and {@code restamped},
      * which are always 0 now, for clients that expect them.
      */
-    private static final JsonMapper ANSWERS =
+    private static final JsonMapper RESPONSE_MAPPER =
             JsonMapping.MAPPER
                     .rebuild()
-                    .addMixIn(AntiEntropyStatus.class, Pushed.class)
-                    .addMixIn(CoordinatorStatus.class, Restamped.class)
+                    .addMixIn(AntiEntropyStatus.class, WithLastPushed.class)
+                    .addMixIn(CoordinatorStatus.class, WithRestamped.class)
                     .defaultAttributes(
                             ContextAttributes.getEmpty()
                                     .withSharedAttributes(Map.of("lastPushed", 0, "restamped", 0)))
                     .build();
 
-    private static final JsonMapper ACTUATOR =
+    private static final JsonMapper ACTUATOR_MAPPER =
             JsonMapper.builder()
                     .changeDefaultPropertyInclusion(
-                            all -> all.withValueInclusion(JsonInclude.Include.NON_NULL))
+                            inclusion -> inclusion.withValueInclusion(JsonInclude.Include.NON_NULL))
                     .build();
 
     @JsonAppend(attrs = @JsonAppend.Attr("lastPushed"))
-    private interface Pushed {}
+    private interface WithLastPushed {}
 
     @JsonAppend(attrs = @JsonAppend.Attr("restamped"))
-    private interface Restamped {}
+    private interface WithRestamped {}
 
     private final Scheduler loop;
-    private final LocalNodeRingView node;
+    private final LocalNodeRingView ringView;
     private final ApiOptions options;
 
-    ApiConfiguration(Scheduler loop, LocalNodeRingView node, ApiOptions options) {
+    ApiConfiguration(Scheduler loop, LocalNodeRingView ringView, ApiOptions options) {
         this.loop = loop;
-        this.node = node;
+        this.ringView = ringView;
         this.options = options;
     }
 
     @Override
     public void addArgumentResolvers(List<HandlerMethodArgumentResolver> resolvers) {
-        resolvers.add(new KeyArgumentResolver(node, options));
+        resolvers.add(new KeyArgumentResolver(ringView, options));
     }
 
     @Override
@@ -105,19 +105,20 @@ class ApiConfiguration implements WebMvcConfigurer {
 
     @Override
     public void configureMessageConverters(HttpMessageConverters.ServerBuilder converters) {
-        JacksonJsonHttpMessageConverter json = new JacksonJsonHttpMessageConverter(ANSWERS);
+        JacksonJsonHttpMessageConverter json = new JacksonJsonHttpMessageConverter(RESPONSE_MAPPER);
         json.registerMappersForType(
                 OperationResponseBody.class,
                 mappers ->
-                        json.getSupportedMediaTypes().forEach(type -> mappers.put(type, ACTUATOR)));
+                        json.getSupportedMediaTypes()
+                                .forEach(type -> mappers.put(type, ACTUATOR_MAPPER)));
         converters
                 .withStringConverter(new StringHttpMessageConverter(StandardCharsets.UTF_8))
                 .withJsonConverter(json);
     }
 
     @Bean
-    EventLoopCaller onLoop() {
-        return new EventLoopCaller(loop, options.times().bodyMillis());
+    EventLoopCaller eventLoopCaller() {
+        return new EventLoopCaller(loop, options.timeouts().bodyMillis());
     }
 
     @Bean
@@ -129,29 +130,29 @@ class ApiConfiguration implements WebMvcConfigurer {
 
     @Bean
     ServletRegistrationBean<DispatcherServlet> servletRegistration(
-            DispatcherServlet servlet, MultipartProperties uploads) {
+            DispatcherServlet servlet, MultipartProperties multipart) {
         ServletRegistrationBean<DispatcherServlet> registration =
                 new ServletRegistrationBean<>(servlet, "/");
         registration.setLoadOnStartup(1);
-        if (uploads.isEnabled()) {
-            registration.setMultipartConfig(uploads.createMultipartConfig());
+        if (multipart.isEnabled()) {
+            registration.setMultipartConfig(multipart.createMultipartConfig());
         }
         return registration;
     }
 
     /** Spring's resolver asks for the parsed content type, which fails for an unknown charset. */
     @Bean
-    MultipartResolver multipartResolver(MultipartProperties uploads) {
+    MultipartResolver multipartResolver(MultipartProperties multipart) {
         StandardServletMultipartResolver resolver =
                 new StandardServletMultipartResolver() {
                     @Override
                     public boolean isMultipart(HttpServletRequest request) {
                         String type = request.getHeader("Content-Type");
-                        return uploads.isEnabled()
+                        return multipart.isEnabled()
                                 && StringUtils.startsWithIgnoreCase(type, "multipart/");
                     }
                 };
-        resolver.setResolveLazily(uploads.isResolveLazily());
+        resolver.setResolveLazily(multipart.isResolveLazily());
         return resolver;
     }
 

@@ -17,13 +17,13 @@ import org.slf4j.LoggerFactory;
 public final class JoinTask {
 
     private static final Logger LOG = LoggerFactory.getLogger(JoinTask.class);
-    private static final long PAUSE_MILLIS = 1_000;
+    private static final long RETRY_MILLIS = 1_000;
 
     private final Node node;
     private final Scheduler loop;
     private final Member self;
-    private String before = "";
-    private String lastLogged = "";
+    private String lastReason = "";
+    private String lastLoggedReason = "";
 
     public JoinTask(Node node, Scheduler loop, Member self) {
         this.node = node;
@@ -31,37 +31,38 @@ public final class JoinTask {
         this.self = self;
     }
 
-    public void ask() {
+    public void requestJoin() {
         if (node.rings().isMember()) {
-            end(node.ring().members().config());
+            finish(node.ring().members().config());
             return;
         }
         Membership next;
         try {
             next = node.ring().members().with(self);
         } catch (IllegalArgumentException impossible) {
-            askAgain(String.valueOf(impossible.getMessage()));
+            retry(String.valueOf(impossible.getMessage()));
             return;
         }
-        node.rings().changes().change(next, this::askAgain);
+        node.rings().changes().change(next, this::retry);
     }
 
     /**
-     * Asks again after a second, or at once if {@code why} is empty, because the cluster has then
-     * accepted this node. Logs a reason only when it is given twice in a row, because a single
+     * Asks again after a second, or at once if {@code reason} is empty, because the cluster has
+     * then accepted this node. Logs a reason only when it is given twice in a row, because a single
      * refusal can result from a ring that is briefly outdated.
      */
-    private void askAgain(String why) {
-        String kind = why.replaceAll(" \\d+ ", " "); // ignores numbers, such as of remaining keys
-        if (kind.equals(before) && !kind.equals(lastLogged)) {
-            LOG.info("{} is waiting to join the cluster: {}.", self.id(), why);
-            lastLogged = kind;
+    private void retry(String reason) {
+        String withoutNumbers =
+                reason.replaceAll(" \\d+ ", " "); // ignores numbers, such as of remaining keys
+        if (withoutNumbers.equals(lastReason) && !withoutNumbers.equals(lastLoggedReason)) {
+            LOG.info("{} is waiting to join the cluster: {}.", self.id(), reason);
+            lastLoggedReason = withoutNumbers;
         }
-        before = kind;
-        loop.after(why.isEmpty() ? 0 : PAUSE_MILLIS, this::ask);
+        lastReason = withoutNumbers;
+        loop.after(reason.isEmpty() ? 0 : RETRY_MILLIS, this::requestJoin);
     }
 
-    private void end(ClusterConfig cluster) {
+    private void finish(ClusterConfig cluster) {
         String address = cluster.member(self.id()).address();
         if (address.equals(self.address())) {
             LOG.info(

@@ -223,7 +223,7 @@ public class NodeConfiguration {
         return new LocalNodeRingView(
                 self,
                 node.ring(),
-                transport::otherRings,
+                transport::mismatchedPeers,
                 node.rings()::sloppyConfig,
                 node::contextCodec);
     }
@@ -231,8 +231,8 @@ public class NodeConfiguration {
     @Bean
     ApiOptions apiOptions() {
         return new ApiOptions(
-                ApiOptions.Bounds.ofValues(settings.maxValueBytes()),
-                ApiOptions.Times.DEFAULT.withDrain(settings.drain()),
+                ApiOptions.Limits.forValueSize(settings.maxValueBytes()),
+                ApiOptions.Timeouts.DEFAULT.withDrain(settings.drain()),
                 settings.mode(),
                 new ApiOptions.Access(
                         settings.secrets(), settings.apiToken(), settings.hostNames()));

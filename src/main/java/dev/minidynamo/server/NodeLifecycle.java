@@ -27,31 +27,31 @@ public class NodeLifecycle implements SmartLifecycle {
     private static final long WARM_UP_MILLIS = 300;
 
     private final Node node;
-    private final EventLoopCaller loop;
+    private final EventLoopCaller loopCaller;
     private final HttpTransport transport;
-    private final LinkFaults faults;
+    private final LinkFaults linkFaults;
     private final long drainMillis;
     private volatile boolean running;
 
     NodeLifecycle(
             Node node,
-            EventLoop loop,
+            EventLoop loopCaller,
             HttpTransport transport,
-            LinkFaults faults,
+            LinkFaults linkFaults,
             ApiOptions options) {
         this.node = node;
-        this.loop = new EventLoopCaller(loop, Long.MAX_VALUE);
+        this.loopCaller = new EventLoopCaller(loopCaller, Long.MAX_VALUE);
         this.transport = transport;
-        this.faults = faults;
-        this.drainMillis = options.times().drainMillis();
+        this.linkFaults = linkFaults;
+        this.drainMillis = options.timeouts().drainMillis();
     }
 
     @Override
     public void start() {
         boolean _ =
-                loop.await(ready -> {
-                    transport.connect(node.ring().members().config(), node, faults);
-                    node.rings().onChange(members -> transport.reach(members.config()));
+                loopCaller.await(ready -> {
+                    transport.connect(node.ring().members().config(), node, linkFaults);
+                    node.rings().onChange(members -> transport.updatePeers(members.config()));
                     node.rings().onLeft(this::endProcess);
                     node.rings().changes().agreement().farewell(drainMillis);
                     node.failureDetector()
@@ -72,7 +72,7 @@ public class NodeLifecycle implements SmartLifecycle {
     @Override
     public void stop() {
         running = false;
-        boolean _ = loop.await(stopped -> node.stop(() -> stopped.accept(true)));
+        boolean _ = loopCaller.await(stopped -> node.stop(() -> stopped.accept(true)));
     }
 
     @Override

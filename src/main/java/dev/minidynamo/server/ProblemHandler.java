@@ -25,9 +25,9 @@ import java.util.List;
  * Converts the exceptions of controllers to problem details. It is no {@code @ControllerAdvice},
  * because it would then hide those that a developer adds.
  *
- * @param kind the exceptions that this instance handles
+ * @param handledType the exceptions that this instance handles
  */
-record ProblemHandler(Class<? extends Exception> kind) implements HandlerExceptionResolver {
+record ProblemHandler(Class<? extends Exception> handledType) implements HandlerExceptionResolver {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProblemHandler.class);
 
@@ -46,7 +46,7 @@ record ProblemHandler(Class<? extends Exception> kind) implements HandlerExcepti
             HttpServletResponse response,
             @Nullable Object handler,
             Exception exception) {
-        if (!kind.isInstance(exception) || response.isCommitted()) {
+        if (!handledType.isInstance(exception) || response.isCommitted()) {
             return null;
         }
         try {
@@ -63,14 +63,14 @@ record ProblemHandler(Class<? extends Exception> kind) implements HandlerExcepti
             case HttpMessageNotReadableException _ ->
                     ProblemException.badRequest(
                             "the body is not a JSON object with the expected fields");
-            case MethodArgumentTypeMismatchException wrong ->
+            case MethodArgumentTypeMismatchException mismatch ->
                     ProblemException.badRequest(
                             "%s is \"%s\", which is not valid"
                                     .formatted(
-                                            wrong.getName(),
+                                            mismatch.getName(),
                                             ProblemException.excerpt(
-                                                    String.valueOf(wrong.getValue()))));
-            case ErrorResponse spring -> ofSpring(spring);
+                                                    String.valueOf(mismatch.getValue()))));
+            case ErrorResponse error -> ofSpring(error);
             case MultipartException _ -> ProblemException.badForm();
             default ->
                     BadFormFilter.isBadForm(exception)
@@ -86,7 +86,8 @@ record ProblemHandler(Class<? extends Exception> kind) implements HandlerExcepti
                         error.getStatusCode().value(),
                         ProblemException.excerpt(
                                 detail == null ? error.getBody().getTitle() : detail));
-        error.getHeaders().forEach((name, all) -> problem.header(name, String.join(", ", all)));
+        error.getHeaders()
+                .forEach((name, values) -> problem.header(name, String.join(", ", values)));
         return problem;
     }
 

@@ -45,31 +45,34 @@ import org.springframework.context.annotation.Import;
 class WebServerConfiguration {
 
     @Bean
-    ConnectionLimiter connections(Scheduler loop, Clock clock, ApiOptions options) {
-        int most = Math.min(options.bounds().connections(), ConnectionLimiter.most());
-        ConnectionLimiter connections = new ConnectionLimiter(clock, most, options.times());
-        loop.every(1_000, connections::sweep);
-        return connections;
+    ConnectionLimiter connectionLimiter(Scheduler loop, Clock clock, ApiOptions options) {
+        int maxConnections =
+                Math.min(options.limits().maxConnections(), ConnectionLimiter.maxByOpenFiles());
+        ConnectionLimiter connectionLimiter =
+                new ConnectionLimiter(clock, maxConnections, options.timeouts());
+        loop.every(1_000, connectionLimiter::closeIdleConnections);
+        return connectionLimiter;
     }
 
     @Bean
-    NodeRequestGate gate(
+    NodeRequestGate requestGate(
             ApiOptions options,
-            LocalNodeRingView node,
-            KeyService keys,
-            MultipartProperties uploads) {
-        return new NodeRequestGate(options, node, keys, uploads.getMaxRequestSize().toBytes());
+            LocalNodeRingView ringView,
+            KeyService keyService,
+            MultipartProperties multipart) {
+        return new NodeRequestGate(
+                options, ringView, keyService, multipart.getMaxRequestSize().toBytes());
     }
 
     @Bean
-    WebServerFactoryCustomizer<JettyServletWebServerFactory> server(
+    WebServerFactoryCustomizer<JettyServletWebServerFactory> jettyCustomizer(
             EventLoop loop,
-            ConnectionLimiter connections,
+            ConnectionLimiter connectionLimiter,
             ShutdownDrain drain,
             NodeRequestGate gate) {
         return factory -> {
             factory.setContextPath(""); // clients expect a node at the root path
-            factory.setThreadPool(threads(loop));
+            factory.setThreadPool(threadPool(loop));
             factory.addConfigurations(
                     new AbstractConfiguration(new AbstractConfiguration.Builder()) {
                         @Override
@@ -78,19 +81,19 @@ class WebServerConfiguration {
                         }
                     });
             factory.addServerCustomizers(server -> {
-                gate.guard(server);
-                drain.of(prepare(server, loop, connections));
+                gate.install(server);
+                drain.setHttpConfiguration(installConnector(server, loop, connectionLimiter));
             });
         };
     }
 
-    private static HttpConfiguration prepare(
-            Server server, EventLoop loop, ConnectionLimiter connections) {
+    private static HttpConfiguration installConnector(
+            Server server, EventLoop loop, ConnectionLimiter connectionLimiter) {
         server.setDefaultHandler(null);
         server.setDynamic(false); // required for non-blocking handlers
-        ServerConnector usual = (ServerConnector) server.getConnectors()[0];
-        EventLoopConnector connector = new EventLoopConnector(server, usual, loop);
-        connector.addBean(connections);
+        ServerConnector defaultConnector = (ServerConnector) server.getConnectors()[0];
+        EventLoopConnector connector = new EventLoopConnector(server, defaultConnector, loop);
+        connector.addBean(connectionLimiter);
         server.setConnectors(new Connector[] {connector});
         HttpConfiguration http =
                 connector.getConnectionFactory(HttpConnectionFactory.class).getHttpConfiguration();
@@ -99,7 +102,7 @@ class WebServerConfiguration {
     }
 
     /** Returns a thread pool that leaves reading the next request to the event loop. */
-    private static QueuedThreadPool threads(Scheduler loop) {
+    private static QueuedThreadPool threadPool(Scheduler loop) {
         return new QueuedThreadPool() {
             @Override
             public void execute(Runnable job) {

@@ -273,7 +273,7 @@ class KeyProxyHandlerTest {
         Server server = new Server(new InetSocketAddress("127.0.0.1", 0));
         ServletContextHandler servlets = new ServletContextHandler(contextPath);
         server.setHandler(servlets);
-        new DashboardRequestGate(servlets, proxy).guard(server);
+        new DashboardRequestGate(servlets, proxy).install(server);
         server.start();
         opened.add(server::stop);
         port = server.getURI().getPort();

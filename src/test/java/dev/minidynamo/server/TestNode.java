@@ -59,8 +59,8 @@ public final class TestNode implements AutoCloseable {
     public static final ApiOptions.Access OPEN = new ApiOptions.Access(List.of(), null, Set.of());
     public static final ApiOptions OPTIONS =
             new ApiOptions(
-                    ApiOptions.Bounds.ofValues(1 << 20),
-                    ApiOptions.Times.DEFAULT,
+                    ApiOptions.Limits.forValueSize(1 << 20),
+                    ApiOptions.Timeouts.DEFAULT,
                     QuorumMode.SLOPPY,
                     OPEN);
 
@@ -159,7 +159,7 @@ public final class TestNode implements AutoCloseable {
                                             new LocalNodeRingView(
                                                     self,
                                                     ring,
-                                                    transport::otherRings,
+                                                    transport::mismatchedPeers,
                                                     () -> ring.members().config(),
                                                     () -> ContextCodec.DEFAULT));
                             c.registerBean(Ring.class, () -> ring);

@@ -154,11 +154,11 @@ final class LoadClient extends Thread {
     private HttpConnection connection(URI to) throws IOException {
         HttpConnection open = connections[target];
         boolean rested = System.nanoTime() - askedNanos > IDLE_NANOS;
-        if (open == null || (rested && open.stale())) {
+        if (open == null || (rested && open.isStale())) {
             disconnect();
             int port = to.getPort() < 0 ? 80 : to.getPort();
             open = HttpConnection.connect(to.getHost(), port, null);
-            open.waitAtMost(options.timeout);
+            open.setReadTimeout(options.timeout);
             connections[target] = open;
         }
         return open;

@@ -140,11 +140,11 @@ public final class BenchCommand extends AbstractClientCommand {
         requirePositive("connections", options.connections);
         requirePositive("runs", runs);
         if (!(options.rate >= 0)) {
-            throw CommandException.value(
+            throw CommandException.invalidValue(
                     "rate", String.valueOf(options.rate), "a number, 0 or greater");
         }
         if (options.mode != null && !MODES.contains(options.mode)) {
-            throw CommandException.value("mode", options.mode, "strict or sloppy");
+            throw CommandException.invalidValue("mode", options.mode, "strict or sloppy");
         }
         options.timeout = client.timeout;
         options.token = client.token();
@@ -269,7 +269,8 @@ public final class BenchCommand extends AbstractClientCommand {
 
     private static void requirePositive(String name, int value) {
         if (value < 1) {
-            throw CommandException.value(name, String.valueOf(value), "a whole number from 1");
+            throw CommandException.invalidValue(
+                    name, String.valueOf(value), "a whole number from 1");
         }
     }
 }

@@ -55,7 +55,7 @@ final class FailoverClient {
         this.timeout = timeout;
         this.http = NodeClient.ofCommand(token);
         if (timeout.isZero()) {
-            throw CommandException.value("timeout", "0", DurationParser.ACCEPTED);
+            throw CommandException.invalidValue("timeout", "0", DurationParser.ACCEPTED);
         }
     }
 
@@ -244,7 +244,8 @@ final class FailoverClient {
         } catch (URISyntaxException e) {
             // The exception below reports the invalid address.
         }
-        throw CommandException.value("url", given, "an address such as http://localhost:9001");
+        throw CommandException.invalidValue(
+                "url", given, "an address such as http://localhost:9001");
     }
 
     private static boolean isBase(URI uri) {

@@ -82,7 +82,7 @@ final class AgentCommand extends AbstractServerCommand {
                         settings.dataOf(node.id()),
                         joins ? "--join=" + settings.join() : "--config=" + settings.config(),
                         Boolean.TRUE.equals(settings.faultInjection())));
-        ProcessSupervisor supervisor = nodes.start(tls.http(settings), null);
+        ProcessSupervisor supervisor = nodes.start(tls.nodeClient(settings), null);
         context.registerBean(NodeProcessLauncher.class, () -> nodes);
         context.registerBean(ProcessSupervisor.class, () -> supervisor);
         Set<String> hosts = settings.hostNames();

@@ -90,7 +90,7 @@ public final class CommandErrorPrinter
         if (mistake.getCause() instanceof IllegalArgumentException e) {
             String flag = ((OptionSpec) mistake.getArgSpec()).longestName().substring(2);
             String accepted = String.valueOf(e.getMessage());
-            return CommandException.value(flag, mistake.getValue(), accepted).sentence();
+            return CommandException.invalidValue(flag, mistake.getValue(), accepted).sentence();
         }
         String message = String.valueOf(mistake.getMessage()).strip().replaceFirst("\\.$", "");
         return message + "; see " + command.getCommandSpec().qualifiedName() + " --help.";

@@ -62,7 +62,7 @@ final class DashboardCommand extends AbstractServerCommand {
             GenericApplicationContext context,
             Function<NodeClient, ProcessSupervisor> start) {
         List<String> hosts = cluster.nodes().stream().map(ClusterConfig.Member::host).toList();
-        NodeClient http = listen(settings, "the dashboard", hosts, context).http(settings);
+        NodeClient http = listen(settings, "the dashboard", hosts, context).nodeClient(settings);
         ProcessSupervisor supervisor = start.apply(http);
         context.registerBean(ClusterConfig.class, () -> cluster);
         context.registerBean(NodeClient.class, () -> http);
@@ -80,7 +80,7 @@ final class DashboardCommand extends AbstractServerCommand {
                         settings, context.getEnvironment(), settings.dashboard());
         settings.requireFree(listen, what);
         TlsSettings tls = TlsSettings.read(settings, context);
-        ListenAddressResolver.set(context, listen, tls.forPeople());
+        ListenAddressResolver.set(context, listen, tls.forBrowsers());
         ControlAccessFilter.Guarded guarded =
                 listen.loopback() || settings.insecure()
                         ? ControlAccessFilter.Guarded.OPEN_DASHBOARD

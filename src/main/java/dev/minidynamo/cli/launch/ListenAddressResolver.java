@@ -72,7 +72,7 @@ final class ListenAddressResolver {
     private static boolean isPort(String text, int lowest) {
         return text.matches("-?\\d{1,5}")
                 && Integer.parseInt(text) >= lowest
-                && Integer.parseInt(text) <= HostPort.LAST;
+                && Integer.parseInt(text) <= HostPort.MAX_PORT;
     }
 
     /**
@@ -123,14 +123,14 @@ final class ListenAddressResolver {
         try {
             return HostPort.parse(host + ":" + port);
         } catch (IllegalArgumentException e) {
-            throw CommandException.value("server.port", port, "a port from 1 to 65535");
+            throw CommandException.invalidValue("server.port", port, "a port from 1 to 65535");
         }
     }
 
     /** Makes the web server of this application listen at {@code where}. */
     static void set(GenericApplicationContext application, HostPort where, TlsSettings tls) {
         ConfigurableEnvironment environment = application.getEnvironment();
-        Map<String, Object> properties = tls.server();
+        Map<String, Object> properties = tls.serverProperties();
         properties.put(HOST, where.host());
         properties.put(PORT, where.port());
         environment.getPropertySources().addFirst(new MapPropertySource("listen", properties));

@@ -178,7 +178,7 @@ final class LocalCluster implements NewNodePlanner {
         } catch (IOException e) {
             throw new ControlException(folders.of(name) + " could not be deleted: " + e, e);
         }
-        HostPort address = HostPort.freeBeside(members.nodes());
+        HostPort address = HostPort.nextFreeAfter(members.nodes());
         if (address == null) {
             throw new ControlException("There is no free port above those of the cluster.");
         }

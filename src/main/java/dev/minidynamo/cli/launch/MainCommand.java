@@ -138,10 +138,10 @@ public final class MainCommand extends AbstractServerCommand {
     /** Returns the Picocli command line with all commands and our error messages. */
     static CommandLine commandLine(Class<?> dashboard) {
         CommandLine line = new CommandLine(new MainCommand(dashboard));
-        new FlagDefinitions(line.getCommandSpec()).ofCluster();
-        flags(line, "agent").ofAgent();
-        flags(line, "console").ofConsole();
-        flags(line, "simulate").ofLessons();
+        new FlagDefinitions(line.getCommandSpec()).addClusterFlags();
+        flags(line, "agent").addAgentFlags();
+        flags(line, "console").addDashboardFlags();
+        flags(line, "simulate").addLessonsFlags();
         // Picocli passes this property of the servers, which accept Spring's flags, on to the
         // others.
         for (CommandLine command : line.getSubcommands().values()) {

@@ -56,7 +56,7 @@ import java.util.List;
 public final class NodeApplication {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeApplication.class);
-    private static final String HELD_PORT = "heldPort";
+    private static final String PORT_RESERVATION = "heldPort";
 
     /** The time that a node whose parent has ended has to stop after its drain. */
     private static final Duration HALT_AFTER = Duration.ofSeconds(5);
@@ -83,15 +83,15 @@ public final class NodeApplication {
         ApplicationContext context =
                 SpringApplicationSetup.run(NodeApplication.class, flags, NodeApplication::prepare);
         Settings settings = context.getBean(Settings.class);
-        StartupMembership place = context.getBean(StartupMembership.class);
+        StartupMembership membership = context.getBean(StartupMembership.class);
         if (!settings.supervised()) { // otherwise the parent process reports that the node is up
             HostPort listen = ListenAddressResolver.of(context.getEnvironment());
             LOG.info("Node {} is up: {}", settings.id(), settings.url(listen.toString()));
         }
         Node node = context.getBean(Node.class);
-        if (place.joins()) {
+        if (membership.joins()) {
             EventLoop loop = context.getBean(EventLoop.class);
-            loop.execute(new JoinTask(node, loop, place.self())::ask);
+            loop.execute(new JoinTask(node, loop, membership.self())::requestJoin);
         } else if (!node.rings().isMember() && !node.ring().members().ofFiles()) {
             LOG.warn(
                     "{} was removed from the ring and serves no keys. To join again, it needs an"
@@ -102,33 +102,36 @@ public final class NodeApplication {
 
     private static void prepare(Settings settings, GenericApplicationContext context) {
         TlsSettings tls = TlsSettings.read(settings, context);
-        StartupMembership place = findPlace(settings, tls, context);
-        ClusterConfig cluster = place.cluster();
-        NodeId self = place.self().id();
+        StartupMembership membership = findMembership(settings, tls, context);
+        ClusterConfig cluster = membership.cluster();
+        NodeId self = membership.self().id();
         if (settings.supervised()) {
             Duration haltAfter = settings.drain().plus(HALT_AFTER);
             Thread.ofPlatform()
                     .name("agent-watch")
                     .daemon()
-                    .start(() -> endWith(System.in, haltAfter));
+                    .start(() -> exitWhenClosed(System.in, haltAfter));
         } else if (!cluster.quorumsOverlap()) {
             LOG.warn(NodeProcessLauncher.overlapWarning(cluster));
         }
         HostPort listen =
                 ListenAddressResolver.orUsual(
-                        settings, context.getEnvironment(), HostPort.parse(place.self().address()));
-        if (!context.containsBean(HELD_PORT)) {
+                        settings,
+                        context.getEnvironment(),
+                        HostPort.parse(membership.self().address()));
+        if (!context.containsBean(PORT_RESERVATION)) {
             settings.requireFree(listen, "node " + self);
         }
-        ListenAddressResolver.movedWarning(settings, listen, place.self()).ifPresent(LOG::warn);
-        tellOfOldData(settings, self);
+        ListenAddressResolver.movedWarning(settings, listen, membership.self())
+                .ifPresent(LOG::warn);
+        warnOfOldData(settings, self);
         warnOfTokenWithoutSecret(settings);
         tls.register(context);
         ListenAddressResolver.set(context, listen, tls);
-        FileDisk disk = open(settings.dataOf(self));
+        FileDisk disk = openDataDirectory(settings.dataOf(self));
         context.registerBean("disk", FileDisk.class, () -> disk);
         context.registerBean("clusterConfig", ClusterConfig.class, () -> cluster);
-        context.registerBean(StartupMembership.class, () -> place);
+        context.registerBean(StartupMembership.class, () -> membership);
     }
 
     private static void warnOfTokenWithoutSecret(Settings settings) {
@@ -141,19 +144,20 @@ public final class NodeApplication {
     }
 
     /** Finds the place of this node. Holds its port if the user has not chosen one. */
-    private static StartupMembership findPlace(
+    private static StartupMembership findMembership(
             Settings settings, TlsSettings tls, GenericApplicationContext application) {
         ConfigurableEnvironment environment = application.getEnvironment();
         while (true) {
-            StartupMembership place =
+            StartupMembership membership =
                     StartupMembership.of("id", settings.id(), settings, tls, environment);
-            if (!place.joins() || StartupMembership.reachedAt(settings, environment) != null) {
-                return place;
+            if (!membership.joins() || StartupMembership.reachedAt(settings, environment) != null) {
+                return membership;
             }
             try {
-                PortReservation port = new PortReservation(HostPort.parse(place.self().address()));
-                application.registerBean(HELD_PORT, PortReservation.class, () -> port);
-                return place;
+                PortReservation port =
+                        new PortReservation(HostPort.parse(membership.self().address()));
+                application.registerBean(PORT_RESERVATION, PortReservation.class, () -> port);
+                return membership;
             } catch (IOException taken) {
                 // Another node has just chosen this port.
             }
@@ -164,7 +168,7 @@ public final class NodeApplication {
      * Warns about data files of the first Mini Dynamo, which kept the data of all nodes in one
      * folder.
      */
-    private static void tellOfOldData(Settings settings, NodeId self) {
+    private static void warnOfOldData(Settings settings, NodeId self) {
         Path data = settings.dataOf(self);
         for (String name : List.of("kv_" + self + ".wal", "kv_" + self + ".snap.json")) {
             for (Path file : List.of(data.resolve(name), data.resolveSibling(name))) {
@@ -177,7 +181,7 @@ public final class NodeApplication {
     }
 
     /** Opens the data directory before Spring creates beans, to report errors in one sentence. */
-    private static FileDisk open(Path dataDir) {
+    private static FileDisk openDataDirectory(Path dataDir) {
         try {
             return FileDisk.open(dataDir);
         } catch (DataDirectoryInUseException e) {
@@ -194,16 +198,16 @@ public final class NodeApplication {
      * even if the parent process is killed. If an orderly shutdown takes longer than {@code
      * haltAfter}, halts the process; nodes recover from that.
      */
-    private static void endWith(InputStream pipe, Duration haltAfter) {
+    private static void exitWhenClosed(InputStream pipe, Duration haltAfter) {
         try {
             pipe.transferTo(OutputStream.nullOutputStream());
         } catch (IOException e) {
             // A broken pipe means the same as a closed one.
         }
-        Thread ending =
+        Thread shutdown =
                 Thread.ofPlatform().daemon().start(() -> System.exit(CommandException.UNAVAILABLE));
         try {
-            ending.join(haltAfter);
+            shutdown.join(haltAfter);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -35,7 +35,7 @@ record NodeDataFolders(Path root) {
     void requireUnused() {
         for (Path folder : all()) {
             try {
-                FileDisk.user(folder).ifPresent(this::refuse);
+                FileDisk.lockHolder(folder).ifPresent(this::refuse);
             } catch (IOException unreadable) {
                 // The node reports this when it starts.
             }
@@ -112,7 +112,7 @@ record NodeDataFolders(Path root) {
     }
 
     private static Member beside(List<Member> nodes, Member node) {
-        HostPort free = HostPort.freeBeside(nodes);
+        HostPort free = HostPort.nextFreeAfter(nodes);
         return free == null
                 ? node
                 : new Member(node.id(), free.toString(), node.zone(), node.agent());

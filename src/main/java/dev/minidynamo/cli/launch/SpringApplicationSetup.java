@@ -40,7 +40,7 @@ interface SpringApplicationSetup {
     /** Prepares an application with this setup. */
     default void initialize(ConfigurableApplicationContext application) {
         GenericApplicationContext context = (GenericApplicationContext) application;
-        UnknownSettingsCheck.refuse(context.getEnvironment());
+        UnknownSettingsCheck.check(context.getEnvironment());
         Settings settings = SettingsBinder.bind(context.getEnvironment(), Settings.class);
         SecretLogFilter.install(settings);
         context.getBeanFactory().registerSingleton("settings", settings);

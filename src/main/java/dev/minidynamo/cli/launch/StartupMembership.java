@@ -77,7 +77,7 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
                         .toList();
         List<NodeId> members;
         try {
-            members = ask(others, tls.http(settings), SHORT_TIMEOUT).config().ids();
+            members = ask(others, tls.nodeClient(settings), SHORT_TIMEOUT).config().ids();
         } catch (CommandException nobody) {
             return; // This node will learn the ring from the first member that it meets.
         }
@@ -94,7 +94,7 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
             NodeId id, Settings settings, TlsSettings tls, ConfigurableEnvironment files) {
         // The default cluster may have moved to other ports, so its members know better.
         boolean usual = NodesFile.isDefault(settings.config());
-        ClusterConfig file = usual ? null : NodesFile.naming(id, settings.config(), files);
+        ClusterConfig file = usual ? null : NodesFile.readIfContains(id, settings.config(), files);
         Membership known = NodeDataFolders.ring(settings.dataOf(id));
         if (known != null) {
             ClusterConfig cluster =
@@ -103,7 +103,7 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
         }
         MembersReport found;
         try {
-            found = ask(settings.seeds(), tls.http(settings), TIMEOUT);
+            found = ask(settings.seeds(), tls.nodeClient(settings), TIMEOUT);
         } catch (CommandException nobody) {
             ClusterConfig first = usual ? defaultNamedBySeeds(id, settings, files) : file;
             if (first == null) {
@@ -116,7 +116,7 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
         boolean member = cluster.ids().contains(id);
         boolean up = found.nodes().stream().anyMatch(n -> n.answers() && n.id().equals(id));
         if (member && (up || !isAt(self, reachedAt(settings, files)))) {
-            throw CommandException.value(
+            throw CommandException.invalidValue(
                     "id",
                     id.value(),
                     "a new name, because the node at " + self.address() + " already has this one");
@@ -131,7 +131,7 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
      */
     private static @Nullable ClusterConfig defaultNamedBySeeds(
             NodeId id, Settings settings, ConfigurableEnvironment files) {
-        ClusterConfig file = NodesFile.naming(id, settings.config(), files);
+        ClusterConfig file = NodesFile.readIfContains(id, settings.config(), files);
         return file != null && hasLocalPortOf(file, settings.seeds()) ? file : null;
     }
 
@@ -150,7 +150,8 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
     private static ClusterConfig asMembersSay(
             ClusterConfig known, Settings settings, TlsSettings tls) {
         try {
-            ClusterConfig now = ask(settings.seeds(), tls.http(settings), SHORT_TIMEOUT).config();
+            ClusterConfig now =
+                    ask(settings.seeds(), tls.nodeClient(settings), SHORT_TIMEOUT).config();
             return now.cluster().equals(known.cluster())
                     ? Membership.of(known).updatedBy(now).withQuorumsOf(now).config()
                     : known;
@@ -235,7 +236,7 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
     private static String address(@Nullable HostPort given, ClusterConfig cluster) {
         if (given != null) {
             if (given.host().equals("0.0.0.0")) {
-                throw CommandException.value(
+                throw CommandException.invalidValue(
                         "listen",
                         given.toString(),
                         "an address at which the other nodes can reach this one, such as"
@@ -243,7 +244,7 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
             }
             return given.toString();
         }
-        HostPort beside = HostPort.freeBeside(cluster.nodes());
+        HostPort beside = HostPort.nextFreeAfter(cluster.nodes());
         if (beside == null || !beside.loopback()) {
             throw new CommandException(
                     "listen is missing; it must be the address at which the other nodes can reach"

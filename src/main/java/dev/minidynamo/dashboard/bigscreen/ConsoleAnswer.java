@@ -68,10 +68,10 @@ public record ConsoleAnswer(
                 form.key().key(),
                 verb(form),
                 form.puts() && form.context().isEmpty() ? ValueLabel.ofText(form.value()) : null,
-                ValueTextDecoder.cut(form.node(), MAX_TEXT_LENGTH),
+                ValueTextDecoder.truncate(form.node(), MAX_TEXT_LENGTH),
                 explainer.outcome(),
                 response == null ? List.of() : ValueLabel.of(response),
-                ValueTextDecoder.cut(explainer.why(), MAX_TEXT_LENGTH),
+                ValueTextDecoder.truncate(explainer.why(), MAX_TEXT_LENGTH),
                 merge(result));
     }
 

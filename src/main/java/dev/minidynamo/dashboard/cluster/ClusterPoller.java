@@ -140,7 +140,8 @@ public final class ClusterPoller {
         }
         try {
             Membership next =
-                    http.ask(newest.address(), "/debug/ring", RingReport.class, TIMEOUT).members();
+                    http.getJson(newest.address(), "/debug/ring", RingReport.class, TIMEOUT)
+                            .members();
             if (next.config().cluster().equals(now.config().cluster())) {
                 ring.become(new Ring(next));
                 supervisor.follow(next.config());

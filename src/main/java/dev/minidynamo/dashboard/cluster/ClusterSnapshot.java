@@ -182,7 +182,7 @@ public record ClusterSnapshot(
     private List<NodeId> reached(NodeSnapshot node, Stream<NodeSnapshot> among) {
         return among.filter(other -> ring.members().staying().contains(other.view().id()))
                 .filter(other -> links.stream().noneMatch(link -> link.cuts(node.id(), other.id())))
-                .filter(other -> !node.report().misses(other.id()))
+                .filter(other -> !node.report().considersDown(other.id()))
                 .map(other -> other.view().id())
                 .toList();
     }

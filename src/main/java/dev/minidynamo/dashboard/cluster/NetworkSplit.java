@@ -18,7 +18,7 @@ public record NetworkSplit(List<List<String>> sides, boolean cut) {
         BiPredicate<NodeSnapshot, NodeSnapshot> cut =
                 (a, b) -> snapshot.links().stream().anyMatch(link -> link.cuts(a.id(), b.id()));
         BiPredicate<NodeSnapshot, NodeSnapshot> unheard =
-                (a, b) -> a.report().misses(b.id()) && b.report().misses(a.id());
+                (a, b) -> a.report().considersDown(b.id()) && b.report().considersDown(a.id());
         List<NodeSnapshot> running = snapshot.running().toList();
         return sides(snapshot.nodes(), cut)
                 .or(() -> sides(running, cut))

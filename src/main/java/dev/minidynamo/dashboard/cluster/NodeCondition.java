@@ -23,10 +23,10 @@ public enum NodeCondition {
      * is cut off if the network splits into two equal halves, which may both serve requests.
      */
     public static NodeCondition of(String id, NodeReport report, Collection<NodeReport> others) {
-        if (most(others, other -> other.misses(id))) {
+        if (most(others, other -> other.considersDown(id))) {
             return CUT_OFF;
         }
-        if (most(others, other -> other.doubts(id))) {
+        if (most(others, other -> other.suspects(id))) {
             return SUSPECT;
         }
         return report.store().log().spaceShort() ? DISK_FULL : UP;

@@ -95,7 +95,7 @@ public record ConsoleService(ClusterPoller watch, NodeClient http, Environment s
         String path =
                 "/copies/hints?target=%s&cursor=%s"
                         .formatted(EncodedKey.encode(target), EncodedKey.encode(cursor));
-        return http.ask(keeper.view().address(), path, HintPage.class, LOOK);
+        return http.getJson(keeper.view().address(), path, HintPage.class, LOOK);
     }
 
     private <T> T ask(String path, Class<T> kind) throws IOException {
@@ -103,7 +103,7 @@ public record ConsoleService(ClusterPoller watch, NodeClient http, Environment s
         if (nodes.isEmpty()) {
             throw new IOException("No node answers.");
         }
-        return http.ask(nodes.getFirst().view().address(), path, kind, LOOK);
+        return http.getJson(nodes.getFirst().view().address(), path, kind, LOOK);
     }
 
     /** Stores sample keys through healthy nodes; returns the number of stored keys. */

@@ -147,7 +147,7 @@ public record RingGeometry(List<Node> nodes, List<Line> lines) {
                 .forEach(pending::set);
         double each = 360.0 / Ring.PARTITIONS;
         return dashes(
-                NodeReport.runs(pending).stream()
+                NodeReport.ranges(pending).stream()
                         .map(run -> new Arc(run.getFirst() * each, (run.getLast() + 1) * each))
                         .toList());
     }

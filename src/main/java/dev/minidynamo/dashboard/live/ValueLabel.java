@@ -74,7 +74,7 @@ public record ValueLabel(String text, boolean literal) {
     private static ValueLabel of(byte[] value, @Nullable String contentType) {
         String text = ValueTextDecoder.decode(value, contentType);
         return of(
-                text == null ? null : ValueTextDecoder.cut(text, CellPreview.MAX_CHARACTERS),
+                text == null ? null : ValueTextDecoder.truncate(text, CellPreview.MAX_CHARACTERS),
                 value.length);
     }
 

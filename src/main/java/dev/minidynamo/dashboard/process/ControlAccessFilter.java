@@ -140,7 +140,7 @@ public final class ControlAccessFilter extends OncePerRequestFilter {
     }
 
     private void checkHost(@Nullable String host) {
-        if (!hosts.allows(host)) {
+        if (!hosts.allowsHostHeader(host)) {
             throw new ProblemException(403, UNKNOWN_HOST);
         }
     }
@@ -171,7 +171,7 @@ public final class ControlAccessFilter extends OncePerRequestFilter {
         String origin = header.apply("Origin");
         return origin == null
                 ? guarded == Guarded.AGENT
-                : HostAndOriginCheck.isOwnPage(
+                : HostAndOriginCheck.isSameOrigin(
                         origin, header.apply("Sec-Fetch-Site"), header.apply("Host"));
     }
 }

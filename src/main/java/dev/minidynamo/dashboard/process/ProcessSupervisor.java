@@ -56,7 +56,7 @@ public final class ProcessSupervisor implements AutoCloseable {
                         ? null
                         : new NodeProcess.Dependencies(
                                 new OsProcessOperations(),
-                                http::answers,
+                                http::isHealthy,
                                 NodeProcess.MAX_PAUSE,
                                 log,
                                 this::publish);

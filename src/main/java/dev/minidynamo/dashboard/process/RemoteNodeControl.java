@@ -58,7 +58,7 @@ final class RemoteNodeControl implements NodeProcessControl {
             problem = String.valueOf(e.getMessage());
         }
         ProcessState state =
-                http.answers(member.address()) ? ProcessState.UP : ProcessState.UNKNOWN;
+                http.isHealthy(member.address()) ? ProcessState.UP : ProcessState.UNKNOWN;
         seen(unsteered(state, last.sinceMillis(), problem));
     }
 

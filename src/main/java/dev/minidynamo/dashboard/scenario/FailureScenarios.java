@@ -296,7 +296,8 @@ final class FailureScenarios {
         run.node(victim).act(Action.PAUSE);
         medianOfWrites(run, other, "first");
         long took =
-                run.await(other + " to suspect " + victim, () -> run.report(other).doubts(victim));
+                run.await(
+                        other + " to suspect " + victim, () -> run.report(other).suspects(victim));
         run.evidence(other + " suspects " + victim + " after " + took + " ms");
 
         run.step("Measure writes while " + victim + " is paused");
@@ -320,7 +321,8 @@ final class FailureScenarios {
                         victim + " to hold every version",
                         () -> keys.missingOn(victim, other) == 0);
         run.evidence(victim + " holds all " + KEYS + " keys after " + caught + " ms");
-        run.await(other + " to stop suspecting " + victim, () -> !run.report(other).doubts(victim));
+        run.await(
+                other + " to stop suspecting " + victim, () -> !run.report(other).suspects(victim));
         run.evidence(other + " no longer suspects " + victim);
     }
 

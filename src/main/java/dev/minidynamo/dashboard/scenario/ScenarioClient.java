@@ -148,7 +148,8 @@ class ScenarioClient {
     List<KeyReplicasReport.Replica> inspect(String through, String key) {
         String path = "/debug/explain?key=" + EncodedKey.encode(key);
         try {
-            return http.ask(address(through), path, KeyReplicasReport.class, OPERATION).replicas();
+            return http.getJson(address(through), path, KeyReplicasReport.class, OPERATION)
+                    .replicas();
         } catch (IOException e) {
             throw new ScenarioFailedException(
                     through + " did not say which replicas hold " + key + ".");

@@ -24,51 +24,56 @@ import java.util.Map;
 @RequestMapping("/admin")
 class AdminController {
 
-    private final EventLoopCaller loop;
+    private final EventLoopCaller loopCaller;
     private final Ring ring;
     private final WalStore store;
-    private final HintManager hints;
+    private final HintManager hintManager;
     private final TimedSwitch hintsPaused;
     private final TimedSwitch antiEntropy;
 
     AdminController(
-            EventLoopCaller loop,
+            EventLoopCaller loopCaller,
             Ring ring,
             WalStore store,
-            HintManager hints,
+            HintManager hintManager,
             AntiEntropyScheduler antiEntropy) {
-        this.loop = loop;
+        this.loopCaller = loopCaller;
         this.ring = ring;
         this.store = store;
-        this.hints = hints;
+        this.hintManager = hintManager;
         this.hintsPaused =
-                new TimedSwitch(loop.loop(), () -> hints.status().paused(), hints::setPaused);
+                new TimedSwitch(
+                        loopCaller.loop(),
+                        () -> hintManager.status().paused(),
+                        hintManager::setPaused);
         this.antiEntropy =
                 new TimedSwitch(
-                        loop.loop(), () -> antiEntropy.status().enabled(), antiEntropy::setEnabled);
+                        loopCaller.loop(),
+                        () -> antiEntropy.status().enabled(),
+                        antiEntropy::setEnabled);
     }
 
     /**
      * A command to pause or resume the delivery of hints, permanently or for some seconds. A
      * command with 0 seconds ends a temporary setting.
      */
-    record HintOrder(@Nullable Boolean paused, @Nullable Integer seconds) {}
+    record HintCommand(@Nullable Boolean paused, @Nullable Integer seconds) {}
 
-    record AntiEntropyOrder(@Nullable Boolean enabled, @Nullable Integer seconds) {}
+    record AntiEntropyCommand(@Nullable Boolean enabled, @Nullable Integer seconds) {}
 
     @PostMapping("/snapshot")
     Map<String, Object> snapshot() {
-        return Map.of("outcome", loop.await(store::snapshot));
+        return Map.of("outcome", loopCaller.await(store::snapshot));
     }
 
     @PostMapping("/compact")
     Map<String, Object> compact() {
-        return Map.of("outcome", loop.await(store::compact));
+        return Map.of("outcome", loopCaller.await(store::compact));
     }
 
     @PostMapping("/hints")
-    Map<String, Object> pauseHints(@RequestBody HintOrder order) {
-        return order(hintsPaused, "paused", order.paused(), order.seconds());
+    Map<String, Object> pauseHints(@RequestBody HintCommand command) {
+        return setSwitch(hintsPaused, "paused", command.paused(), command.seconds());
     }
 
     /** Drops the hints for one target, or for all. Anti-entropy then has to repair the replicas. */
@@ -85,30 +90,36 @@ class AdminController {
                             + "\"; it must be one of "
                             + ring.nodes());
         }
-        loop.run(() -> dropped.forEach(hints::dropAll));
+        loopCaller.run(() -> dropped.forEach(hintManager::dropAll));
         return Map.of("dropped", dropped.stream().map(NodeId::value).toList());
     }
 
     @PostMapping({"/anti-entropy", "/ae"})
-    Map<String, Object> antiEntropy(@RequestBody AntiEntropyOrder order) {
-        return order(antiEntropy, "enabled", order.enabled(), order.seconds());
+    Map<String, Object> antiEntropy(@RequestBody AntiEntropyCommand command) {
+        return setSwitch(antiEntropy, "enabled", command.enabled(), command.seconds());
     }
 
-    private Map<String, Object> order(
-            TimedSwitch what, String name, @Nullable Boolean value, @Nullable Integer seconds) {
+    private Map<String, Object> setSwitch(
+            TimedSwitch timedSwitch,
+            String name,
+            @Nullable Boolean value,
+            @Nullable Integer seconds) {
         if (seconds != null && (seconds < 0 || seconds > TimedSwitch.MAX_SECONDS)) {
             throw ProblemException.badRequest(
                     "seconds is " + seconds + "; it must be 0 to " + TimedSwitch.MAX_SECONDS);
         }
         if (seconds != null && seconds == 0) {
-            loop.run(what::restore);
+            loopCaller.run(timedSwitch::restore);
             return Map.of();
         }
         if (value == null) {
             throw ProblemException.badRequest(
                     name + " is missing; send {\"" + name + "\":true} or {\"" + name + "\":false}");
         }
-        loop.run(seconds == null ? () -> what.set(value) : () -> what.setFor(seconds, value));
+        loopCaller.run(
+                seconds == null
+                        ? () -> timedSwitch.set(value)
+                        : () -> timedSwitch.setFor(seconds, value));
         return Map.of(name, value);
     }
 }

@@ -37,10 +37,10 @@ import java.util.Map;
 /** {@code /debug}: the internal state of one node. */
 @RestController
 @RequestMapping("/debug")
-record DebugController(EventLoopCaller loop, Node node, LinkFaults faults) {
+record DebugController(EventLoopCaller loopCaller, Node node, LinkFaults linkFaults) {
 
-    private static final String EXPLAIN = "/debug/explain/";
-    private static final long INSPECT_MILLIS = 2_000;
+    private static final String EXPLAIN_PATH = "/debug/explain/";
+    private static final long INSPECT_TIMEOUT_MILLIS = 2_000;
 
     /** Returns an answer as JSON, even if the client does not accept JSON. */
     static <T> ResponseEntity<T> json(T answer) {
@@ -50,48 +50,50 @@ record DebugController(EventLoopCaller loop, Node node, LinkFaults faults) {
     @GetMapping("/status")
     ResponseEntity<NodeReport> status() {
         String version = DebugController.class.getPackage().getImplementationVersion();
-        NodeStatus is = loop.call(node::status);
+        NodeStatus status = loopCaller.call(node::status);
         return json(
                 new NodeReport(
-                        is.node(),
-                        is.cluster(),
+                        status.node(),
+                        status.cluster(),
                         version == null ? "development" : version,
-                        is.startedMillis(),
-                        is.synchronised(),
-                        is.ringFingerprint(),
-                        is.ringEpoch(),
-                        is.clock(),
-                        is.store(),
-                        is.hints(),
-                        is.antiEntropy(),
-                        is.coordinator(),
-                        is.failureDetector(),
-                        is.events(),
-                        LinkFaultController.inForce(faults),
-                        NodeReport.runs(
-                                loop.call(() -> node.antiEntropy().partitionsToCompare()))));
+                        status.startedMillis(),
+                        status.synchronised(),
+                        status.ringFingerprint(),
+                        status.ringEpoch(),
+                        status.clock(),
+                        status.store(),
+                        status.hints(),
+                        status.antiEntropy(),
+                        status.coordinator(),
+                        status.failureDetector(),
+                        status.events(),
+                        LinkFaultController.inForce(linkFaults),
+                        NodeReport.ranges(
+                                loopCaller.call(() -> node.antiEntropy().partitionsToCompare()))));
     }
 
     @GetMapping("/hints")
     ResponseEntity<Map<String, @Nullable Object>> hints() {
-        return json(DebugResponseBuilder.hints(loop.call(() -> node.hints().status())));
+        return json(DebugResponseBuilder.hints(loopCaller.call(() -> node.hints().status())));
     }
 
     @GetMapping("/ae")
     ResponseEntity<Map<String, @Nullable Object>> antiEntropy() {
-        return json(DebugResponseBuilder.antiEntropy(loop.call(() -> node.antiEntropy().status())));
+        return json(
+                DebugResponseBuilder.antiEntropy(
+                        loopCaller.call(() -> node.antiEntropy().status())));
     }
 
     @GetMapping("/persist")
     ResponseEntity<Map<String, @Nullable Object>> persistence() {
         return json(
                 DebugResponseBuilder.persistence(
-                        loop.call(() -> node.store().status()), node.options()));
+                        loopCaller.call(() -> node.store().status()), node.options()));
     }
 
     @GetMapping("/tombstones")
     ResponseEntity<TombstoneStatus> tombstones() {
-        return json(loop.call(() -> node.reaper().status()));
+        return json(loopCaller.call(() -> node.reaper().status()));
     }
 
     @GetMapping("/ring")
@@ -99,7 +101,7 @@ record DebugController(EventLoopCaller loop, Node node, LinkFaults faults) {
         Ring ring = node.ring();
         Membership members = ring.members();
         ClusterConfig config = members.config();
-        FailureDetectorStatus heard = loop.call(node::status).failureDetector();
+        FailureDetectorStatus peers = loopCaller.call(node::status).failureDetector();
         return json(
                 new RingReport(
                         config.cluster(),
@@ -113,14 +115,14 @@ record DebugController(EventLoopCaller loop, Node node, LinkFaults faults) {
                         config.vnodes(),
                         config.siblings(),
                         node.options().self(),
-                        config.nodes().stream().map(member -> view(ring, member, heard)).toList(),
+                        config.nodes().stream().map(member -> view(ring, member, peers)).toList(),
                         ring.vnodes().stream().map(DebugController::view).toList()));
     }
 
-    private static RingReport.Node view(Ring ring, Member member, FailureDetectorStatus heard) {
+    private static RingReport.Node view(Ring ring, Member member, FailureDetectorStatus peers) {
         NodeId id = member.id();
         return new RingReport.Node(
-                member, ring.ownership(id), NodeReport.liveness(heard, id.value()));
+                member, ring.ownership(id), NodeReport.liveness(peers, id.value()));
     }
 
     private static RingReport.Token view(Vnode vnode) {
@@ -129,7 +131,7 @@ record DebugController(EventLoopCaller loop, Node node, LinkFaults faults) {
 
     @GetMapping("/explain/**")
     ResponseEntity<KeyReplicasReport> explain(RawRequest request) {
-        return explain(UriKeyParser.fromPath(request.path(), EXPLAIN));
+        return explain(UriKeyParser.fromPath(request.path(), EXPLAIN_PATH));
     }
 
     @GetMapping("/explain")
@@ -150,12 +152,13 @@ record DebugController(EventLoopCaller loop, Node node, LinkFaults faults) {
                         : Map.of();
         return json(
                 new KeyReplicasReport(
-                        ExplainResponseBuilder.place(node.ring(), key),
+                        ExplainResponseBuilder.placement(node.ring(), key),
                         new KeyReplicasReportBuilder(answers, copies).replicas()));
     }
 
     private Map<NodeId, Reply> askAll(Request request) {
-        return loop.await(done ->
-                node.coordinator().askAll(node.ring().nodes(), request, INSPECT_MILLIS, done));
+        return loopCaller.await(done ->
+                node.coordinator()
+                        .askAll(node.ring().nodes(), request, INSPECT_TIMEOUT_MILLIS, done));
     }
 }

@@ -18,11 +18,11 @@ public class HealthController {
 
     private static final long TIMEOUT_MILLIS = 1000;
 
-    private final EventLoopCaller loop;
+    private final EventLoopCaller loopCaller;
     private final @Nullable Node node;
 
-    HealthController(Scheduler loop, ObjectProvider<Node> node) {
-        this.loop = new EventLoopCaller(loop, TIMEOUT_MILLIS);
+    HealthController(Scheduler loopCaller, ObjectProvider<Node> node) {
+        this.loopCaller = new EventLoopCaller(loopCaller, TIMEOUT_MILLIS);
         this.node = node.getIfAvailable();
     }
 
@@ -30,15 +30,15 @@ public class HealthController {
     @GetMapping("/health")
     ResponseEntity<String> health() {
         try {
-            return text(200, loop.call(this::condition));
-        } catch (ProblemException late) {
+            return text(200, loopCaller.call(this::condition));
+        } catch (ProblemException timeout) {
             return text(503, "the event loop did not answer within a second");
         }
     }
 
     /** Returns plain text, even if the client does not accept it. */
-    private static ResponseEntity<String> text(int status, String words) {
-        return ResponseEntity.status(status).contentType(MediaType.TEXT_PLAIN).body(words);
+    private static ResponseEntity<String> text(int status, String body) {
+        return ResponseEntity.status(status).contentType(MediaType.TEXT_PLAIN).body(body);
     }
 
     private String condition() {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 final class KeyReplicasReportBuilder {
 
     private final Map<NodeId, Reply> answers;
-    private final Map<NodeId, Siblings> held = new TreeMap<>();
+    private final Map<NodeId, Siblings> siblingsByNode = new TreeMap<>();
     private final @Nullable Version newest;
 
     /**
@@ -38,26 +38,31 @@ final class KeyReplicasReportBuilder {
                         .orElse(null);
         copies.forEach((node, reply) -> {
             if (reply instanceof Reply.Found(Cell cell)) {
-                held.put(node, Siblings.of(cell));
+                siblingsByNode.put(node, Siblings.of(cell));
             }
         });
     }
 
     private static Stream<Version> versions(Reply reply) {
-        if (!(reply instanceof Reply.Inspected is)) {
+        if (!(reply instanceof Reply.Inspected inspected)) {
             return Stream.of();
         }
-        Stream<Version> hinted = is.hints().stream().map(Reply.HeldHint::version);
-        return is.own() == null ? hinted : Stream.concat(Stream.of(is.own().version()), hinted);
+        Stream<Version> hinted = inspected.hints().stream().map(Reply.HeldHint::version);
+        return inspected.own() == null
+                ? hinted
+                : Stream.concat(Stream.of(inspected.own().version()), hinted);
     }
 
     List<Replica> replicas() {
-        return answers.entrySet().stream().map(one -> row(one.getKey(), one.getValue())).toList();
+        return answers.entrySet().stream()
+                .map(entry -> row(entry.getKey(), entry.getValue()))
+                .toList();
     }
 
     private Replica row(NodeId node, Reply reply) {
         return switch (reply) {
-            case Reply.Inspected is -> row(node, is, is.own(), held.get(node));
+            case Reply.Inspected inspected ->
+                    row(node, inspected, inspected.own(), siblingsByNode.get(node));
             case Reply.Refused(Reply.Reason reason, String detail) ->
                     new Replica(node.value(), "refused", reason + ": " + detail);
             case Reply.Failed(Reply.Failure failure, String detail) ->
@@ -67,38 +72,44 @@ final class KeyReplicasReportBuilder {
     }
 
     private Replica row(
-            NodeId node, Reply.Inspected is, @Nullable PageEntry own, @Nullable Siblings several) {
-        long deadSince = own == null ? Long.MAX_VALUE : own.deadSinceMillis();
+            NodeId node,
+            Reply.Inspected inspected,
+            @Nullable PageEntry copy,
+            @Nullable Siblings siblings) {
+        long deadSince = copy == null ? Long.MAX_VALUE : copy.deadSinceMillis();
         return new Replica(
                 node.value(),
-                several == null ? word(own) : isBehind(several) ? "stale" : "newest",
-                own == null ? null : own.version().toString(),
-                own == null ? null : own.version().writer().value(),
-                own == null ? null : own.version().wallMillis(),
-                own == null ? null : own.valueBytes(),
-                own == null ? null : is.tombstone(),
+                siblings == null ? state(copy) : isBehind(siblings) ? "stale" : "newest",
+                copy == null ? null : copy.version().toString(),
+                copy == null ? null : copy.version().writer().value(),
+                copy == null ? null : copy.version().wallMillis(),
+                copy == null ? null : copy.valueBytes(),
+                copy == null ? null : inspected.tombstone(),
                 deadSince == Long.MAX_VALUE ? null : (Long) deadSince,
-                is.hints().stream().map(KeyReplicasReportBuilder::hint).toList(),
-                several == null ? null : SiblingResponses.json(several.values()),
+                inspected.hints().stream().map(KeyReplicasReportBuilder::hint).toList(),
+                siblings == null ? null : SiblingResponses.json(siblings.values()),
                 null);
     }
 
-    private String word(@Nullable PageEntry own) {
-        return own == null ? "missing" : own.version().equals(newest) ? "newest" : "stale";
+    private String state(@Nullable PageEntry copy) {
+        return copy == null ? "missing" : copy.version().equals(newest) ? "newest" : "stale";
     }
 
     /**
-     * Whether another replica has seen a write that the replica with the cell {@code own} has not
+     * Whether another replica has seen a write that the replica with the cell {@code copy} has not
      * seen.
      */
-    private boolean isBehind(Siblings own) {
-        return held.values().stream()
+    private boolean isBehind(Siblings copy) {
+        return siblingsByNode.values().stream()
                 .flatMap(other -> Stream.concat(Stream.of(other.floor()), other.seen().stream()))
-                .anyMatch(write -> !own.hasSeen(write));
+                .anyMatch(write -> !copy.hasSeen(write));
     }
 
-    private static Hint hint(Reply.HeldHint is) {
+    private static Hint hint(Reply.HeldHint inspected) {
         return new Hint(
-                is.target().value(), is.version().toString(), is.tombstone(), is.ageMillis());
+                inspected.target().value(),
+                inspected.version().toString(),
+                inspected.tombstone(),
+                inspected.ageMillis());
     }
 }

@@ -37,10 +37,10 @@ import java.util.List;
  */
 @RestController
 public record LegacyReplicaController(
-        EventLoopCaller loop,
+        EventLoopCaller loopCaller,
         RequestHandler replica,
-        BatchHeaderExchange identity,
-        LocalNodeRingView node,
+        BatchHeaderExchange headerExchange,
+        LocalNodeRingView ringView,
         ApiOptions options) {
 
     private static final int MAX_KEYS = 1000;
@@ -111,20 +111,25 @@ public record LegacyReplicaController(
             method = {RequestMethod.GET, RequestMethod.POST})
     Keys keys(RawRequest request) {
         byte[] sent = request.body();
-        KeysBody wanted =
+        KeysBody query =
                 sent.length == 0 ? new KeysBody(null, null, null) : body(sent, KeysBody.class);
-        int limit = wanted.limit() == null ? MAX_KEYS : Math.clamp(wanted.limit(), 1, MAX_KEYS);
-        String prefix = wanted.prefix() == null ? "" : wanted.prefix();
-        Key after = wanted.after() == null ? null : key(wanted.after());
+        int limit = query.limit() == null ? MAX_KEYS : Math.clamp(query.limit(), 1, MAX_KEYS);
+        String prefix = query.prefix() == null ? "" : query.prefix();
+        Key after = query.after() == null ? null : key(query.after());
         Reply reply = ask(new Request.Scan(prefix.getBytes(StandardCharsets.UTF_8), after, limit));
         if (!(reply instanceof Reply.Page page)) {
             throw unexpected(reply);
         }
         List<Entry> entries = new ArrayList<>();
-        for (Reply.PageEntry one : page.entries()) {
-            Version is = one.version();
-            String writer = is.writer().value();
-            entries.add(new Entry(one.key().toString(), is.timestamp(), writer, one.valueBytes()));
+        for (Reply.PageEntry entry : page.entries()) {
+            Version version = entry.version();
+            String writer = version.writer().value();
+            entries.add(
+                    new Entry(
+                            entry.key().toString(),
+                            version.timestamp(),
+                            writer,
+                            entry.valueBytes()));
         }
         return new Keys(entries, page.more());
     }
@@ -146,7 +151,7 @@ public record LegacyReplicaController(
     }
 
     private Reply ask(Request request) {
-        return loop.await(done -> replica.handle(node.self(), request, done));
+        return loopCaller.await(done -> replica.handle(ringView.self(), request, done));
     }
 
     private static RecordBody record(Key key, Cell cell) {
@@ -172,9 +177,10 @@ public record LegacyReplicaController(
             throw ProblemException.badRequest(
                     "ts is " + ts + "; it must be a hybrid timestamp, which is not negative");
         }
-        long timestamp = ts == null ? loop.call(() -> identity.header().timestamp() + 1) : ts;
+        long timestamp =
+                ts == null ? loopCaller.call(() -> headerExchange.header().timestamp() + 1) : ts;
         try {
-            return new Version(timestamp, writer == null ? node.self() : new NodeId(writer), 0);
+            return new Version(timestamp, writer == null ? ringView.self() : new NodeId(writer), 0);
         } catch (IllegalArgumentException e) {
             throw ProblemException.badRequest(
                     "writer_id: " + ProblemException.excerpt(e.getMessage()));
@@ -182,7 +188,7 @@ public record LegacyReplicaController(
     }
 
     private byte[] value(@Nullable String base64) {
-        int maxBytes = options.bounds().valueBytes();
+        int maxBytes = options.limits().maxValueBytes();
         try {
             byte[] value = Base64.getDecoder().decode(base64 == null ? "" : base64);
             if (value.length > maxBytes) {
@@ -198,9 +204,9 @@ public record LegacyReplicaController(
         if (!(reply instanceof Reply.Refused(Reply.Reason reason, String detail))) {
             return new ProblemException(500, "the replica answered " + reply);
         }
-        String sentence = "the replica refused the request: " + reason + ", " + detail;
+        String message = "the replica refused the request: " + reason + ", " + detail;
         return reason == Reply.Reason.DISK_FULL
-                ? new ProblemException(507, sentence)
-                : ProblemException.retryLater(sentence);
+                ? new ProblemException(507, message)
+                : ProblemException.retryLater(message);
     }
 }

@@ -22,7 +22,7 @@ import java.util.Map;
 /** {@code /admin/links}: cuts or slows this node's links for some time, and heals them. */
 @RestController
 @RequestMapping("/admin/links")
-public record LinkFaultController(LinkFaults faults, LocalNodeRingView node) {
+public record LinkFaultController(LinkFaults linkFaults, LocalNodeRingView ringView) {
 
     /**
      * A requested fault. A missing field means no fault of that kind. If {@code seconds} is
@@ -38,13 +38,14 @@ public record LinkFaultController(LinkFaults faults, LocalNodeRingView node) {
     @GetMapping
     Map<String, Object> inForce() {
         requireEnabled();
-        return Map.of("links", inForce(faults));
+        return Map.of("links", inForce(linkFaults));
     }
 
     /** Returns the active faults, by peer. */
-    static Map<String, NodeReport.Link> inForce(LinkFaults faults) {
+    static Map<String, NodeReport.Link> inForce(LinkFaults linkFaults) {
         Map<String, NodeReport.Link> links = new LinkedHashMap<>();
-        faults.inForce()
+        linkFaults
+                .inForce()
                 .forEach((peer, rule) ->
                         links.put(
                                 peer.value(),
@@ -52,7 +53,7 @@ public record LinkFaultController(LinkFaults faults, LocalNodeRingView node) {
                                         rule.drop(),
                                         rule.delayMillis(),
                                         rule.lossPercent(),
-                                        faults.millisLeft(rule))));
+                                        linkFaults.millisLeft(rule))));
         return links;
     }
 
@@ -61,7 +62,7 @@ public record LinkFaultController(LinkFaults faults, LocalNodeRingView node) {
         requireEnabled();
         NodeId peer = peer(rule.peer());
         try {
-            faults.put(
+            linkFaults.put(
                     peer,
                     rule.drop(),
                     rule.delayMillis(),
@@ -77,16 +78,16 @@ public record LinkFaultController(LinkFaults faults, LocalNodeRingView node) {
     Map<String, Object> heal(@RequestParam(required = false) @Nullable String peer) {
         requireEnabled();
         if (peer == null) {
-            faults.heal();
+            linkFaults.heal();
         } else {
-            faults.heal(peer(peer));
+            linkFaults.heal(peer(peer));
         }
         return inForce();
     }
 
     private NodeId peer(@Nullable String name) {
         List<NodeId> peers =
-                node.config().ids().stream().filter(id -> !id.equals(node.self())).toList();
+                ringView.config().ids().stream().filter(id -> !id.equals(ringView.self())).toList();
         return peers.stream()
                 .filter(id -> id.value().equals(name))
                 .findFirst()
@@ -99,7 +100,7 @@ public record LinkFaultController(LinkFaults faults, LocalNodeRingView node) {
     }
 
     private void requireEnabled() {
-        if (!faults.enabled()) {
+        if (!linkFaults.enabled()) {
             throw new ProblemException(
                     404, "fault injection is disabled on this node; see --fault-injection");
         }

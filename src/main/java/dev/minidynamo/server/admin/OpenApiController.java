@@ -36,7 +36,7 @@ public class OpenApiController {
 
     /** Leads a visitor who opens the address of a node to the description of its API. */
     @GetMapping("/")
-    ResponseEntity<Void> start() {
+    ResponseEntity<Void> redirectToPage() {
         return ResponseEntity.status(HttpStatus.FOUND)
                 .location(URI.create("swagger-ui.html"))
                 .build();
@@ -49,7 +49,7 @@ public class OpenApiController {
 
     /** Serves the files of Swagger UI, whose folder name contains their version. */
     @GetMapping("/swagger-ui/{file:swagger-ui[.]css|swagger-ui-bundle[.]js}")
-    void part(@PathVariable String file, HttpServletResponse response) throws IOException {
+    void asset(@PathVariable String file, HttpServletResponse response) throws IOException {
         String version =
                 PropertiesLoaderUtils.loadAllProperties(
                                 "META-INF/maven/org.webjars/swagger-ui/pom.properties")

@@ -32,14 +32,14 @@ import java.util.stream.Stream;
 /** {@code /admin/ring}: shows the members of the ring, adds members and removes them. */
 @RestController
 @RequestMapping("/admin/ring")
-record RingController(EventLoopCaller loop, Node node) {
+record RingController(EventLoopCaller loopCaller, Node node) {
 
-    private static final long ANSWER_MILLIS = 1_000;
+    private static final long SHARE_RING_TIMEOUT_MILLIS = 1_000;
 
     private static final Pattern ADDRESS =
             Pattern.compile("([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:.]+]):[1-9]\\d{0,4}");
 
-    record Newcomer(
+    record NewNode(
             @Nullable String id,
             @Nullable String addr,
             @Nullable String zone,
@@ -49,14 +49,15 @@ record RingController(EventLoopCaller loop, Node node) {
     MembersReport ring() {
         Ring ring = node.ring();
         Membership members = ring.members();
-        Map<NodeId, Reply.SharedRing> known = new TreeMap<>();
+        Map<NodeId, Reply.SharedRing> sharedRings = new TreeMap<>();
         Request share = new Request.ShareRing(members);
         Map<NodeId, Reply> replies =
-                loop.await(done ->
-                        node.coordinator().askAll(ring.nodes(), share, ANSWER_MILLIS, done));
+                loopCaller.await(done ->
+                        node.coordinator()
+                                .askAll(ring.nodes(), share, SHARE_RING_TIMEOUT_MILLIS, done));
         replies.forEach((member, reply) -> {
             if (reply instanceof Reply.SharedRing shared) {
-                known.put(member, shared);
+                sharedRings.put(member, shared);
             }
         });
         ClusterConfig config = members.config();
@@ -69,23 +70,26 @@ record RingController(EventLoopCaller loop, Node node) {
                 config.siblings(),
                 members.changes(),
                 Long.toHexString(ring.fingerprint()),
-                isSettled(members, known),
-                config.nodes().stream().map(m -> view(ring, m, known.get(m.id()))).toList());
+                isSettled(members, sharedRings),
+                config.nodes().stream()
+                        .map(member -> view(ring, member, sharedRings.get(member.id())))
+                        .toList());
     }
 
-    private static boolean isSettled(Membership members, Map<NodeId, Reply.SharedRing> known) {
+    private static boolean isSettled(
+            Membership members, Map<NodeId, Reply.SharedRing> sharedRings) {
         return members.leaving() == null
                 && members.config().ids().stream()
-                        .map(known::get)
-                        .allMatch(is ->
-                                is != null
-                                        && is.members().changes() == members.changes()
-                                        && is.pending() == 0
-                                        && is.toHandOver() == 0);
+                        .map(sharedRings::get)
+                        .allMatch(shared ->
+                                shared != null
+                                        && shared.members().changes() == members.changes()
+                                        && shared.pending() == 0
+                                        && shared.toHandOver() == 0);
     }
 
     private static MembersReport.Node view(
-            Ring ring, ClusterConfig.Member member, Reply.@Nullable SharedRing is) {
+            Ring ring, ClusterConfig.Member member, Reply.@Nullable SharedRing shared) {
         return new MembersReport.Node(
                 member.id(),
                 member.address(),
@@ -93,28 +97,28 @@ record RingController(EventLoopCaller loop, Node node) {
                 member.agent(),
                 ring.ownership(member.id()),
                 member.id().equals(ring.members().leaving()),
-                is != null,
-                is == null ? null : is.members().changes(),
-                is == null ? null : is.pending(),
-                is == null ? null : is.toHandOver());
+                shared != null,
+                shared == null ? null : shared.members().changes(),
+                shared == null ? null : shared.pending(),
+                shared == null ? null : shared.toHandOver());
     }
 
     /** Adds a node, which must have been started with an empty data folder. */
     @PostMapping("/nodes")
     MembersReport.Change add(
-            @RequestBody Newcomer newcomer,
+            @RequestBody NewNode newNode,
             @RequestParam(name = "dry-run", defaultValue = "false") boolean dryRun) {
-        if (newcomer.id() == null || newcomer.addr() == null) {
+        if (newNode.id() == null || newNode.addr() == null) {
             throw ProblemException.badRequest(
                     "id or addr is missing; send {\"id\":\"n4\",\"addr\":\"host:port\"}");
         }
         ClusterConfig.Member member =
                 new ClusterConfig.Member(
-                        id(newcomer.id()),
-                        address("addr", newcomer.addr()),
-                        newcomer.zone() == null ? "" : newcomer.zone(),
-                        newcomer.agent() == null ? null : address("agent", newcomer.agent()));
-        return change(now -> now.with(member), dryRun);
+                        id(newNode.id()),
+                        address("addr", newNode.addr()),
+                        newNode.zone() == null ? "" : newNode.zone(),
+                        newNode.agent() == null ? null : address("agent", newNode.agent()));
+        return change(current -> current.with(member), dryRun);
     }
 
     /**
@@ -145,10 +149,10 @@ record RingController(EventLoopCaller loop, Node node) {
                     "only one node can leave at a time, unless dead=true");
         }
         return change(
-                now ->
+                current ->
                         dead
-                                ? now.without(members.toArray(NodeId[]::new))
-                                : now.leaving(members.getFirst()),
+                                ? current.without(members.toArray(NodeId[]::new))
+                                : current.leaving(members.getFirst()),
                 dryRun);
     }
 
@@ -179,12 +183,13 @@ record RingController(EventLoopCaller loop, Node node) {
             throw new ProblemException(409, String.valueOf(impossible.getMessage()));
         }
         int owned = node.ring().ownedBy(node.options().self()).cardinality();
-        double keys = (double) node.store().liveKeys() / Math.max(1, owned);
-        List<Move> moves = Move.between(node.ring(), new Ring(next), _ -> keys);
+        double keysPerPartition = (double) node.store().liveKeys() / Math.max(1, owned);
+        List<Move> moves = Move.between(node.ring(), new Ring(next), _ -> keysPerPartition);
         if (!dryRun) {
-            String objection = loop.await(answer -> node.rings().changes().change(next, answer));
-            if (!objection.isEmpty()) {
-                throw new ProblemException(409, objection);
+            String refusal =
+                    loopCaller.await(answer -> node.rings().changes().change(next, answer));
+            if (!refusal.isEmpty()) {
+                throw new ProblemException(409, refusal);
             }
         }
         long epoch = dryRun ? next.changes() : node.ring().members().changes();

@@ -16,36 +16,36 @@ final class TimedSwitch {
     static final int MAX_SECONDS = 3600;
 
     private final Scheduler loop;
-    private final BooleanSupplier state;
+    private final BooleanSupplier getter;
     private final Consumer<Boolean> set;
-    private Scheduler.@Nullable Timer end;
-    private boolean before;
+    private Scheduler.@Nullable Timer restoreTimer;
+    private boolean permanentValue;
 
-    TimedSwitch(Scheduler loop, BooleanSupplier state, Consumer<Boolean> set) {
+    TimedSwitch(Scheduler loop, BooleanSupplier getter, Consumer<Boolean> set) {
         this.loop = loop;
-        this.state = state;
+        this.getter = getter;
         this.set = set;
     }
 
     void set(boolean value) {
-        if (end != null) {
-            end.cancel();
-            end = null;
+        if (restoreTimer != null) {
+            restoreTimer.cancel();
+            restoreTimer = null;
         }
         set.accept(value);
     }
 
     void setFor(int seconds, boolean value) {
-        boolean lasting = end == null ? state.getAsBoolean() : before;
+        boolean permanent = restoreTimer == null ? getter.getAsBoolean() : permanentValue;
         set(value);
-        before = lasting;
-        end = loop.after(seconds * 1000L, this::restore);
+        permanentValue = permanent;
+        restoreTimer = loop.after(seconds * 1000L, this::restore);
     }
 
     /** Ends a temporary setting, if there is one. */
     void restore() {
-        if (end != null) {
-            set(before);
+        if (restoreTimer != null) {
+            set(permanentValue);
         }
     }
 }

@@ -38,7 +38,7 @@ public final class CommandException extends RuntimeException {
      * Returns the exception for an invalid value. Its message is {@code field is "value"; it must
      * be …}.
      */
-    public static CommandException value(String field, String value, String accepted) {
+    public static CommandException invalidValue(String field, String value, String accepted) {
         return new CommandException(field + " is \"" + value + "\"; it must be " + accepted + ".");
     }
 
@@ -53,7 +53,7 @@ public final class CommandException extends RuntimeException {
     /** Describes why a file or folder cannot be used. */
     public static String cause(IOException failure) {
         return switch (failure) {
-            case FileAlreadyExistsException e -> whatIsThere(Path.of(e.getFile()));
+            case FileAlreadyExistsException e -> describeExisting(Path.of(e.getFile()));
             case NoSuchFileException _ -> "it does not exist";
             case EOFException _ -> "it is truncated";
             case AccessDeniedException e -> "access to " + e.getFile() + " is denied";
@@ -65,7 +65,7 @@ public final class CommandException extends RuntimeException {
      * Describes what exists at a path instead of the expected folder, for example a link to an
      * unmounted disk.
      */
-    private static String whatIsThere(Path path) {
+    private static String describeExisting(Path path) {
         try {
             if (Files.isSymbolicLink(path) && !Files.exists(path)) {
                 Path target = Files.readSymbolicLink(path);

@@ -32,27 +32,28 @@ public record CommandLineFlags(Map<String, String> values, List<String> properti
             List.of("dynamo", "server", "spring", "logging", "management");
 
     /** The flags whose value is a list with commas. */
-    private static final Set<String> LISTS = Set.of("hosts", "join");
+    private static final Set<String> LIST_FLAGS = Set.of("hosts", "join");
 
     /**
      * The arguments that keep Spring Boot from reacting to the environment variable {@code
      * DEBUG=1}, which is often meant for other programs.
      */
-    private static final List<String> QUIET = List.of("--debug=false", "--trace=false");
+    private static final List<String> NO_DEBUG_ARGUMENTS =
+            List.of("--debug=false", "--trace=false");
 
     /**
      * Rewrites flags in the style of the first Mini Dynamo, which was written in Go: {@code
      * -data_dir} becomes {@code --data-dir}. Leaves everything after a {@code --} unchanged.
      */
     public static String[] normalise(String... arguments) {
-        List<String> out = new ArrayList<>();
-        boolean flags = true;
+        List<String> normalised = new ArrayList<>();
+        boolean beforeDoubleDash = true;
         for (String argument : arguments) {
-            flags = flags && !argument.equals("--");
+            beforeDoubleDash = beforeDoubleDash && !argument.equals("--");
             Matcher matcher = LONG_FLAG.matcher(argument);
-            out.add(flags && matcher.matches() ? rewritten(matcher) : argument);
+            normalised.add(beforeDoubleDash && matcher.matches() ? rewritten(matcher) : argument);
         }
-        return out.toArray(String[]::new);
+        return normalised.toArray(String[]::new);
     }
 
     private static String rewritten(Matcher matcher) {
@@ -78,7 +79,7 @@ public record CommandLineFlags(Map<String, String> values, List<String> properti
         }
         for (String name : values.keySet()) {
             // Spring would join the two values with a comma, which is right only for lists.
-            if (!LISTS.contains(name) && hasProperty(others, name)) {
+            if (!LIST_FLAGS.contains(name) && hasProperty(others, name)) {
                 throw new CommandException(
                         "%s is given twice, as --%1$s and as --dynamo.%1$s.".formatted(name));
             }
@@ -99,7 +100,7 @@ public record CommandLineFlags(Map<String, String> values, List<String> properti
         String name = property.group(1).toLowerCase(Locale.ROOT);
         String prefix = name.substring(0, name.indexOf('.'));
         return spec.findOption("--" + name.replace('.', '-')) == null
-                && PREFIXES.stream().noneMatch(usual -> SpellingSuggester.isSlipOf(prefix, usual));
+                && PREFIXES.stream().noneMatch(known -> SpellingSuggester.isTypoOf(prefix, known));
     }
 
     /** Whether a setting is on the command line, as a flag or as a property. */
@@ -116,13 +117,14 @@ public record CommandLineFlags(Map<String, String> values, List<String> properti
     public String[] asSpringArguments() {
         values.forEach((name, value) -> {
             if (value.isBlank()) {
-                throw CommandException.value(name, value, "a value; without one, omit the flag");
+                throw CommandException.invalidValue(
+                        name, value, "a value; without one, omit the flag");
             }
         });
-        Stream<String> own =
+        Stream<String> flagArguments =
                 values.entrySet().stream()
                         .map(flag -> "--dynamo." + flag.getKey() + "=" + flag.getValue());
-        return Stream.of(QUIET.stream(), own, properties.stream())
+        return Stream.of(NO_DEBUG_ARGUMENTS.stream(), flagArguments, properties.stream())
                 .flatMap(arguments -> arguments)
                 .toArray(String[]::new);
     }
@@ -132,12 +134,12 @@ public record CommandLineFlags(Map<String, String> values, List<String> properti
      * {@code names} and the properties of this process's web servers.
      */
     public List<String> without(Set<String> names) {
-        Stream<String> own =
+        Stream<String> flagArguments =
                 values.entrySet().stream()
                         .filter(flag -> !names.contains(flag.getKey()))
                         .map(flag -> "--" + flag.getKey() + "=" + flag.getValue());
         Stream<String> others = properties.stream().filter(property -> isShared(property, names));
-        return Stream.concat(own, others).toList();
+        return Stream.concat(flagArguments, others).toList();
     }
 
     private static boolean isShared(String property, Set<String> names) {

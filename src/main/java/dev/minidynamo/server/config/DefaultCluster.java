@@ -21,26 +21,26 @@ public record DefaultCluster(int size, @Nullable Integer firstPort) {
      */
     static final int MAX_SIZE = 9;
 
-    private static final int DASHBOARD = 8080;
-    private static final int BEFORE_NODES = 9000;
+    private static final int DASHBOARD_PORT = 8080;
+    private static final int NODE_BASE_PORT = 9000;
     private static final int REPLICAS = 3;
 
     public DefaultCluster {
         requireWithin("nodes", size, 1, MAX_SIZE);
         if (firstPort != null) {
-            requireWithin("port", firstPort, 1, HostPort.LAST - MAX_SIZE);
+            requireWithin("port", firstPort, 1, HostPort.MAX_PORT - MAX_SIZE);
         }
     }
 
-    private static void requireWithin(String flag, int value, int least, int most) {
-        if (value < least || value > most) {
-            throw CommandException.value(
-                    flag, String.valueOf(value), "a whole number from " + least + " to " + most);
+    private static void requireWithin(String flag, int value, int min, int max) {
+        if (value < min || value > max) {
+            throw CommandException.invalidValue(
+                    flag, String.valueOf(value), "a whole number from " + min + " to " + max);
         }
     }
 
     static HostPort dashboard(@Nullable Integer firstPort) {
-        return new HostPort("127.0.0.1", firstPort == null ? DASHBOARD : firstPort);
+        return new HostPort("127.0.0.1", firstPort == null ? DASHBOARD_PORT : firstPort);
     }
 
     /**
@@ -48,7 +48,8 @@ public record DefaultCluster(int size, @Nullable Integer firstPort) {
      * largest cluster. Returns null if there are none below port 9000.
      */
     static @Nullable Integer freeFirstPort() {
-        return IntStream.iterate(DASHBOARD + 10, port -> port < BEFORE_NODES, port -> port + 10)
+        return IntStream.iterate(
+                        DASHBOARD_PORT + 10, port -> port < NODE_BASE_PORT, port -> port + 10)
                 .filter(first ->
                         IntStream.rangeClosed(first, first + MAX_SIZE)
                                 .allMatch(port -> new HostPort("127.0.0.1", port).isFree()))
@@ -59,7 +60,7 @@ public record DefaultCluster(int size, @Nullable Integer firstPort) {
 
     /** Returns this cluster as the text of a {@code nodes.json}. */
     public String json() {
-        int before = firstPort == null ? BEFORE_NODES : firstPort;
+        int basePort = firstPort == null ? NODE_BASE_PORT : firstPort;
         int n = Math.min(size, REPLICAS);
         int quorum = n / 2 + 1;
         return """
@@ -80,7 +81,7 @@ public record DefaultCluster(int size, @Nullable Integer firstPort) {
                         IntStream.rangeClosed(1, size)
                                 .mapToObj(i ->
                                         "    {\"id\": \"n%d\", \"addr\": \"127.0.0.1:%d\"}"
-                                                .formatted(i, before + i))
+                                                .formatted(i, basePort + i))
                                 .collect(Collectors.joining(",\n")),
                         n,
                         quorum,

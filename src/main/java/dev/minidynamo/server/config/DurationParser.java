@@ -16,7 +16,7 @@ public final class DurationParser {
     private static final Pattern WHOLE = Pattern.compile("(?:" + PART.pattern() + ")+|0");
 
     /** The length of each unit in nanoseconds, except microseconds, which have two spellings. */
-    private static final Map<String, Double> NANOS =
+    private static final Map<String, Double> NANOS_PER_UNIT =
             Map.of("d", 86_400e9, "h", 3_600e9, "m", 60e9, "s", 1e9, "ms", 1e6, "ns", 1.0);
 
     private DurationParser() {}
@@ -25,10 +25,10 @@ public final class DurationParser {
     public static Duration parse(String text) {
         String trimmed = text.strip();
         try {
-            Duration read =
+            Duration duration =
                     WHOLE.matcher(trimmed).matches() ? sum(trimmed) : Duration.parse(trimmed);
-            if (!read.isNegative()) {
-                return read;
+            if (!duration.isNegative()) {
+                return duration;
             }
         } catch (DateTimeParseException | ArithmeticException e) {
             // The exception below reports the invalid text.
@@ -41,7 +41,8 @@ public final class DurationParser {
         Matcher part = PART.matcher(text);
         while (part.find()) {
             double nanos =
-                    Double.parseDouble(part.group(1)) * NANOS.getOrDefault(part.group(2), 1e3);
+                    Double.parseDouble(part.group(1))
+                            * NANOS_PER_UNIT.getOrDefault(part.group(2), 1e3);
             if (nanos > Long.MAX_VALUE) {
                 throw new ArithmeticException("more than 292 years");
             }

@@ -15,8 +15,8 @@ import java.util.Stack;
 public record FlagDefinitions(CommandSpec command) {
 
     /** Adds the flags of the program without a command, which runs a whole cluster or one node. */
-    public void ofCluster() {
-        value("--id", "ID", "Run only this node, given by its id in nodes.json.");
+    public void addClusterFlags() {
+        addValueFlag("--id", "ID", "Run only this node, given by its id in nodes.json.");
         // If a flag has two names, the longer one is the name of the property.
         add(
                 flag("--nodes", "--cluster-size")
@@ -30,57 +30,59 @@ public record FlagDefinitions(CommandSpec command) {
                                 "The port of the dashboard if there is no nodes.json; the nodes get"
                                     + " the ports after it (default: 8080 for the dashboard, 9001"
                                     + " and up for the nodes)."));
-        value(
+        addValueFlag(
                 "--heap",
                 "SIZE",
                 "The Java heap of each node, which limits the number of keys (default: a twelfth of"
                         + " the memory, 256m to 2g).");
-        readOnly();
-        hidden(onOff("--supervised"));
-        ofNode();
+        addReadOnlyFlag();
+        addHidden(onOff("--supervised"));
+        addNodeFlags();
     }
 
     /** Adds the flags of an agent, which passes most of them on to its node. */
-    public void ofAgent() {
+    public void addAgentFlags() {
         add(
                 flag("--node")
                         .paramLabel("ID")
                         .required(true)
                         .description("The node to run, given by its id in nodes.json."));
-        value(
+        addValueFlag(
                 "--heap",
                 "SIZE",
                 "The Java heap of the node, which limits the number of keys (default: a twelfth of"
                         + " the memory, 256m to 2g).");
-        ofNode();
+        addNodeFlags();
     }
 
     /** Adds the flags of a dashboard without nodes. */
-    public void ofConsole() {
-        ofServer();
-        readOnly();
+    public void addDashboardFlags() {
+        addServerFlags();
+        addReadOnlyFlag();
     }
 
     /** Adds the flags of the command {@code simulate}. */
-    public void ofLessons() {
-        value("--listen", "HOST:PORT", "The address to listen on (default: 127.0.0.1:8080).");
+    public void addLessonsFlags() {
+        addValueFlag(
+                "--listen", "HOST:PORT", "The address to listen on (default: 127.0.0.1:8080).");
     }
 
-    private void readOnly() {
+    private void addReadOnlyFlag() {
         onOff(
                 "--read-only",
                 "Disable all actions of the dashboard that change something (default: false).");
     }
 
-    private void ofServer() {
-        value("--config", "FILE", "The file that describes the cluster (default: nodes.json).");
-        value(
+    private void addServerFlags() {
+        addValueFlag(
+                "--config", "FILE", "The file that describes the cluster (default: nodes.json).");
+        addValueFlag(
                 "--listen",
                 "HOST:PORT",
                 "The address to listen on (default: for a node, its address in nodes.json; for a"
                         + " dashboard, 127.0.0.1:8080).");
-        value("--tls", "BUNDLE", "Use TLS with this Spring SSL bundle (default: no TLS).");
-        value(
+        addValueFlag("--tls", "BUNDLE", "Use TLS with this Spring SSL bundle (default: no TLS).");
+        addValueFlag(
                 "--hosts",
                 "NAME[,NAME]",
                 "Additional host names under which clients and proxies reach this server.");
@@ -89,42 +91,42 @@ public record FlagDefinitions(CommandSpec command) {
                 "Accept connections from other machines without a secret (default: false).");
     }
 
-    private void ofNode() {
-        ofServer();
-        value(
+    private void addNodeFlags() {
+        addServerFlags();
+        addValueFlag(
                 "--join",
                 "HOST:PORT[,HOST:PORT]",
                 "Join the cluster of these members; nodes.json is not needed then.");
-        value(
+        addValueFlag(
                 "--addr",
                 "HOST:PORT",
                 "With --join: the address at which the other nodes reach this one (default: the"
                         + " address it listens on).");
-        value("--zone", "NAME", "With --join: the zone of the node (default: none).");
-        value(
+        addValueFlag("--zone", "NAME", "With --join: the zone of the node (default: none).");
+        addValueFlag(
                 "--agent",
                 "HOST:PORT",
                 "With --join: the address on which the node's agent listens (default: none).");
-        value(
+        addValueFlag(
                 "--data-dir",
                 "DIR",
                 "The data folder (default: data/ID for a node, data for a whole cluster).");
-        value(
+        addValueFlag(
                 "--snap-interval",
                 "TIME",
                 "The time between index snapshots (default: whenever the log has grown by 64"
                         + " MiB).");
         onOff("--ae", "Compare and repair replicas in the background (default: true).");
-        value("--ae-interval", "TIME", "The time between two comparisons (default: 5s).");
-        value(
+        addValueFlag("--ae-interval", "TIME", "The time between two comparisons (default: 5s).");
+        addValueFlag(
                 "--ae-max",
                 "KEYS",
                 "The maximum number of keys that one comparison transfers (default: 20000).");
-        value(
+        addValueFlag(
                 "--sync",
                 "MODE",
                 "When writes are synced to disk: always, interval(100ms) or os (default: always).");
-        value(
+        addValueFlag(
                 "--mode",
                 "MODE",
                 "sloppy: other nodes stand in for unreachable replicas; strict: they do not"
@@ -132,7 +134,7 @@ public record FlagDefinitions(CommandSpec command) {
         onOff(
                 "--hints",
                 "Keep hints: writes that a replica missed, to deliver them later (default: true).");
-        value(
+        addValueFlag(
                 "--drain",
                 "TIME",
                 "How long a node that stops or leaves still serves requests after it has reported"
@@ -141,19 +143,19 @@ public record FlagDefinitions(CommandSpec command) {
                 "--fault-injection",
                 "Allow requests that cut or slow links between nodes (default: true for a whole"
                         + " cluster, otherwise false).");
-        value(
+        addValueFlag(
                 "--tls-client-auth",
                 "none|need",
                 "Whether clients must present a certificate (default: none).");
         // Flags of the first Mini Dynamo. --kvwal changes the default data folder; the others have
         // no effect.
-        hidden(flag("--kvwal"));
-        hidden(onOff("--kvsnap"));
-        hidden(onOff("--hintwal"));
-        hidden(onOff("--start-cache"));
+        addHidden(flag("--kvwal"));
+        addHidden(onOff("--kvsnap"));
+        addHidden(onOff("--hintwal"));
+        addHidden(onOff("--start-cache"));
     }
 
-    private void value(String name, String label, String description) {
+    private void addValueFlag(String name, String label, String description) {
         add(flag(name).paramLabel(label).description(description));
     }
 
@@ -162,7 +164,7 @@ public record FlagDefinitions(CommandSpec command) {
         add(onOff(name).description(description));
     }
 
-    private void hidden(OptionSpec.Builder flag) {
+    private void addHidden(OptionSpec.Builder flag) {
         add(flag.hidden(true));
     }
 

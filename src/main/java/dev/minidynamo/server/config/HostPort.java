@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 /** A host and a TCP port; {@code 0.0.0.0} stands for every address of this machine. */
 public record HostPort(String host, int port) {
 
-    public static final int LAST = 65_535;
+    public static final int MAX_PORT = 65_535;
 
     /** The description of valid addresses, for error messages. */
     public static final String ACCEPTED =
@@ -39,7 +39,7 @@ public record HostPort(String host, int port) {
         if (parts.matches()) {
             String host = parts.group(1);
             int port = Integer.parseInt(parts.group(2));
-            if (port >= 1 && port <= LAST && (!host.startsWith("[") || isInet6(host))) {
+            if (port >= 1 && port <= MAX_PORT && (!host.startsWith("[") || isInet6(host))) {
                 return new HostPort(host.isEmpty() ? "0.0.0.0" : host, port);
             }
         }
@@ -66,15 +66,16 @@ public record HostPort(String host, int port) {
 
     /**
      * Fails if a server cannot listen on this address. Also fails if other machines can reach the
-     * address, unless {@code guarded} is true. If the port is in use, the message ends with {@code
-     * instead}.
+     * address, unless {@code remoteAllowed} is true. If the port is in use, the message ends with
+     * {@code instead}.
      */
-    void requireFree(String what, boolean guarded, Supplier<String> instead) {
+    void requireFree(String serverName, boolean remoteAllowed, Supplier<String> advice) {
         InetSocketAddress address = new InetSocketAddress(host, port);
         if (address.isUnresolved()) {
-            throw new CommandException(what + " cannot listen on " + this + ": unknown host.");
+            throw new CommandException(
+                    serverName + " cannot listen on " + this + ": unknown host.");
         }
-        if (!guarded && !address.getAddress().isLoopbackAddress()) {
+        if (!remoteAllowed && !address.getAddress().isLoopbackAddress()) {
             throw new CommandException(
                     ("listen is \"%s\", which other machines can reach; set DYNAMO_SECRET, listen"
                                     + " on 127.0.0.1, or use --insecure.")
@@ -83,18 +84,18 @@ public record HostPort(String host, int port) {
         try {
             tryToBind(address);
         } catch (IOException e) {
-            boolean taken = saysThatThePortIsTaken(e);
+            boolean taken = isPortInUse(e);
             String why = taken ? ": the port is in use by another program" : ": " + e.getMessage();
             throw new CommandException(
                     CommandException.UNAVAILABLE,
-                    what + " cannot listen on " + this + why + (taken ? instead.get() : "."));
+                    serverName + " cannot listen on " + this + why + (taken ? advice.get() : "."));
         }
     }
 
     /** The system describes errors in the user's language, so this compares with a known one. */
-    private static boolean saysThatThePortIsTaken(IOException error) {
-        try (ServerSocket own = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            tryToBind(new InetSocketAddress(own.getInetAddress(), own.getLocalPort()));
+    private static boolean isPortInUse(IOException error) {
+        try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            tryToBind(new InetSocketAddress(probe.getInetAddress(), probe.getLocalPort()));
             return false;
         } catch (IOException taken) {
             return Objects.equals(taken.getMessage(), error.getMessage());
@@ -120,7 +121,7 @@ public record HostPort(String host, int port) {
 
     /** Returns the next free port on the same host, or null if there is none. */
     @Nullable HostPort nextFree() {
-        return IntStream.rangeClosed(port + 1, LAST)
+        return IntStream.rangeClosed(port + 1, MAX_PORT)
                 .mapToObj(next -> new HostPort(host, next))
                 .filter(HostPort::isFree)
                 .findFirst()
@@ -131,7 +132,7 @@ public record HostPort(String host, int port) {
      * Returns the next free port above the highest port of the nodes, on the host of the node with
      * that port. Returns null if there is none.
      */
-    public static @Nullable HostPort freeBeside(List<ClusterConfig.Member> nodes) {
+    public static @Nullable HostPort nextFreeAfter(List<ClusterConfig.Member> nodes) {
         return nodes.stream()
                 .map(node -> parse(node.address()))
                 .max(Comparator.comparingInt(HostPort::port))

@@ -61,30 +61,30 @@ public final class NodesFile {
             @Nullable Integer w,
             @DefaultValue List<String> siblings) {
 
-        ClusterConfig checked() {
+        ClusterConfig toClusterConfig() {
             List<ClusterConfig.Member> members = new ArrayList<>();
             for (Node node : nodes) {
-                String at = "nodes[" + members.size() + "].";
+                String prefix = "nodes[" + members.size() + "].";
                 members.add(
                         new ClusterConfig.Member(
-                                new NodeId(given(at + "id", node.id())),
-                                reachable(at + "addr", given(at + "addr", node.addr())),
+                                new NodeId(required(prefix + "id", node.id())),
+                                reachable(prefix + "addr", required(prefix + "addr", node.addr())),
                                 Objects.requireNonNullElse(node.zone(), ""),
                                 node.agent() == null
                                         ? null
-                                        : reachable(at + "agent", node.agent())));
+                                        : reachable(prefix + "agent", node.agent())));
             }
             return new ClusterConfig(
                     cluster,
                     members,
-                    given("vnodes", vnodes),
-                    given("n", n),
-                    given("r", r),
-                    given("w", w),
+                    required("vnodes", vnodes),
+                    required("n", n),
+                    required("r", r),
+                    required("w", w),
                     siblings);
         }
 
-        private static <T> T given(String field, @Nullable T value) {
+        private static <T> T required(String field, @Nullable T value) {
             if (value == null) {
                 throw new IllegalArgumentException(field + " is missing");
             }
@@ -150,7 +150,7 @@ public final class NodesFile {
      * Returns the cluster in the file. Returns null if the file is missing, or if it does not
      * contain the node.
      */
-    public static @Nullable ClusterConfig naming(
+    public static @Nullable ClusterConfig readIfContains(
             NodeId node, String file, ConfigurableEnvironment environment) {
         if (!Files.exists(Path.of(file))) {
             return null;
@@ -164,7 +164,7 @@ public final class NodesFile {
         try {
             return bind(file, json, environment);
         } catch (IllegalArgumentException e) {
-            if (alone(json) != null) {
+            if (parseWithoutOverrides(json) != null) {
                 throw new CommandException(
                         "%s. %s is valid, but a flag, an environment variable or application.yaml overrides it."
                                 .formatted(e.getMessage(), file));
@@ -182,7 +182,7 @@ public final class NodesFile {
                         (name, value) -> properties.put(SettingsBinder.PREFIX + "." + name, value));
         environment.getPropertySources().addLast(new MapPropertySource(file, properties));
         try {
-            return SettingsBinder.bind(environment, Fields.class).checked();
+            return SettingsBinder.bind(environment, Fields.class).toClusterConfig();
         } catch (CommandException e) {
             throw new IllegalArgumentException(e.sentence().replaceFirst("\\.$", ""), e);
         } catch (BindException e) {
@@ -195,7 +195,7 @@ public final class NodesFile {
     }
 
     /** Returns the cluster that a file describes without other settings; null if it is invalid. */
-    private static @Nullable ClusterConfig alone(byte[] json) {
+    private static @Nullable ClusterConfig parseWithoutOverrides(byte[] json) {
         try {
             return bind(NAME, json, new AbstractEnvironment() {});
         } catch (IllegalArgumentException invalid) {
@@ -218,7 +218,7 @@ public final class NodesFile {
     }
 
     static boolean describesDefault(byte[] json) {
-        ClusterConfig cluster = alone(json);
+        ClusterConfig cluster = parseWithoutOverrides(json);
         if (cluster == null) {
             return false;
         }
@@ -226,8 +226,9 @@ public final class NodesFile {
                 cluster.nodes().stream()
                         .sorted(Comparator.comparing(node -> node.id().value()))
                         .toList();
-        String usual = new DefaultCluster(DefaultCluster.SIZE, null).json();
-        return cluster.withNodes(sorted).equals(alone(usual.getBytes(StandardCharsets.UTF_8)));
+        String defaultJson = new DefaultCluster(DefaultCluster.SIZE, null).json();
+        return cluster.withNodes(sorted)
+                .equals(parseWithoutOverrides(defaultJson.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Returns the flag that makes a child process use this cluster. */
@@ -244,7 +245,7 @@ public final class NodesFile {
                 .filter(node -> node.id().value().equals(id))
                 .findFirst()
                 .orElseThrow(() ->
-                        CommandException.value(
+                        CommandException.invalidValue(
                                 flag, id, "one of the nodes in nodes.json, " + cluster.ids()));
     }
 }

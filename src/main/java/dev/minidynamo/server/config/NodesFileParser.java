@@ -33,20 +33,20 @@ final class NodesFileParser {
                     + " siblings";
 
     /** The usual reasons for invalid JSON, by what a line contains outside its quoted texts. */
-    private static final List<Map.Entry<Pattern, String>> HINTS =
+    private static final List<Map.Entry<Pattern, String>> COMMON_MISTAKES =
             List.of(
-                    hint("//|/\\*|#", "JSON does not allow comments"),
-                    hint("['“”‘’„]", "names and texts need straight double quotes (\")"),
-                    hint("\u00A0", "the line has a non-breaking space; use an ordinary one"),
-                    hint("^(<{7}|={7}|>{7})", "the line is the mark of a merge conflict"),
-                    hint("[:\\s]0\\d", "a number must not begin with 0"));
+                    mistake("//|/\\*|#", "JSON does not allow comments"),
+                    mistake("['“”‘’„]", "names and texts need straight double quotes (\")"),
+                    mistake("\u00A0", "the line has a non-breaking space; use an ordinary one"),
+                    mistake("^(<{7}|={7}|>{7})", "the line is the mark of a merge conflict"),
+                    mistake("[:\\s]0\\d", "a number must not begin with 0"));
 
     private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"");
 
     private NodesFileParser() {}
 
-    private static Map.Entry<Pattern, String> hint(String found, String reason) {
-        return Map.entry(Pattern.compile(found), reason);
+    private static Map.Entry<Pattern, String> mistake(String pattern, String reason) {
+        return Map.entry(Pattern.compile(pattern), reason);
     }
 
     /**
@@ -117,8 +117,9 @@ final class NodesFileParser {
             for (int i = 0; i <= last; i++) {
                 String earlier = element.group(1) + "[" + i + "]";
                 if (fields.entrySet().stream()
-                        .noneMatch(one ->
-                                one.getKey().startsWith(earlier) && !one.getValue().isBlank())) {
+                        .noneMatch(field ->
+                                field.getKey().startsWith(earlier)
+                                        && !field.getValue().isBlank())) {
                     throw new IllegalArgumentException(earlier + " is empty; remove it");
                 }
             }
@@ -126,8 +127,8 @@ final class NodesFileParser {
     }
 
     private static String explain(JacksonException failure, byte[] json) {
-        TokenStreamLocation at = failure.getLocation();
-        if (at == null) { // a limit of the parser, such as the length of a number
+        TokenStreamLocation location = failure.getLocation();
+        if (location == null) { // a limit of the parser, such as the length of a number
             return "invalid JSON; " + failure.getOriginalMessage();
         }
         String line =
@@ -135,24 +136,24 @@ final class NodesFileParser {
                         .replace("\0", "") // leaves the ASCII characters of UTF-16
                         .replace("\r\n", "\n")
                         .lines()
-                        .skip(Math.max(0, at.getLineNr() - 1))
+                        .skip(Math.max(0, location.getLineNr() - 1))
                         .findFirst()
                         .orElse("");
         String unquoted = QUOTED.matcher(line).replaceAll("");
         String message = failure.getOriginalMessage();
-        String other =
+        String defaultReason =
                 message.contains("UTF-8")
                         ? "the text is not UTF-8"
                         : message.contains("character escape")
                                 ? "a backslash in a text must be written twice"
                                 : "check for a missing or extra comma, quote or bracket";
         String reason =
-                HINTS.stream()
-                        .filter(hint -> hint.getKey().matcher(unquoted).find())
+                COMMON_MISTAKES.stream()
+                        .filter(mistake -> mistake.getKey().matcher(unquoted).find())
                         .map(Map.Entry::getValue)
                         .findFirst()
-                        .orElse(other);
+                        .orElse(defaultReason);
         return "invalid JSON at line %d, column %d; %s"
-                .formatted(at.getLineNr(), at.getColumnNr(), reason);
+                .formatted(location.getLineNr(), location.getColumnNr(), reason);
     }
 }

@@ -95,7 +95,7 @@ public record Settings(
         String hosts,
         boolean insecure) {
 
-    private static final int AE_MAX = 20_000;
+    private static final int DEFAULT_AE_MAX = 20_000;
     private static final int MAX_VALUE_BYTES = 7 << 20;
     private static final Duration MIN_DURATION = Duration.ofMillis(10);
 
@@ -114,9 +114,9 @@ public record Settings(
                     "a size such as 256m or 1g");
         }
         snapInterval = snapInterval == null || snapInterval.isZero() ? null : snapInterval;
-        requireLong("snap-interval", snapInterval == null ? MIN_DURATION : snapInterval);
-        requireLong("ae-interval", aeInterval);
-        aeMax = aeMax > 0 ? aeMax : AE_MAX;
+        requireMinDuration("snap-interval", snapInterval == null ? MIN_DURATION : snapInterval);
+        requireMinDuration("ae-interval", aeInterval);
+        aeMax = aeMax > 0 ? aeMax : DEFAULT_AE_MAX;
         require(
                 maxValueBytes > 0 && maxValueBytes <= MAX_VALUE_BYTES,
                 "max-value-bytes",
@@ -159,18 +159,18 @@ public record Settings(
                     ? List.of()
                     : Stream.of(join.strip().split("\\s*,\\s*")).map(HostPort::parse).toList();
         } catch (IllegalArgumentException e) {
-            throw CommandException.value(
+            throw CommandException.invalidValue(
                     "join", join, e.getMessage() + "; separate several with commas");
         }
     }
 
-    private static void require(boolean holds, String name, Object value, String accepted) {
-        if (!holds) {
-            throw CommandException.value(name, value.toString(), accepted);
+    private static void require(boolean valid, String name, Object value, String accepted) {
+        if (!valid) {
+            throw CommandException.invalidValue(name, value.toString(), accepted);
         }
     }
 
-    private static void requireLong(String name, Duration value) {
+    private static void requireMinDuration(String name, Duration value) {
         require(
                 value.compareTo(MIN_DURATION) >= 0,
                 name,
@@ -210,18 +210,18 @@ public record Settings(
     }
 
     /**
-     * Fails if a server must not or cannot listen on {@code where}; see {@link
+     * Fails if a server must not or cannot listen on {@code address}; see {@link
      * HostPort#requireFree}.
      */
-    public void requireFree(HostPort where, String what) {
-        where.requireFree(what, secret != null || insecure, () -> instead(where));
+    public void requireFree(HostPort address, String serverName) {
+        address.requireFree(serverName, secret != null || insecure, () -> freePortAdvice(address));
     }
 
     /**
      * Returns the end of the error message for a port that is in use. The text suggests a free port
      * if there is one.
      */
-    private String instead(HostPort taken) {
+    private String freePortAdvice(HostPort taken) {
         boolean movable = listen == null && NodesFile.isDefault(config);
         Integer first = movable ? DefaultCluster.freeFirstPort() : null;
         HostPort next = taken.nextFree();

@@ -40,29 +40,29 @@ public final class SettingsBinder {
     /**
      * The short flag names of settings whose flag has two names. Error messages use the short name.
      */
-    private static final Map<String, String> FLAGS =
+    private static final Map<String, String> SHORT_FLAG_NAMES =
             Map.of("cluster-size", "nodes", "first-port", "port");
 
     /**
      * Spring's names for the two sources that users type: flags and environment variables. In their
      * values, {@code ${NAME}} is plain text. In a file, the value of {@code NAME} replaces it.
      */
-    private static final Set<String> TYPED =
+    private static final Set<String> PLAIN_TEXT_SOURCES =
             Set.of(
                     CommandLinePropertySource.COMMAND_LINE_PROPERTY_SOURCE_NAME,
                     StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME);
 
-    private static final Pattern OWN = Pattern.compile("(?i)dynamo[._]");
+    private static final Pattern DYNAMO_PREFIX = Pattern.compile("(?i)dynamo[._]");
     private static final Pattern INTERVAL = Pattern.compile("interval\\((.+)\\)");
-    private static final GenericConversionService TYPES = new GenericConversionService();
+    private static final GenericConversionService CONVERTERS = new GenericConversionService();
 
     static {
-        type(Boolean.class, SettingsBinder::truth);
-        type(Integer.class, SettingsBinder::whole);
-        type(Duration.class, DurationParser::parse);
-        type(HostPort.class, HostPort::parse);
-        type(SyncMode.class, SettingsBinder::sync);
-        type(QuorumMode.class, SettingsBinder::mode);
+        addConverter(Boolean.class, SettingsBinder::parseBoolean);
+        addConverter(Integer.class, SettingsBinder::parseInteger);
+        addConverter(Duration.class, DurationParser::parse);
+        addConverter(HostPort.class, HostPort::parse);
+        addConverter(SyncMode.class, SettingsBinder::parseSyncMode);
+        addConverter(QuorumMode.class, SettingsBinder::parseQuorumMode);
     }
 
     /** A value in which {@code ${NAME}} is not replaced. */
@@ -87,7 +87,7 @@ public final class SettingsBinder {
             return new Binder(
                             ConfigurationPropertySources.from(withPlainTexts(environment)),
                             values,
-                            TYPES)
+                            CONVERTERS)
                     .bindOrCreate(PREFIX, type);
         } catch (BindException e) {
             throw explained(e);
@@ -98,15 +98,17 @@ public final class SettingsBinder {
     private static MutablePropertySources withPlainTexts(ConfigurableEnvironment environment) {
         MutablePropertySources sources =
                 new MutablePropertySources(environment.getPropertySources());
-        for (String name : TYPED) {
-            if (sources.get(name) instanceof EnumerablePropertySource<?> typed) {
+        for (String name : PLAIN_TEXT_SOURCES) {
+            if (sources.get(name) instanceof EnumerablePropertySource<?> enumerable) {
                 Map<String, Object> texts = new LinkedHashMap<>();
-                for (String property : typed.getPropertyNames()) {
-                    texts.put(property, new PlainText(String.valueOf(typed.getProperty(property))));
+                for (String property : enumerable.getPropertyNames()) {
+                    texts.put(
+                            property,
+                            new PlainText(String.valueOf(enumerable.getProperty(property))));
                 }
                 sources.replace(
                         name,
-                        typed instanceof SystemEnvironmentPropertySource
+                        enumerable instanceof SystemEnvironmentPropertySource
                                 ? new SystemEnvironmentPropertySource(name, texts)
                                 : new MapPropertySource(name, texts));
             }
@@ -121,11 +123,11 @@ public final class SettingsBinder {
     public static Map<String, String> plainTexts(ConfigurableEnvironment environment) {
         Map<String, String> texts = new TreeMap<>();
         for (PropertySource<?> source : environment.getPropertySources()) {
-            if (TYPED.contains(source.getName())
-                    && source instanceof EnumerablePropertySource<?> typed) {
-                for (String name : typed.getPropertyNames()) {
-                    String text = String.valueOf(typed.getProperty(name));
-                    if (OWN.matcher(name).lookingAt() && text.contains("${")) {
+            if (PLAIN_TEXT_SOURCES.contains(source.getName())
+                    && source instanceof EnumerablePropertySource<?> enumerable) {
+                for (String name : enumerable.getPropertyNames()) {
+                    String text = String.valueOf(enumerable.getProperty(name));
+                    if (DYNAMO_PREFIX.matcher(name).lookingAt() && text.contains("${")) {
                         texts.put(name.replaceFirst("^dynamo\\.", "--"), text);
                     }
                 }
@@ -136,11 +138,11 @@ public final class SettingsBinder {
 
     private static RuntimeException explained(BindException failure) {
         String property = failure.getName().toString().replaceFirst(PREFIX + "\\.?", "");
-        String name = FLAGS.getOrDefault(property, property);
+        String name = SHORT_FLAG_NAMES.getOrDefault(property, property);
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof ConversionFailedException e && e.getCause() != null) {
                 String accepted = String.valueOf(e.getCause().getMessage());
-                return CommandException.value(name, String.valueOf(e.getValue()), accepted);
+                return CommandException.invalidValue(name, String.valueOf(e.getValue()), accepted);
             }
         }
         return failure.getCause() instanceof ConverterNotFoundException
@@ -152,12 +154,12 @@ public final class SettingsBinder {
      * Registers {@code parse} for all settings of this type. If a text is not valid, {@code parse}
      * throws an {@link IllegalArgumentException} whose message describes the valid values.
      */
-    private static <T> void type(Class<T> type, Function<String, T> parse) {
-        TYPES.addConverter(String.class, type, text -> parse.apply(text.strip()));
+    private static <T> void addConverter(Class<T> type, Function<String, T> parse) {
+        CONVERTERS.addConverter(String.class, type, text -> parse.apply(text.strip()));
     }
 
     /** Parses a boolean, in every spelling that the first Mini Dynamo accepted. */
-    private static Boolean truth(String text) {
+    private static Boolean parseBoolean(String text) {
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "true", "t", "1" -> true;
             case "false", "f", "0" -> false;
@@ -165,7 +167,7 @@ public final class SettingsBinder {
         };
     }
 
-    private static Integer whole(String text) {
+    private static Integer parseInteger(String text) {
         try {
             return Integer.valueOf(text);
         } catch (NumberFormatException e) {
@@ -173,7 +175,7 @@ public final class SettingsBinder {
         }
     }
 
-    private static SyncMode sync(String text) {
+    private static SyncMode parseSyncMode(String text) {
         Matcher interval = INTERVAL.matcher(text);
         long millis = interval.matches() ? DurationParser.parse(interval.group(1)).toMillis() : 0;
         return switch (text) {
@@ -184,7 +186,7 @@ public final class SettingsBinder {
         };
     }
 
-    private static QuorumMode mode(String text) {
+    private static QuorumMode parseQuorumMode(String text) {
         return switch (text) {
             case "sloppy" -> QuorumMode.SLOPPY;
             case "strict" -> QuorumMode.STRICT;

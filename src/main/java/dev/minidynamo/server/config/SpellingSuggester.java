@@ -14,16 +14,17 @@ public final class SpellingSuggester {
 
     /** Returns the most similar name; nothing if each differs in many letters. */
     public static Optional<String> nearest(String typed, Collection<String> names) {
-        int most = Math.min(Math.max(2, typed.length() / LETTERS_PER_TYPO), typed.length() - 1);
+        int maxDistance =
+                Math.min(Math.max(2, typed.length() / LETTERS_PER_TYPO), typed.length() - 1);
         return names.stream()
-                .filter(name -> distance(typed, name) <= most)
+                .filter(name -> distance(typed, name) <= maxDistance)
                 .min(
                         Comparator.<String>comparingInt(name -> distance(typed, name))
                                 .thenComparing(name -> name.charAt(0) != typed.charAt(0)));
     }
 
     /** Whether a word differs from a name in one letter, or in the order of two letters. */
-    static boolean isSlipOf(String typed, String name) {
+    static boolean isTypoOf(String typed, String name) {
         int distance = distance(typed, name);
         return distance == 1
                 || (distance == 2

@@ -25,23 +25,24 @@ import javax.net.ssl.SSLContext;
  * starts, so that errors are reported in one sentence.
  */
 public record TlsSettings(
-        @Nullable String bundle, boolean clientsToo, @Nullable SSLContext context) {
+        @Nullable String bundle, boolean requiresClientCertificate, @Nullable SSLContext context) {
 
     public static TlsSettings read(Settings settings, GenericApplicationContext application) {
         String name = settings.tls();
         String auth = settings.tlsClientAuth();
-        boolean clientsToo = auth.equals("need");
-        if (!clientsToo && !auth.equals("none")) {
-            throw CommandException.value("tls-client-auth", auth, "none or need");
+        boolean requiresClientCertificate = auth.equals("need");
+        if (!requiresClientCertificate && !auth.equals("none")) {
+            throw CommandException.invalidValue("tls-client-auth", auth, "none or need");
         }
-        if (name == null && clientsToo) {
+        if (name == null && requiresClientCertificate) {
             throw new CommandException("tls-client-auth is \"need\", but tls is not set.");
         }
         if (name == null) {
             return new TlsSettings(null, false, null);
         }
         try {
-            return new TlsSettings(name, clientsToo, bundle(name, application).createSslContext());
+            return new TlsSettings(
+                    name, requiresClientCertificate, bundle(name, application).createSslContext());
         } catch (IllegalStateException | IllegalArgumentException e) {
             String why = NestedExceptionUtils.getMostSpecificCause(e).getMessage();
             throw new CommandException(
@@ -50,30 +51,30 @@ public record TlsSettings(
     }
 
     private static SslBundle bundle(String name, GenericApplicationContext application) {
-        SslProperties.Bundles all =
+        SslProperties.Bundles bundles =
                 Binder.get(application.getEnvironment())
                         .bindOrCreate("spring.ssl", SslProperties.class)
                         .getBundle();
-        PemSslBundleProperties pem = all.getPem().get(name);
-        JksSslBundleProperties jks = all.getJks().get(name);
+        PemSslBundleProperties pem = bundles.getPem().get(name);
+        JksSslBundleProperties jks = bundles.getJks().get(name);
         if (pem != null) {
             return PropertiesSslBundle.get(pem, application);
         }
         if (jks != null) {
             return PropertiesSslBundle.get(jks, application);
         }
-        Set<String> names = new TreeSet<>(all.getPem().keySet());
-        names.addAll(all.getJks().keySet());
-        throw CommandException.value(
+        Set<String> names = new TreeSet<>(bundles.getPem().keySet());
+        names.addAll(bundles.getJks().keySet());
+        throw CommandException.invalidValue(
                 "tls", name, "a bundle in spring.ssl.bundle.pem or .jks, which contain " + names);
     }
 
     /** Returns the Spring properties that enable TLS for the server. */
-    public Map<String, Object> server() {
+    public Map<String, Object> serverProperties() {
         Map<String, Object> properties = new TreeMap<>();
         if (bundle != null) {
             properties.put("server.ssl.bundle", bundle);
-            properties.put("server.ssl.client-auth", clientsToo ? "need" : "none");
+            properties.put("server.ssl.client-auth", requiresClientCertificate ? "need" : "none");
         }
         return properties;
     }
@@ -82,11 +83,11 @@ public record TlsSettings(
      * Returns this configuration for a server that browsers use: it requires no client
      * certificates, because browsers usually have none.
      */
-    public TlsSettings forPeople() {
+    public TlsSettings forBrowsers() {
         return new TlsSettings(bundle, false, context);
     }
 
-    public NodeClient http(Settings settings) {
+    public NodeClient nodeClient(Settings settings) {
         return new NodeClient(settings.secret(), settings.apiToken(), context);
     }
 

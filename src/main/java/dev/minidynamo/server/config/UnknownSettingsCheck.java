@@ -23,7 +23,7 @@ public final class UnknownSettingsCheck {
 
     private static final List<Class<? extends Record>> SETTINGS =
             List.of(Settings.class, NodesFile.Fields.class);
-    private static final Set<String> FORMER = Set.of("startcache", "kvsnap", "hintwal");
+    private static final Set<String> IGNORED_SETTINGS = Set.of("startcache", "kvsnap", "hintwal");
     private static final Pattern SETTING = Pattern.compile("(?i)dynamo[._]([^.\\[]+).*");
 
     /**
@@ -31,38 +31,38 @@ public final class UnknownSettingsCheck {
      * Docker set some of them for a service with the name dynamo; start scripts often use the
      * others.
      */
-    private static final Pattern OF_OTHERS =
+    private static final Pattern FOREIGN_VARIABLE =
             Pattern.compile(
                     "DYNAMO_(.+_)?(SERVICE_HOST|SERVICE_PORT.*|PORT|PORT_\\d.*|NAME|ENV_.*|HOME|VERSION|OPTS)");
 
     private UnknownSettingsCheck() {}
 
     /** Fails if any source of settings contains an unknown setting. */
-    public static void refuse(ConfigurableEnvironment environment) {
+    public static void check(ConfigurableEnvironment environment) {
         Map<String, String> known = new HashMap<>();
         for (Class<?> type : SETTINGS) {
             for (RecordComponent setting : type.getRecordComponents()) {
                 String name = setting.getName();
-                known.put(letters(name), DataObjectPropertyName.toDashedForm(name));
+                known.put(normalise(name), DataObjectPropertyName.toDashedForm(name));
             }
         }
         environment.getPropertySources().stream()
                 .filter(EnumerablePropertySource.class::isInstance)
                 .flatMap(source ->
                         Stream.of(((EnumerablePropertySource<?>) source).getPropertyNames()))
-                .filter(name -> !OF_OTHERS.matcher(name).matches())
+                .filter(name -> !FOREIGN_VARIABLE.matcher(name).matches())
                 .forEach(name -> {
                     Matcher setting = SETTING.matcher(name);
                     if (setting.matches()) {
-                        require(name, letters(setting.group(1)), known);
+                        requireKnown(name, normalise(setting.group(1)), known);
                     }
                 });
     }
 
-    private static void require(String given, String letters, Map<String, String> known) {
-        if (!known.containsKey(letters) && !FORMER.contains(letters)) {
+    private static void requireKnown(String given, String normalised, Map<String, String> known) {
+        if (!known.containsKey(normalised) && !IGNORED_SETTINGS.contains(normalised)) {
             throw new CommandException(
-                    SpellingSuggester.nearest(letters, known.keySet())
+                    SpellingSuggester.nearest(normalised, known.keySet())
                             .map(near -> "; did you mean " + known.get(near) + "?")
                             .map(advice -> "unknown setting " + given + advice)
                             .orElse("unknown setting " + given + "; see --help."));
@@ -70,7 +70,7 @@ public final class UnknownSettingsCheck {
     }
 
     /** Returns a name without the differences between its spellings. */
-    private static String letters(String name) {
+    private static String normalise(String name) {
         return name.replaceAll("[-_]", "").toLowerCase(Locale.ROOT);
     }
 }

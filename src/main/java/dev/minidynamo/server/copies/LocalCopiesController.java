@@ -34,13 +34,13 @@ public final class LocalCopiesController {
 
     private static final int MAX_CURSOR = 0xffff;
 
-    private final EventLoopCaller loop;
+    private final EventLoopCaller loopCaller;
     private final LocalCopiesReader reader;
-    private final Semaphore reads = new Semaphore(MAX_READS);
+    private final Semaphore readPermits = new Semaphore(MAX_READS);
 
-    LocalCopiesController(EventLoopCaller loop, Node node) {
-        this.loop = loop;
-        this.reader = loop.call(() -> new LocalCopiesReader(node));
+    LocalCopiesController(EventLoopCaller loopCaller, Node node) {
+        this.loopCaller = loopCaller;
+        this.reader = loopCaller.call(() -> new LocalCopiesReader(node));
     }
 
     /** Changes nothing. The method is POST because several long keys do not fit into a URL. */
@@ -85,13 +85,13 @@ public final class LocalCopiesController {
     }
 
     private <T> ResponseEntity<String> read(Consumer<Consumer<T>> read) {
-        if (!reads.tryAcquire()) {
+        if (!readPermits.tryAcquire()) {
             throw new ProblemException(503, "too many reads of copies wait for the disk");
         }
         T result =
-                loop.<T>await(done ->
+                loopCaller.<T>await(done ->
                         read.accept(found -> {
-                            reads.release();
+                            readPermits.release();
                             done.accept(found);
                         }));
         return ResponseEntity.ok()

@@ -108,7 +108,7 @@ final class LocalCopiesReader {
         Map<NodeId, IndexedCellLog> hintLogs = node.hints().logs();
         Map<Key, Held> copies = new HashMap<>();
         Map<NodeId, Map<Key, Held>> hints = new TreeMap<>();
-        Runnable oneRead =
+        Runnable onLogRead =
                 Scheduler.countdown(
                         hintLogs.size() + 1,
                         () ->
@@ -123,7 +123,7 @@ final class LocalCopiesReader {
                         keys,
                         found -> {
                             hints.put(target, found);
-                            oneRead.run();
+                            onLogRead.run();
                         }));
         preview(
                 node.store().cells(),
@@ -131,7 +131,7 @@ final class LocalCopiesReader {
                 keys,
                 found -> {
                     copies.putAll(found);
-                    oneRead.run();
+                    onLogRead.run();
                 });
     }
 
@@ -163,10 +163,14 @@ final class LocalCopiesReader {
         Map<Key, Held> found = new LinkedHashMap<>();
         for (IndexEntry entry : entries) {
             found.put(
-                    entry.key(), new Held(unread(entry, now), changes.last(entry.key(), hintFor)));
+                    entry.key(),
+                    new Held(previewFromIndex(entry, now), changes.last(entry.key(), hintFor)));
         }
         log.peek(
-                entries.stream().filter(LocalCopiesReader::isRead).map(IndexEntry::key).toList(),
+                entries.stream()
+                        .filter(LocalCopiesReader::shouldRead)
+                        .map(IndexEntry::key)
+                        .toList(),
                 cells -> {
                     found.replaceAll((key, held) -> {
                         Cell cell = cells.get(key);
@@ -178,17 +182,17 @@ final class LocalCopiesReader {
                 });
     }
 
-    private static boolean isRead(IndexEntry entry) {
+    private static boolean shouldRead(IndexEntry entry) {
         return entry.siblings() || entry.valueBytes() <= MAX_READ_BYTES;
     }
 
     /** Returns what the index alone says about a cell that is too large or cannot be read. */
-    private static CellPreview unread(IndexEntry entry, long nowMillis) {
+    private static CellPreview previewFromIndex(IndexEntry entry, long nowMillis) {
         boolean expired = nowMillis >= entry.deadSinceMillis();
         CellPreview.Value value =
                 new CellPreview.Value(entry.version(), null, entry.valueBytes(), expired, false);
         List<CellPreview.Value> values = entry.tombstone() ? List.of() : List.of(value);
-        return new CellPreview(entry.version(), List.of(), values, isRead(entry));
+        return new CellPreview(entry.version(), List.of(), values, shouldRead(entry));
     }
 
     /** Lists the hints for a target, from a cursor on; the first page has the cursor 0. */

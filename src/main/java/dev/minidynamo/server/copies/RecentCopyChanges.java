@@ -62,8 +62,8 @@ final class RecentCopyChanges {
             if (write.cause() == Cause.HINT && reply.isStored()) {
                 hintsReceived++;
             }
-            boolean same = repair && Objects.equals(before, store.meta(write.key()));
-            if (reply instanceof Reply.Written && !same) {
+            boolean unchanged = repair && Objects.equals(before, store.meta(write.key()));
+            if (reply instanceof Reply.Written && !unchanged) {
                 add(from, write);
             }
             onReply.accept(reply);

@@ -32,9 +32,9 @@ public final class BadFormFilter implements Filter {
     @Override
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        HttpServletResponse refusal = (HttpServletResponse) response;
+        HttpServletResponse httpResponse = (HttpServletResponse) response;
         if (hasBrokenParts((HttpServletRequest) request)) {
-            ProblemException.badForm().send(refusal);
+            ProblemException.badForm().send(httpResponse);
             return;
         }
         try {
@@ -43,7 +43,7 @@ public final class BadFormFilter implements Filter {
             if (!isBadForm(failure)) {
                 throw failure;
             }
-            ProblemException.badForm().send(refusal);
+            ProblemException.badForm().send(httpResponse);
         }
     }
 

@@ -21,14 +21,14 @@ final class BufferedRequest extends Request.Wrapper {
     private static final Pattern OTHER_CHARSET =
             Pattern.compile("(?i); *charset=(?!\"?utf-8)[^;,]*");
 
-    private final HttpBodyMemoryBudget.Reservation memory;
+    private final HttpBodyMemoryBudget.Reservation reservation;
     private final HttpFields headers;
     private Content.Chunk unread;
     private boolean hidesFailures;
 
-    BufferedRequest(Request request, byte[] body, HttpBodyMemoryBudget.Reservation memory) {
+    BufferedRequest(Request request, byte[] body, HttpBodyMemoryBudget.Reservation reservation) {
         super(request);
-        this.memory = memory;
+        this.reservation = reservation;
         this.unread = Content.Chunk.from(ByteBuffer.wrap(body), true);
         Request sent = Request.unWrap(request);
         HttpURI uri = sent.getHttpURI();
@@ -37,7 +37,7 @@ final class BufferedRequest extends Request.Wrapper {
                         sent.getMethod(), uri.getPath(), uri.getQuery(), sent.getHeaders(), body);
         setAttribute(RawRequest.ATTRIBUTE, raw);
         this.headers =
-                KeyRequest.isAskedFor(raw)
+                KeyRequest.matches(raw)
                         ? forKeys(request.getHeaders())
                         : forServlets(request.getHeaders());
     }
@@ -128,6 +128,6 @@ final class BufferedRequest extends Request.Wrapper {
     void release() {
         unread = Content.Chunk.EOF;
         removeAttribute(RawRequest.ATTRIBUTE);
-        memory.release();
+        reservation.release();
     }
 }

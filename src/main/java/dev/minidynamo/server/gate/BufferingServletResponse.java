@@ -19,7 +19,7 @@ import java.util.Arrays;
  */
 final class BufferingServletResponse extends Response.Wrapper {
 
-    private static final int MAX_BYTES_ON_THREADS = 2 << 20;
+    private static final int MAX_BUFFERED_BYTES = 2 << 20;
 
     private enum State {
         EMPTY,
@@ -28,7 +28,7 @@ final class BufferingServletResponse extends Response.Wrapper {
     }
 
     private final boolean mayWait;
-    private final Thread serving = Thread.currentThread();
+    private final Thread servletThread = Thread.currentThread();
     private volatile State state = State.EMPTY;
     private byte[] bytes = BufferUtil.EMPTY_BYTES;
     private int length;
@@ -50,9 +50,9 @@ final class BufferingServletResponse extends Response.Wrapper {
         }
         if (mayWait
                 && !last
-                && (length > MAX_BYTES_ON_THREADS
+                && (length > MAX_BUFFERED_BYTES
                         || isEventStream()
-                        || !Thread.currentThread().equals(serving))) {
+                        || !Thread.currentThread().equals(servletThread))) {
             state = State.STREAMING;
             super.write(false, takeBody(), callback);
         } else {

@@ -29,8 +29,8 @@ public final class DashboardRequestGate extends RequestGate {
     private static final int MAX_VALUE_BYTES = 7 << 20;
 
     private final String contextPath;
-    private final BodyLimits forms;
-    private final BodyLimits values;
+    private final BodyLimits formLimits;
+    private final BodyLimits valueLimits;
     private final @Nullable Handler keyProxy;
 
     /**
@@ -42,16 +42,16 @@ public final class DashboardRequestGate extends RequestGate {
         long memory = Runtime.getRuntime().maxMemory() / 16;
         HttpBodyMemoryBudget budget =
                 new HttpBodyMemoryBudget(memory, HttpBodyMemoryBudget.SMALL_BODY_BYTES);
-        int timeoutMillis = ApiOptions.Times.DEFAULT.bodyMillis();
+        int timeoutMillis = ApiOptions.Timeouts.DEFAULT.bodyMillis();
         this.contextPath = servlets.getContextPath().equals("/") ? "" : servlets.getContextPath();
-        this.forms = new BodyLimits(servlets.getMaxFormContentSize(), timeoutMillis, budget);
-        this.values = new BodyLimits(MAX_VALUE_BYTES, timeoutMillis, budget);
+        this.formLimits = new BodyLimits(servlets.getMaxFormContentSize(), timeoutMillis, budget);
+        this.valueLimits = new BodyLimits(MAX_VALUE_BYTES, timeoutMillis, budget);
         this.keyProxy = keyProxy;
     }
 
     @Override
-    public void guard(Server server) {
-        super.guard(server);
+    public void install(Server server) {
+        super.install(server);
         if (keyProxy != null) {
             keyProxy.setServer(server);
             addManaged(keyProxy);
@@ -62,7 +62,7 @@ public final class DashboardRequestGate extends RequestGate {
     public boolean handle(Request request, Response response, Callback callback) {
         BodyLimits limits;
         try {
-            limits = check(request.getHttpURI());
+            limits = checkUri(request.getHttpURI());
             checkHeaders(request);
         } catch (ProblemException problem) {
             refuse(problem, request, response, callback);
@@ -80,11 +80,11 @@ public final class DashboardRequestGate extends RequestGate {
     /**
      * Returns the limits for a request; throws a {@link ProblemException} if its URI is not valid.
      */
-    private BodyLimits check(HttpURI uri) {
+    private BodyLimits checkUri(HttpURI uri) {
         String path = uri.getPath();
         if (isForKeys(path)) {
             UriKeyParser.check(path, uri.getQuery());
-            return values;
+            return valueLimits;
         }
         for (UriCompliance.Violation violation : uri.getViolations()) {
             if (!UriCompliance.DEFAULT.allows(violation)) {
@@ -94,7 +94,7 @@ public final class DashboardRequestGate extends RequestGate {
         }
         UriKeyParser.checkEncoding(path);
         checkQuery(uri.getQuery());
-        return forms;
+        return formLimits;
     }
 
     private boolean isForKeys(String path) {

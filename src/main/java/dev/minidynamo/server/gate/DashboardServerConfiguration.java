@@ -28,7 +28,7 @@ import java.util.List;
 public final class DashboardServerConfiguration
         implements WebServerFactoryCustomizer<JettyServletWebServerFactory>, WebMvcConfigurer {
 
-    private static final int REST_MILLIS = 1_000;
+    private static final int SHORT_IDLE_TIMEOUT_MILLIS = 1_000;
 
     private final ObjectProvider<ProxyHandler> keyProxy;
 
@@ -60,17 +60,21 @@ public final class DashboardServerConfiguration
 
     private void prepare(Server server) {
         ServletContextHandler servlets = server.getDescendant(ServletContextHandler.class);
-        new DashboardRequestGate(servlets, keyProxy.getIfAvailable()).guard(server);
+        new DashboardRequestGate(servlets, keyProxy.getIfAvailable()).install(server);
         LowResourceMonitor monitor = new LowResourceMonitor(server);
-        monitor.addLowResourceCheck(new Clients(server, ConnectionLimiter.most()));
-        monitor.setLowResourcesIdleTimeout(REST_MILLIS);
+        monitor.addLowResourceCheck(
+                new TooManyConnections(server, ConnectionLimiter.maxByOpenFiles()));
+        monitor.setLowResourcesIdleTimeout(SHORT_IDLE_TIMEOUT_MILLIS);
         monitor.setMaxLowResourcesTime(
-                REST_MILLIS); // applies the short timeout to later clients too
+                SHORT_IDLE_TIMEOUT_MILLIS); // applies the short timeout to later clients too
         server.addBean(monitor);
     }
 
-    /** Triggers the short idle timeout if there are more than {@code most} connections. */
-    private record Clients(Server server, int most) implements LowResourceMonitor.LowResourceCheck {
+    /**
+     * Triggers the short idle timeout if there are more than {@code maxConnections} connections.
+     */
+    private record TooManyConnections(Server server, int maxConnections)
+            implements LowResourceMonitor.LowResourceCheck {
 
         @Override
         public boolean isLowOnResources() {
@@ -78,13 +82,13 @@ public final class DashboardServerConfiguration
             for (Connector connector : server.getConnectors()) {
                 connections += connector.getConnectedEndPoints().size();
             }
-            return connections > most;
+            return connections > maxConnections;
         }
 
         @Override
         public String getReason() {
             return "more than "
-                    + most
+                    + maxConnections
                     + " clients are connected, half of the limit of open files (ulimit -n); idle"
                     + " clients are disconnected";
         }

@@ -29,23 +29,23 @@ import java.util.regex.Pattern;
  * of a request.
  */
 final class NodeAccessCheck {
-    private static final String EXPLAIN = "/debug/explain/";
+    private static final String EXPLAIN_PATH = "/debug/explain/";
 
     /** What only disguises a path: an encoded letter, or parameters in the first segment. */
-    private static final Pattern DISGUISE =
+    private static final Pattern NEEDLESS_ENCODING =
             Pattern.compile("(?i)%([46][1-9a-f]|[57][0-9a])|^/[^/]*;");
 
     private final List<String> secrets;
     private final List<String> apiTokens;
-    private final HostAndOriginCheck hosts;
+    private final HostAndOriginCheck hostCheck;
 
-    NodeAccessCheck(ApiOptions.Access access, LocalNodeRingView node) {
+    NodeAccessCheck(ApiOptions.Access access, LocalNodeRingView ringView) {
         String apiToken = access.apiToken();
         Set<String> names = new TreeSet<>(access.hosts());
-        node.config().nodes().forEach(member -> names.add(member.host()));
+        ringView.config().nodes().forEach(member -> names.add(member.host()));
         this.secrets = access.secrets();
         this.apiTokens = apiToken == null || apiToken.isEmpty() ? List.of() : List.of(apiToken);
-        this.hosts = new HostAndOriginCheck(names);
+        this.hostCheck = new HostAndOriginCheck(names);
     }
 
     /** Throws a {@link ProblemException} if a request, as it was sent, is not allowed. */
@@ -57,7 +57,7 @@ final class NodeAccessCheck {
 
     private static void checkPath(NodeRoute route, HttpURI uri) {
         String path = uri.getPath();
-        if (route == NodeRoute.KEYS || path.startsWith(EXPLAIN)) {
+        if (route == NodeRoute.KEYS || path.startsWith(EXPLAIN_PATH)) {
             UriKeyParser.check(path, uri.getQuery());
         } else if (path.contains("//") || UriKeyParser.hasDotSegment(path)) {
             throw ProblemException.badRequest(
@@ -81,9 +81,9 @@ final class NodeAccessCheck {
             }
         }
         String decoded = uri.getDecodedPath();
-        return DISGUISE.matcher(uri.getPath()).find()
+        return NEEDLESS_ENCODING.matcher(uri.getPath()).find()
                 || NodeRoute.of(decoded) != NodeRoute.OTHER
-                || decoded.startsWith(EXPLAIN);
+                || decoded.startsWith(EXPLAIN_PATH);
     }
 
     private void checkClient(NodeRoute route, HttpFields headers) {
@@ -110,7 +110,7 @@ final class NodeAccessCheck {
     /** A web site can let its own host name point to this machine (DNS rebinding). */
     private void checkHost(HttpFields headers) {
         String host = headers.get(HttpHeader.HOST);
-        if (!hosts.allows(host)) {
+        if (!hostCheck.allowsHostHeader(host)) {
             throw new ProblemException(
                     403,
                     ("the host name %s in the Host header is not allowed; use localhost, an IP"
@@ -123,7 +123,7 @@ final class NodeAccessCheck {
     private static void checkOrigin(HttpFields headers) {
         String origin = headers.get(HttpHeader.ORIGIN);
         if (origin != null
-                && !HostAndOriginCheck.isOwnPage(
+                && !HostAndOriginCheck.isSameOrigin(
                         origin, headers.get("Sec-Fetch-Site"), headers.get(HttpHeader.HOST))) {
             throw new ProblemException(
                     403, "requests from web pages of other origins are not allowed");

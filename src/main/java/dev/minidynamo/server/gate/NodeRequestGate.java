@@ -12,6 +12,7 @@ import org.eclipse.jetty.http.PreEncodedHttpField;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.thread.Invocable.InvocationType;
 
 import java.nio.ByteBuffer;
 import java.util.EnumMap;
@@ -44,22 +45,25 @@ public final class NodeRequestGate extends RequestGate {
     private static final HttpField SANDBOX =
             new PreEncodedHttpField("Content-Security-Policy", "sandbox");
 
-    private final NodeAccessCheck access;
-    private final KeyService keys;
+    private final NodeAccessCheck accessCheck;
+    private final KeyService keyService;
     private final Map<NodeRoute, RouteLimits> limits = new EnumMap<>(NodeRoute.class);
-    private final RouteLimits uploads;
+    private final RouteLimits uploadLimits;
 
     /**
      * @param maxUploadBytes the limit of a multipart body for an added route; negative for none
      */
     public NodeRequestGate(
-            ApiOptions options, LocalNodeRingView node, KeyService keys, long maxUploadBytes) {
-        this.access = new NodeAccessCheck(options.access(), node);
-        this.keys = keys;
+            ApiOptions options,
+            LocalNodeRingView ringView,
+            KeyService keyService,
+            long maxUploadBytes) {
+        this.accessCheck = new NodeAccessCheck(options.access(), ringView);
+        this.keyService = keyService;
         for (NodeRoute route : NodeRoute.values()) {
             limits.put(route, RouteLimits.of(route, options));
         }
-        this.uploads =
+        this.uploadLimits =
                 Objects.requireNonNull(limits.get(NodeRoute.OTHER)).forUploads(maxUploadBytes);
     }
 
@@ -90,20 +94,20 @@ public final class NodeRequestGate extends RequestGate {
             this.route = NodeRoute.of(request.getHttpURI().getPath());
             boolean upload =
                     route == NodeRoute.OTHER && BufferedRequest.isMultipart(request.getHeaders());
-            this.routeLimits = upload ? uploads : Objects.requireNonNull(limits.get(route));
+            this.routeLimits = upload ? uploadLimits : Objects.requireNonNull(limits.get(route));
         }
 
         void admit() {
             addHeaders();
             try {
                 // Jetty can be set to replace the Host header by a forwarded one.
-                access.check(route, Request.unWrap(request));
+                accessCheck.check(route, Request.unWrap(request));
                 checkHeaders(request);
             } catch (ProblemException problem) {
                 refuse(problem);
                 return;
             }
-            if (route == NodeRoute.KEYS && keys.isOverloaded()) {
+            if (route == NodeRoute.KEYS && keyService.isOverloaded()) {
                 refuse(overloaded());
             } else {
                 new RequestBodyReader(request, routeLimits.body(), this::dispatch, this::refuse)
@@ -146,13 +150,14 @@ public final class NodeRequestGate extends RequestGate {
 
         /** Sends the response, or 503 if those that clients are still reading use all memory. */
         private void send(ByteBuffer body) {
-            HttpBodyMemoryBudget.Reservation memory = routeLimits.responses().newReservation();
-            if (memory.growTo(body.capacity())) {
-                response.write(true, body, Callback.from(memory::release, callback));
+            HttpBodyMemoryBudget.Reservation reservation =
+                    routeLimits.responseBudget().newReservation();
+            if (reservation.growTo(body.capacity())) {
+                response.write(true, body, Callback.from(reservation::release, callback));
             } else {
                 response.reset();
                 addHeaders();
-                overloaded().answer().send(response, callback);
+                overloaded().toResponse().send(response, callback);
             }
         }
 
@@ -163,7 +168,7 @@ public final class NodeRequestGate extends RequestGate {
 
         private ProblemException overloaded() {
             return route == NodeRoute.KEYS
-                    ? keys.overloaded(request.getMethod(), request.getHttpURI().getQuery())
+                    ? keyService.overloaded(request.getMethod(), request.getHttpURI().getQuery())
                     : ProblemException.retryLater(
                             "the bodies of other requests or responses use all memory");
         }

@@ -6,6 +6,7 @@ import dev.minidynamo.server.http.ProblemException;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.util.thread.Invocable;
+import org.eclipse.jetty.util.thread.Invocable.InvocationType;
 import org.eclipse.jetty.util.thread.Scheduler;
 import org.jspecify.annotations.Nullable;
 
@@ -21,9 +22,9 @@ final class RequestBodyReader implements Invocable.Task {
 
     private final Request request;
     private final BodyLimits limits;
-    private final Consumer<BufferedRequest> complete;
-    private final Consumer<ProblemException> refused;
-    private final HttpBodyMemoryBudget.Reservation memory;
+    private final Consumer<BufferedRequest> onComplete;
+    private final Consumer<ProblemException> onRefused;
+    private final HttpBodyMemoryBudget.Reservation reservation;
     private byte[] bytes = EMPTY;
     private int length;
     private Scheduler.@Nullable Task deadline;
@@ -31,38 +32,38 @@ final class RequestBodyReader implements Invocable.Task {
     /**
      * Creates a reader, which {@link #run} starts.
      *
-     * @param complete receives the request with its body, and must release it
-     * @param refused receives 413 if the body is too large, 503 if other bodies use the memory, 400
-     *     if it is incomplete, and 408 if it does not arrive in time
+     * @param onComplete receives the request with its body, and must release it
+     * @param onRefused receives 413 if the body is too large, 503 if other bodies use the memory,
+     *     400 if it is incomplete, and 408 if it does not arrive in time
      */
     RequestBodyReader(
             Request request,
             BodyLimits limits,
-            Consumer<BufferedRequest> complete,
-            Consumer<ProblemException> refused) {
+            Consumer<BufferedRequest> onComplete,
+            Consumer<ProblemException> onRefused) {
         this.request = request;
         this.limits = limits;
-        this.complete = complete;
-        this.refused = refused;
-        this.memory = limits.budget().newReservation();
+        this.onComplete = onComplete;
+        this.onRefused = onRefused;
+        this.reservation = limits.budget().newReservation();
     }
 
     @Override
     public void run() {
         boolean ended;
         try {
-            makeRoom(request.getLength()); // refuses an announced body before it is sent
+            ensureCapacity(request.getLength()); // refuses an announced body before it is sent
             ended = readAvailable();
         } catch (ProblemException problem) {
             cancelDeadline();
-            memory.release();
-            refused.accept(problem);
+            reservation.release();
+            onRefused.accept(problem);
             return;
         }
         if (ended) {
             cancelDeadline();
             byte[] body = length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
-            complete.accept(new BufferedRequest(request, body, memory));
+            onComplete.accept(new BufferedRequest(request, body, reservation));
         } else {
             awaitMore();
         }
@@ -75,7 +76,7 @@ final class RequestBodyReader implements Invocable.Task {
                 throw incomplete(chunk.getFailure());
             }
             try {
-                makeRoom((long) length + chunk.remaining());
+                ensureCapacity((long) length + chunk.remaining());
                 length += chunk.get(bytes, length, chunk.remaining());
             } finally {
                 chunk.release();
@@ -87,7 +88,7 @@ final class RequestBodyReader implements Invocable.Task {
         return false;
     }
 
-    private void makeRoom(long size) {
+    private void ensureCapacity(long size) {
         if (size <= bytes.length) {
             return;
         }
@@ -95,7 +96,7 @@ final class RequestBodyReader implements Invocable.Task {
             throw ProblemException.tooLarge(limits.maxBytes());
         }
         int capacity = Math.clamp(2L * bytes.length, (int) size, limits.maxBytes());
-        if (!memory.growTo(capacity)) {
+        if (!reservation.growTo(capacity)) {
             throw ProblemException.retryLater(
                     "the bodies of other requests use all memory; the request was not executed");
         }

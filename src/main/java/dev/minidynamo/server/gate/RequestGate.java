@@ -18,6 +18,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.thread.Invocable.InvocationType;
 import org.eclipse.jetty.util.thread.Scheduler;
 
 import java.util.concurrent.TimeUnit;
@@ -34,7 +35,7 @@ public abstract sealed class RequestGate extends Handler.Wrapper
     private static final int MAX_DISCARD_SECONDS = 60;
 
     /** Puts this gate before the servlets of a server that has not been started. */
-    public void guard(Server server) {
+    public void install(Server server) {
         server.insertHandler(this);
         server.setErrorHandler(new ProblemErrorHandler());
         server.getDescendant(ServletHandler.class).setDecodeAmbiguousURIs(true);
@@ -88,7 +89,7 @@ public abstract sealed class RequestGate extends Handler.Wrapper
                         InvocationType.NON_BLOCKING,
                         () -> discardBody(request, callback),
                         callback::failed);
-        problem.answer().send(response, sent);
+        problem.toResponse().send(response, sent);
     }
 
     private static void discardBody(Request request, Callback callback) {

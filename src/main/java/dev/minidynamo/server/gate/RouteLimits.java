@@ -9,9 +9,9 @@ import dev.minidynamo.server.http.HttpBodyMemoryBudget;
  * The limits of one {@link NodeRoute}. Each route has memory of its own, so that clients cannot
  * hold up the batches of other nodes, and a client without a token cannot hold up one with a token.
  *
- * @param responses the memory for responses that clients are still reading
+ * @param responseBudget the memory for responses that clients are still reading
  */
-record RouteLimits(BodyLimits body, HttpBodyMemoryBudget responses) {
+record RouteLimits(BodyLimits body, HttpBodyMemoryBudget responseBudget) {
 
     private static final int MAX_BATCH_BYTES = 64 << 20;
 
@@ -20,24 +20,28 @@ record RouteLimits(BodyLimits body, HttpBodyMemoryBudget responses) {
 
     static RouteLimits of(NodeRoute route, ApiOptions options) {
         long heap = Runtime.getRuntime().maxMemory();
-        int valueBytes = options.bounds().valueBytes();
-        int millis = options.times().bodyMillis();
-        long forValues = options.bounds().bodyBytes();
+        int maxValueBytes = options.limits().maxValueBytes();
+        int timeoutMillis = options.timeouts().bodyMillis();
+        long bufferedBytes = options.limits().maxBufferedBytes();
         // Small values are written even while large ones use the memory, if 1,024 of them fit.
-        int smallValue = (int) Math.min(SMALL_BODY_BYTES, forValues / 1024);
+        int smallValueBytes = (int) Math.min(SMALL_BODY_BYTES, bufferedBytes / 1024);
         return switch (route) {
             case KEYS ->
                     new RouteLimits(
                             new BodyLimits(
-                                    valueBytes,
-                                    millis,
-                                    new HttpBodyMemoryBudget(forValues, smallValue)),
-                            new HttpBodyMemoryBudget(forValues, SMALL_BODY_BYTES));
-            case BATCHES -> sharing(heap / 4, (int) Math.min(MAX_BATCH_BYTES, heap / 4), millis);
-            case CONTENTS -> sharing(heap / 32, MAX_KEY_LIST_BYTES, millis);
-            case PUBLIC -> sharing(heap / 32, SMALL_BODY_BYTES, millis);
+                                    maxValueBytes,
+                                    timeoutMillis,
+                                    new HttpBodyMemoryBudget(bufferedBytes, smallValueBytes)),
+                            new HttpBodyMemoryBudget(bufferedBytes, SMALL_BODY_BYTES));
+            case BATCHES ->
+                    withSharedBudget(
+                            heap / 4, (int) Math.min(MAX_BATCH_BYTES, heap / 4), timeoutMillis);
+            case CONTENTS -> withSharedBudget(heap / 32, MAX_KEY_LIST_BYTES, timeoutMillis);
+            case PUBLIC -> withSharedBudget(heap / 32, SMALL_BODY_BYTES, timeoutMillis);
             // A value can be Base64 in JSON.
-            case OTHER -> sharing(heap / 32, 2 * valueBytes + SMALL_BODY_BYTES, millis);
+            case OTHER ->
+                    withSharedBudget(
+                            heap / 32, 2 * maxValueBytes + SMALL_BODY_BYTES, timeoutMillis);
         };
     }
 
@@ -46,15 +50,16 @@ record RouteLimits(BodyLimits body, HttpBodyMemoryBudget responses) {
      * negative. The body is kept in memory, so an eighth of the heap is the most.
      */
     RouteLimits forUploads(long maxBytes) {
-        long most = Math.min(Runtime.getRuntime().maxMemory() / 8, Integer.MAX_VALUE / 2);
-        int allowed = (int) (maxBytes < 0 ? most : Math.min(maxBytes, most));
+        long heapLimit = Math.min(Runtime.getRuntime().maxMemory() / 8, Integer.MAX_VALUE / 2);
+        int allowed = (int) (maxBytes < 0 ? heapLimit : Math.min(maxBytes, heapLimit));
         return new RouteLimits(
-                new BodyLimits(allowed, body.timeoutMillis(), body.budget()), responses);
+                new BodyLimits(allowed, body.timeoutMillis(), body.budget()), responseBudget);
     }
 
     /** Returns limits with one budget for the bodies of requests and of responses. */
-    private static RouteLimits sharing(long memoryBytes, int maxBodyBytes, int millis) {
+    private static RouteLimits withSharedBudget(
+            long memoryBytes, int maxBodyBytes, int timeoutMillis) {
         HttpBodyMemoryBudget budget = new HttpBodyMemoryBudget(memoryBytes, SMALL_BODY_BYTES);
-        return new RouteLimits(new BodyLimits(maxBodyBytes, millis, budget), budget);
+        return new RouteLimits(new BodyLimits(maxBodyBytes, timeoutMillis, budget), budget);
     }
 }

@@ -45,32 +45,35 @@ public record AsyncResponseHandler(Scheduler loop) implements AsyncHandlerMethod
             @Nullable Object value,
             MethodParameter type,
             ModelAndViewContainer container,
-            NativeWebRequest web)
+            NativeWebRequest webRequest)
             throws IOException {
         container.setRequestHandled(true);
         var future = (CompletableFuture<BufferedResponse>) Objects.requireNonNull(value);
-        HttpServletRequest request = (HttpServletRequest) web.getNativeRequest();
+        HttpServletRequest request = (HttpServletRequest) webRequest.getNativeRequest();
         if (request.getAttribute(RawRequest.ATTRIBUTE) == null) { // no server, as with MockMvc
             future.join()
-                    .send((HttpServletResponse) Objects.requireNonNull(web.getNativeResponse()));
+                    .send(
+                            (HttpServletResponse)
+                                    Objects.requireNonNull(webRequest.getNativeResponse()));
         } else {
             sendLater(future, request);
         }
     }
 
     private void sendLater(CompletableFuture<BufferedResponse> future, HttpServletRequest request) {
-        AsyncContext unfinished = request.startAsync();
-        unfinished.setTimeout(0);
+        AsyncContext asyncContext = request.startAsync();
+        asyncContext.setTimeout(0);
         // The servlet's own response would change the content type that a client has stored.
         Response response =
                 ServletContextRequest.getServletContextRequest(request)
                         .getServletContextResponse()
                         .getWrapped();
-        Callback sent = Callback.from(Callback.InvocationType.NON_BLOCKING, unfinished::complete);
+        Callback sent = Callback.from(Callback.InvocationType.NON_BLOCKING, asyncContext::complete);
         var _ =
                 future.whenComplete((_, _) -> {
                     if (!loop.attempt(() -> future.join().send(response, sent))) {
-                        loop.attempt(() -> ProblemException.bug().answer().send(response, sent));
+                        loop.attempt(
+                                () -> ProblemException.bug().toResponse().send(response, sent));
                     }
                 });
     }

@@ -20,19 +20,19 @@ public final class AuthorizationHeader {
     }
 
     /** Whether the credentials are one of the secrets; see {@link #match(String, String)}. */
-    public static boolean match(List<String> secrets, @Nullable String shown) {
-        return secrets.stream().anyMatch(secret -> match(secret, shown));
+    public static boolean match(List<String> secrets, @Nullable String credentials) {
+        return secrets.stream().anyMatch(secret -> match(secret, credentials));
     }
 
     /**
      * Whether the credentials are the secret, compared in constant time. Spaces at both ends are
      * ignored, because the value of a header cannot begin or end with them.
      */
-    public static boolean match(@Nullable String secret, @Nullable String shown) {
+    public static boolean match(@Nullable String secret, @Nullable String credentials) {
         return secret != null
-                && shown != null
+                && credentials != null
                 && MessageDigest.isEqual(
                         secret.strip().getBytes(StandardCharsets.UTF_8),
-                        shown.strip().getBytes(StandardCharsets.UTF_8));
+                        credentials.strip().getBytes(StandardCharsets.UTF_8));
     }
 }

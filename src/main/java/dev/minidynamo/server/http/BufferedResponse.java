@@ -17,12 +17,12 @@ import java.util.List;
 /** An answer to a request, before it is sent. */
 public final class BufferedResponse {
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY_BODY = {};
 
     private final int status;
     private final List<String> headers = new ArrayList<>(8);
     private @Nullable String contentType;
-    private byte[] body = NOTHING;
+    private byte[] body = EMPTY_BODY;
 
     public BufferedResponse(int status) {
         this.status = status;

@@ -22,36 +22,36 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class ConnectionLimiter implements Connection.Listener {
 
     /** The time without a request after which a connection is closed. */
-    static final int REST_MILLIS = 600_000;
+    static final int IDLE_TIMEOUT_MILLIS = 600_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionLimiter.class);
 
     private final Clock clock;
-    private final int most;
-    private final ApiOptions.Times times;
-    private final Map<Connection, Use> open = new ConcurrentHashMap<>();
+    private final int maxConnections;
+    private final ApiOptions.Timeouts timeouts;
+    private final Map<Connection, Activity> connections = new ConcurrentHashMap<>();
 
     /** Whether a warning about the current excess of connections has been logged. */
     private boolean warned;
 
     /** The number of requests on a connection, and the time at which this number last changed. */
-    private record Use(long requests, long sinceNanos) {}
+    private record Activity(long requests, long sinceNanos) {}
 
-    public ConnectionLimiter(Clock clock, int most, ApiOptions.Times times) {
+    public ConnectionLimiter(Clock clock, int maxConnections, ApiOptions.Timeouts timeouts) {
         this.clock = clock;
-        this.most = most;
-        this.times = times;
+        this.maxConnections = maxConnections;
+        this.timeouts = timeouts;
     }
 
     @Override
     public void onOpened(Connection connection) {
         if (connection instanceof ConnectionMetaData) { // an HTTP connection, not its TLS layer
-            open.put(connection, new Use(0, clock.monotonicNanos()));
-            if (open.size() > most) {
-                tell();
-                open.entrySet().stream()
+            connections.put(connection, new Activity(0, clock.monotonicNanos()));
+            if (connections.size() > maxConnections) {
+                warnOnce();
+                connections.entrySet().stream()
                         .min(Comparator.comparingLong(entry -> entry.getValue().sinceNanos))
-                        .ifPresent(longest -> close(longest.getKey()));
+                        .ifPresent(idlest -> close(idlest.getKey()));
             }
         }
     }
@@ -60,49 +60,53 @@ public final class ConnectionLimiter implements Connection.Listener {
      * Returns the maximum number of client connections: half of the limit of open files. The rest
      * is for log files and connections to other nodes.
      */
-    public static int most() {
-        return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean is
-                ? (int) Math.min(is.getMaxFileDescriptorCount() / 2, Integer.MAX_VALUE)
+    public static int maxByOpenFiles() {
+        return ManagementFactory.getOperatingSystemMXBean()
+                        instanceof UnixOperatingSystemMXBean unix
+                ? (int) Math.min(unix.getMaxFileDescriptorCount() / 2, Integer.MAX_VALUE)
                 : Integer.MAX_VALUE;
     }
 
-    private void tell() {
+    private void warnOnce() {
         if (!warned) {
             warned = true;
             LOG.warn(
                     "More than {} clients are connected. Each new one takes the place of the one"
                             + " that has been idle for longest. The heap and the limit of open"
                             + " files (ulimit -n) determine how many can be connected.",
-                    most);
+                    maxConnections);
         }
     }
 
     @Override
     public void onClosed(Connection connection) {
-        open.remove(connection);
+        connections.remove(connection);
     }
 
     /**
      * Closes connections that have been idle for too long, or whose clients do not read their
      * answers. Runs every second.
      */
-    public void sweep() {
-        warned &= open.size() > most / 2;
+    public void closeIdleConnections() {
+        warned &= connections.size() > maxConnections / 2;
         long now = clock.monotonicNanos();
-        open.forEach((connection, use) -> {
-            if (connection.getMessagesIn() != use.requests) {
-                open.replace(connection, new Use(connection.getMessagesIn(), now));
-            } else if (now - use.sinceNanos > 1_000_000L * maxWaitMillis(connection, use)) {
+        connections.forEach((connection, activity) -> {
+            if (connection.getMessagesIn() != activity.requests) {
+                connections.replace(connection, new Activity(connection.getMessagesIn(), now));
+            } else if (now - activity.sinceNanos
+                    > 1_000_000L * maxWaitMillis(connection, activity)) {
                 close(connection);
             }
         });
     }
 
-    private int maxWaitMillis(Connection connection, Use use) {
-        if (use.requests == 0) {
-            return times.headMillis();
+    private int maxWaitMillis(Connection connection, Activity activity) {
+        if (activity.requests == 0) {
+            return timeouts.headerMillis();
         }
-        return hasUnreadAnswer(connection.getEndPoint()) ? times.bodyMillis() : REST_MILLIS;
+        return hasUnreadAnswer(connection.getEndPoint())
+                ? timeouts.bodyMillis()
+                : IDLE_TIMEOUT_MILLIS;
     }
 
     private static boolean hasUnreadAnswer(EndPoint endPoint) {
@@ -111,7 +115,7 @@ public final class ConnectionLimiter implements Connection.Listener {
     }
 
     private void close(Connection connection) {
-        open.remove(connection);
+        connections.remove(connection);
         connection.getEndPoint().close();
     }
 }

@@ -14,41 +14,39 @@ import java.util.function.Supplier;
 /** Runs code on the event loop for other threads, which wait for the result. */
 public record EventLoopCaller(Scheduler loop, long maxWaitMillis) {
 
-    public void run(Runnable order) {
+    public void run(Runnable task) {
         call(() -> {
-            order.run();
+            task.run();
             return true;
         });
     }
 
-    /** Runs {@code question} on the event loop and returns its result. */
-    public <T> T call(Supplier<T> question) {
-        return await(answer -> answer.accept(question.get()));
+    /** Runs {@code task} on the event loop and returns its result. */
+    public <T> T call(Supplier<T> task) {
+        return await(result -> result.accept(task.get()));
     }
 
     /**
-     * Runs {@code question} on the event loop, and waits for the result that {@code question}
-     * passes to its argument. Throws a {@link ProblemException} 503 if the result does not arrive
-     * in time.
+     * Runs {@code task} on the event loop, and waits for the result that {@code task} passes to its
+     * argument. Throws a {@link ProblemException} 503 if the result does not arrive in time.
      */
-    public <T> T await(Consumer<Consumer<T>> question) {
-        return await((answer, _) -> question.accept(answer));
+    public <T> T await(Consumer<Consumer<T>> task) {
+        return await((result, _) -> task.accept(result));
     }
 
     /**
-     * Like {@link #await(Consumer)}, but {@code question} can also report a failure, which is
-     * thrown as {@link CompletionException}.
+     * Like {@link #await(Consumer)}, but {@code task} can also report a failure, which is thrown as
+     * {@link CompletionException}.
      */
-    public <T> T await(BiConsumer<Consumer<T>, Consumer<Exception>> question) {
-        CompletableFuture<T> answer = new CompletableFuture<>();
+    public <T> T await(BiConsumer<Consumer<T>, Consumer<Exception>> task) {
+        CompletableFuture<T> result = new CompletableFuture<>();
         loop.execute(() -> {
-            if (!loop.attempt(
-                    () -> question.accept(answer::complete, answer::completeExceptionally))) {
-                answer.completeExceptionally(ProblemException.bug());
+            if (!loop.attempt(() -> task.accept(result::complete, result::completeExceptionally))) {
+                result.completeExceptionally(ProblemException.bug());
             }
         });
         try {
-            return answer.get(maxWaitMillis, TimeUnit.MILLISECONDS);
+            return result.get(maxWaitMillis, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             throw new ProblemException(
                     503,

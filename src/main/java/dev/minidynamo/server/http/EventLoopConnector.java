@@ -115,13 +115,13 @@ public final class EventLoopConnector extends ServerConnector {
             if (key.isReadable()) {
                 readsLeft = MAX_READS_IN_A_ROW;
             }
-            boolean asksAgain = isFillInterested() && !isWriteInterested();
+            boolean staysRegistered = isFillInterested() && !isWriteInterested();
             Runnable task = onSelected();
             if (task == null) {
                 return;
             }
             boolean blocks = Invocable.getInvocationType(task) != InvocationType.NON_BLOCKING;
-            if (blocks || !asksAgain) {
+            if (blocks || !staysRegistered) {
                 updateKey();
             } // otherwise the channel stays registered for reading: the next request comes soon
             if (blocks) {

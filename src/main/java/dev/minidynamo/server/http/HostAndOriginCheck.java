@@ -16,8 +16,7 @@ import java.util.regex.Pattern;
  */
 public final class HostAndOriginCheck {
 
-    private static final Pattern PLAIN_ADDRESS =
-            Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}|\\[.+\\]");
+    private static final Pattern IP_ADDRESS = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}|\\[.+\\]");
 
     private final Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
@@ -30,11 +29,11 @@ public final class HostAndOriginCheck {
     }
 
     /** Whether a request with this {@code Host} header is allowed. Browsers always send one. */
-    public boolean allows(@Nullable String header) {
+    public boolean allowsHostHeader(@Nullable String header) {
         if (header == null || header.equals(lastAllowed)) {
             return true;
         }
-        boolean allowed = has(header.replaceFirst(":\\d+$", ""));
+        boolean allowed = allowsHost(header.replaceFirst(":\\d+$", ""));
         if (allowed) {
             lastAllowed = header;
         }
@@ -45,8 +44,8 @@ public final class HostAndOriginCheck {
      * Whether requests to this host are allowed. The host has no port; IPv6 addresses are in
      * brackets.
      */
-    public boolean has(String host) {
-        return names.contains(host) || PLAIN_ADDRESS.matcher(host).matches();
+    public boolean allowsHost(String host) {
+        return names.contains(host) || IP_ADDRESS.matcher(host).matches();
     }
 
     /**
@@ -57,7 +56,8 @@ public final class HostAndOriginCheck {
      * @param site the header {@code Sec-Fetch-Site}, which takes precedence over the origin. It is
      *     null if the browser is old, or if it runs on another machine and does not use TLS
      */
-    public static boolean isOwnPage(String origin, @Nullable String site, @Nullable String host) {
+    public static boolean isSameOrigin(
+            String origin, @Nullable String site, @Nullable String host) {
         return site == null
                 ? origin.equals("http://" + host) || origin.equals("https://" + host)
                 : site.equals("same-origin");

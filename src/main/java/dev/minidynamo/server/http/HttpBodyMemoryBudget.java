@@ -35,13 +35,13 @@ public final class HttpBodyMemoryBudget {
          * size is allowed if it is the only one.
          */
         public boolean growTo(long size) {
-            long more = size - bytes;
-            if (size <= uncountedBytes || more <= 0) {
+            long additionalBytes = size - bytes;
+            if (size <= uncountedBytes || additionalBytes <= 0) {
                 return true;
             }
-            long used = usedBytes.addAndGet(more);
+            long used = usedBytes.addAndGet(additionalBytes);
             if (used > maxBytes && used > size) {
-                usedBytes.addAndGet(-more);
+                usedBytes.addAndGet(-additionalBytes);
                 return false;
             }
             bytes = size;

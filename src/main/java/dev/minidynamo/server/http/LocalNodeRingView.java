@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 /**
  * The node that serves the API, and its ring.
  *
- * @param otherRings the peers that refuse this node's requests, because their ring has other
+ * @param mismatchedPeers the peers that refuse this node's requests, because their ring has other
  *     members or settings
  * @param sloppyConfig the settings for sloppy requests, which follow {@code nodes.json} before the
  *     ring does
@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 public record LocalNodeRingView(
         NodeId self,
         Ring ring,
-        Supplier<Set<NodeId>> otherRings,
+        Supplier<Set<NodeId>> mismatchedPeers,
         Supplier<ClusterConfig> sloppyConfig,
         Supplier<ContextCodec> contextCodec) {
 
@@ -49,10 +49,10 @@ public record LocalNodeRingView(
      * long as only {@code nodes.json} defines the members, this node also counts as not accepted if
      * at least half of them refuse its requests, because their {@code nodes.json} differs.
      */
-    public boolean isLetIn() {
+    public boolean isAccepted() {
         Membership members = ring.members();
         return members.contains(self)
                 && (members.epoch() >= 0
-                        || otherRings.get().size() * 2 < members.config().nodes().size());
+                        || mismatchedPeers.get().size() * 2 < members.config().nodes().size());
     }
 }

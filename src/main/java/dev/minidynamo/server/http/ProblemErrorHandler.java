@@ -20,7 +20,7 @@ public final class ProblemErrorHandler implements Request.Handler {
                             "the server refused the request: "
                                     + ProblemException.excerpt(String.valueOf(message));
                 };
-        new ProblemException(status, detail).answer().send(response, callback);
+        new ProblemException(status, detail).toResponse().send(response, callback);
         return true;
     }
 }

@@ -70,7 +70,7 @@ public final class ProblemException extends RuntimeException {
 
     /** Returns a refusal of an operation by this node, before any replica was asked. */
     public static ProblemException rejected(String detail, int required) {
-        return retryLater(detail).after(required, 0).as("rejected", List.of());
+        return retryLater(detail).withQuorum(required, 0).withOutcome("rejected", List.of());
     }
 
     /** Returns as much of a client's text as an error may repeat. */
@@ -91,12 +91,12 @@ public final class ProblemException extends RuntimeException {
     }
 
     /** Adds how many replicas were required for an operation, and how many acknowledged it. */
-    public ProblemException after(int required, int acknowledged) {
+    public ProblemException withQuorum(int required, int acknowledged) {
         return with("required", required).with("acknowledged", acknowledged);
     }
 
     /** Adds the outcome of the operation and the answers of its replicas. */
-    public ProblemException as(String outcome, List<ExplainResponse.Replica> replicas) {
+    public ProblemException withOutcome(String outcome, List<ExplainResponse.Replica> replicas) {
         return with("outcome", outcome).with("replicas", replicas);
     }
 
@@ -107,13 +107,13 @@ public final class ProblemException extends RuntimeException {
         return this;
     }
 
-    public BufferedResponse answer() {
-        BufferedResponse answer = new BufferedResponse(status);
-        headers.forEach(answer::header);
-        return answer.body(CONTENT_TYPE, JsonMapping.MAPPER.writeValueAsBytes(details));
+    public BufferedResponse toResponse() {
+        BufferedResponse response = new BufferedResponse(status);
+        headers.forEach(response::header);
+        return response.body(CONTENT_TYPE, JsonMapping.MAPPER.writeValueAsBytes(details));
     }
 
     public void send(HttpServletResponse response) throws IOException {
-        answer().send(response);
+        toResponse().send(response);
     }
 }

@@ -20,41 +20,41 @@ import org.springframework.stereotype.Component;
 @Component
 public final class ShutdownDrain implements SmartLifecycle {
 
-    private static final long LOOK_MILLIS = 500;
+    private static final long CHECK_INTERVAL_MILLIS = 500;
 
     private final Scheduler loop;
-    private final LocalNodeRingView node;
+    private final LocalNodeRingView ringView;
     private final long drainMillis;
     private HttpConfiguration http = new HttpConfiguration();
     private volatile boolean running;
 
-    ShutdownDrain(Scheduler loop, LocalNodeRingView node, ApiOptions options) {
+    ShutdownDrain(Scheduler loop, LocalNodeRingView ringView, ApiOptions options) {
         this.loop = loop;
-        this.node = node;
-        this.drainMillis = options.times().drainMillis();
+        this.ringView = ringView;
+        this.drainMillis = options.timeouts().drainMillis();
     }
 
     /** Sets the configuration of the web server, before it starts. */
-    public void of(HttpConfiguration server) {
+    public void setHttpConfiguration(HttpConfiguration server) {
         http = server;
     }
 
-    private void keepConnectionsOrNot() {
-        http.setPersistentConnectionsEnabled(running && !node.isLeaving());
+    private void updateKeepAlive() {
+        http.setPersistentConnectionsEnabled(running && !ringView.isLeaving());
     }
 
     @Override
     public void start() {
         running = true;
-        loop.every(LOOK_MILLIS, this::keepConnectionsOrNot);
+        loop.every(CHECK_INTERVAL_MILLIS, this::updateKeepAlive);
     }
 
     /** Blocks until the time is over. Because of {@link #getPhase}, nothing has stopped yet. */
     @Override
     public void stop() {
         running = false;
-        keepConnectionsOrNot();
-        if (node.isMember()) { // otherwise it has said farewell before it left
+        updateKeepAlive();
+        if (ringView.isMember()) { // otherwise it has said farewell before it left
             try {
                 Thread.sleep(drainMillis);
             } catch (InterruptedException e) {

@@ -14,10 +14,10 @@ import java.util.List;
  */
 final class ConditionalRequests {
 
-    private static final List<HttpHeader> OF_WRITES =
+    private static final List<HttpHeader> WRITE_CONDITIONS =
             List.of(HttpHeader.IF_MATCH, HttpHeader.IF_NONE_MATCH, HttpHeader.IF_UNMODIFIED_SINCE);
 
-    private static final long SECOND = 1_000;
+    private static final long SECOND_MILLIS = 1_000;
 
     private ConditionalRequests() {}
 
@@ -27,16 +27,16 @@ final class ConditionalRequests {
             if (!names(headers, HttpHeader.IF_MATCH, etag, false)) {
                 return 412;
             }
-        } else if (second(writtenMillis)
+        } else if (startOfSecond(writtenMillis)
                 > date(headers, HttpHeader.IF_UNMODIFIED_SINCE, Long.MAX_VALUE)) {
             return 412;
         }
-        boolean known =
+        boolean unchanged =
                 headers.contains(HttpHeader.IF_NONE_MATCH)
                         ? names(headers, HttpHeader.IF_NONE_MATCH, etag, true)
-                        : second(writtenMillis) + SECOND
+                        : startOfSecond(writtenMillis) + SECOND_MILLIS
                                 <= date(headers, HttpHeader.IF_MODIFIED_SINCE, -1);
-        return known ? 304 : 200;
+        return unchanged ? 304 : 200;
     }
 
     /**
@@ -50,19 +50,21 @@ final class ConditionalRequests {
      * at 10.3 has the date 10 until 12, and then 11.
      */
     static long lastModifiedMillis(long writtenMillis, long nowMillis) {
-        long end = second(writtenMillis) + SECOND;
-        return end + SECOND <= nowMillis ? end : Math.min(end - SECOND, second(nowMillis));
+        long end = startOfSecond(writtenMillis) + SECOND_MILLIS;
+        return end + SECOND_MILLIS <= nowMillis
+                ? end
+                : Math.min(end - SECOND_MILLIS, startOfSecond(nowMillis));
     }
 
-    private static long second(long millis) {
-        return millis / SECOND * SECOND;
+    private static long startOfSecond(long millis) {
+        return millis / SECOND_MILLIS * SECOND_MILLIS;
     }
 
-    /** Returns the date in a header, or {@code other} if there is not exactly one valid date. */
-    private static long date(HttpFields headers, HttpHeader header, long other) {
+    /** Returns the date in a header, or {@code fallback} if there is not exactly one valid date. */
+    private static long date(HttpFields headers, HttpHeader header, long fallback) {
         List<String> dates = headers.getValuesList(header);
         long date = dates.size() == 1 ? HttpDateTime.parseToEpoch(dates.getFirst()) : -1;
-        return date < 0 ? other : date;
+        return date < 0 ? fallback : date;
     }
 
     /** Whether a header contains {@code etag} or a {@code *}. */
@@ -82,8 +84,8 @@ final class ConditionalRequests {
      * Refuses headers of a write that are not supported. Ignoring them would break the client's
      * expectation or store a different value.
      */
-    static void refuseOnWrite(HttpFields headers) {
-        for (HttpHeader name : OF_WRITES) {
+    static void refuseUnsupportedHeaders(HttpFields headers) {
+        for (HttpHeader name : WRITE_CONDITIONS) {
             if (headers.contains(name)) {
                 throw ProblemException.badRequest(
                         "conditional writes are not supported (" + name + "); the last write wins");

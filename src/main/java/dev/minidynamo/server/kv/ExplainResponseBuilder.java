@@ -28,13 +28,13 @@ public record ExplainResponseBuilder(Ring ring, Supplier<ContextCodec> contextCo
     /** The maximum total size of values in an answer; beyond it, only their length is shown. */
     private static final int MAX_SHOWN_BYTES = 64 * 1024;
 
-    private static final String FOUND = "the highest version among the answers wins";
+    private static final String WHY_FOUND = "the highest version among the answers wins";
 
     /**
      * The result of an operation.
      *
      * @param acknowledged the number of successful replicas, if there were too few
-     * @param held the siblings of a key that keeps them
+     * @param siblings the siblings of a key that keeps them
      */
     private record Result(
             String outcome,
@@ -60,49 +60,50 @@ public record ExplainResponseBuilder(Ring ring, Supplier<ContextCodec> contextCo
                             new Result("indeterminate", null, is.acks());
                     case WriteOutcome.DiskFull is -> new Result("disk full", null, is.acks());
                 };
-        return explained(request, micros, result, outcome.rounds(), outcome.replicas());
+        return build(request, micros, result, outcome.rounds(), outcome.replicas());
     }
 
     ExplainResponse explain(KeyRequest request, ReadOutcome outcome, long micros) {
         Result result =
                 switch (outcome) {
                     case ReadOutcome.Value(Cell.Live cell, _) ->
-                            new Result("found", FOUND, null, cell.version(), List.of(cell), null);
-                    case ReadOutcome.Several(Siblings held, List<Cell.Live> alive, _) ->
+                            new Result(
+                                    "found", WHY_FOUND, null, cell.version(), List.of(cell), null);
+                    case ReadOutcome.Several(Siblings siblings, List<Cell.Live> alive, _) ->
                             new Result(
                                     "found",
                                     "these values are concurrent: no write has replaced them",
                                     null,
                                     alive.getLast().version(),
                                     alive,
-                                    held);
+                                    siblings);
                     case ReadOutcome.NotFound(Cell winner, _) -> {
                         Version version = winner == null ? null : winner.version();
-                        String why = whyNothing(winner);
+                        String why = whyNotFound(winner);
                         yield new Result("not found", why, null, version, List.of(), null);
                     }
                     case ReadOutcome.Unavailable is ->
                             new Result("unavailable", is.why(), is.answered());
                 };
-        return explained(request, micros, result, outcome.rounds(), outcome.replicas());
+        return build(request, micros, result, outcome.rounds(), outcome.replicas());
     }
 
-    private ExplainResponse explained(
+    private ExplainResponse build(
             KeyRequest request,
             long micros,
             Result result,
             ReplicaAnswersReport rounds,
             List<ReplicaAnswer> replicas) {
-        boolean reads = request.what() == KeyRequest.Kind.GET;
+        boolean isRead = request.kind() == KeyRequest.Kind.GET;
         List<Cell.Live> values = result.values();
         Cell.Live one = values.size() == 1 ? values.getFirst() : null;
         long bytes = values.stream().mapToLong(value -> value.value().length).sum();
         boolean isShown = bytes <= MAX_SHOWN_BYTES;
-        Siblings held = isShown ? result.held() : null;
+        Siblings siblings = isShown ? result.held() : null;
         Version version = result.version();
         return new ExplainResponse(
                 null,
-                place(ring, request.key()),
+                placement(ring, request.key()),
                 request.options().mode() == QuorumMode.STRICT ? "strict" : "sloppy",
                 request.options().quorum(),
                 rounds.strict() ? "strict" : "sloppy",
@@ -114,18 +115,18 @@ public record ExplainResponseBuilder(Ring ring, Supplier<ContextCodec> contextCo
                 one == null && isShown ? null : (Long) bytes,
                 one == null || !isShown ? null : one.value(),
                 one == null ? null : SiblingResponses.expiry(one),
-                held == null ? List.of() : SiblingResponses.json(values),
-                held == null ? null : contextCodec.get().ofRead(request.key(), held),
+                siblings == null ? List.of() : SiblingResponses.json(values),
+                siblings == null ? null : contextCodec.get().ofRead(request.key(), siblings),
                 version == null ? null : version.toString(),
                 version == null ? null : version.writer().value(),
                 version == null ? null : (Long) version.wallMillis(),
                 KeyResponses.replicas(replicas),
                 rounds(rounds),
-                having(replicas, reads ? null : ReplicaAnswer.Kind.HINTED),
-                having(replicas, reads ? ReplicaAnswer.Kind.STALE : null));
+                nodesThatAnswered(replicas, isRead ? null : ReplicaAnswer.Kind.HINTED),
+                nodesThatAnswered(replicas, isRead ? ReplicaAnswer.Kind.STALE : null));
     }
 
-    public static KeyPlacement place(Ring ring, Key key) {
+    public static KeyPlacement placement(Ring ring, Key key) {
         long token = key.token();
         PreferenceList nodes = ring.preferenceList(key);
         return new KeyPlacement(
@@ -149,7 +150,7 @@ public record ExplainResponseBuilder(Ring ring, Supplier<ContextCodec> contextCo
                 name, round.required(), KeyResponses.replicas(round.replicas()));
     }
 
-    private static String whyNothing(@Nullable Cell winner) {
+    private static String whyNotFound(@Nullable Cell winner) {
         return switch (winner) {
             case null -> "no replica that answered has the key";
             case Cell.Tombstone _ -> "the newest version is a delete";
@@ -158,7 +159,7 @@ public record ExplainResponseBuilder(Ring ring, Supplier<ContextCodec> contextCo
         };
     }
 
-    private static List<String> having(
+    private static List<String> nodesThatAnswered(
             List<ReplicaAnswer> answers, ReplicaAnswer.@Nullable Kind answer) {
         return answers.stream()
                 .filter(one -> one.answer() == answer)

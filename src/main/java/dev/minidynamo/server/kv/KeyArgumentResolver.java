@@ -18,7 +18,7 @@ import org.springframework.web.method.support.ModelAndViewContainer;
 import java.io.IOException;
 
 /** Creates the arguments {@link KeyRequest} and {@link RawRequest}; refuses invalid requests. */
-public record KeyArgumentResolver(LocalNodeRingView node, ApiOptions options)
+public record KeyArgumentResolver(LocalNodeRingView ringView, ApiOptions options)
         implements HandlerMethodArgumentResolver {
 
     @Override
@@ -31,24 +31,24 @@ public record KeyArgumentResolver(LocalNodeRingView node, ApiOptions options)
     public Object resolveArgument(
             MethodParameter parameter,
             @Nullable ModelAndViewContainer container,
-            NativeWebRequest web,
+            NativeWebRequest webRequest,
             @Nullable WebDataBinderFactory binders)
             throws IOException {
-        RawRequest request = RawRequest.of((HttpServletRequest) web.getNativeRequest());
+        RawRequest request = RawRequest.of((HttpServletRequest) webRequest.getNativeRequest());
         if (parameter.getParameterType() == RawRequest.class) {
             return request;
         }
-        if (!node.isLetIn()) {
+        if (!ringView.isAccepted()) {
             throw ProblemException.rejected(
-                    node.self() + " is not a member of the ring, so it serves no keys",
-                    node.config().w());
+                    ringView.self() + " is not a member of the ring, so it serves no keys",
+                    ringView.config().w());
         }
         if (parameter.getParameterType() == KeyController.ReadRequest.class
-                && ListKeysRequest.isAskedFor(request)) {
-            return ListKeysRequest.of(request.query(), node.config(QuorumMode.SLOPPY), options);
+                && ListKeysRequest.matches(request)) {
+            return ListKeysRequest.of(request.query(), ringView.config(QuorumMode.SLOPPY), options);
         }
-        KeyRequest parsed = KeyRequest.of(request, node, options);
-        parsed.requireContext(node.ring().keepsSiblings(parsed.key()));
+        KeyRequest parsed = KeyRequest.of(request, ringView, options);
+        parsed.checkContext(ringView.ring().keepsSiblings(parsed.key()));
         return parsed;
     }
 }

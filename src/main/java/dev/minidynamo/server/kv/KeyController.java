@@ -25,33 +25,33 @@ public class KeyController {
     public static final String ANY_KEY = "/kv/{*key}";
     public static final List<String> METHODS = List.of("GET", "HEAD", "PUT", "DELETE", "OPTIONS");
 
-    private final KeyService keys;
+    private final KeyService keyService;
 
-    KeyController(KeyService keys) {
-        this.keys = keys;
+    KeyController(KeyService keyService) {
+        this.keyService = keyService;
     }
 
     @GetMapping(ANY_KEY)
     CompletableFuture<BufferedResponse> get(KeyRequest request) {
-        return keys.get(request);
+        return keyService.get(request);
     }
 
     @PutMapping(ANY_KEY)
     CompletableFuture<BufferedResponse> put(KeyRequest request) {
-        return keys.put(request);
+        return keyService.put(request);
     }
 
     @DeleteMapping(ANY_KEY)
     CompletableFuture<BufferedResponse> delete(KeyRequest request) {
-        return keys.delete(request);
+        return keyService.delete(request);
     }
 
     /** Lists keys page by page, or reads the key that the query names. */
     @GetMapping("/kv")
     CompletableFuture<BufferedResponse> list(ReadRequest request) {
         return switch (request) {
-            case KeyRequest key -> keys.get(key);
-            case ListKeysRequest listing -> keys.list(listing);
+            case KeyRequest key -> keyService.get(key);
+            case ListKeysRequest listing -> keyService.list(listing);
         };
     }
 

@@ -20,11 +20,11 @@ import java.util.List;
 /**
  * A client's request for one key.
  *
- * @param what the method; {@code HEAD} counts as GET
+ * @param kind the method; {@code HEAD} counts as GET
  * @param ttlMillis the time until the value expires, or 0 if it does not expire
  */
 public record KeyRequest(
-        Kind what,
+        Kind kind,
         Key key,
         OperationOptions options,
         boolean explained,
@@ -50,38 +50,38 @@ public record KeyRequest(
             List.of("key", "r", "w", "mode", "timeout", "explain");
 
     /** Whether a request is for one key, rather than for a list of keys or another route. */
-    public static boolean isAskedFor(RawRequest request) {
-        return UriKeyParser.isKeyRoute(request.path()) && !ListKeysRequest.isAskedFor(request);
+    public static boolean matches(RawRequest request) {
+        return UriKeyParser.isKeyRoute(request.path()) && !ListKeysRequest.matches(request);
     }
 
-    static KeyRequest of(RawRequest request, LocalNodeRingView node, ApiOptions api) {
+    static KeyRequest of(RawRequest request, LocalNodeRingView ringView, ApiOptions apiOptions) {
         HttpFields headers = request.headers();
-        Kind what = what(request.method());
+        Kind kind = kind(request.method());
         QueryParameters query =
                 new QueryParameters(
-                        request.query(), what == Kind.PUT ? PUT_PARAMETERS : PARAMETERS);
+                        request.query(), kind == Kind.PUT ? PUT_PARAMETERS : PARAMETERS);
         Key key = key(request.path(), query);
-        QuorumMode mode = query.mode(api.defaultMode());
-        ClusterConfig config = node.config(mode);
+        QuorumMode mode = query.mode(apiOptions.defaultMode());
+        ClusterConfig config = ringView.config(mode);
         // Both quorums are parsed, so that a wrong value is refused in every request.
         int r = (int) query.number("r", 1, config.n(), config.r());
         int w = (int) query.number("w", 1, config.n(), config.w());
         OperationOptions options =
                 new OperationOptions(
-                        what == Kind.GET ? r : w,
+                        kind == Kind.GET ? r : w,
                         mode,
-                        query.timeoutMillis(api),
-                        what == Kind.GET ? null : SiblingResponses.contextOf(headers, key));
+                        query.timeoutMillis(apiOptions),
+                        kind == Kind.GET ? null : SiblingResponses.contextOf(headers, key));
         long ttlSeconds = query.number("ttl", 1, MAX_TTL_SECONDS, 0);
-        if (what != Kind.GET) {
-            ConditionalRequests.refuseOnWrite(headers);
+        if (kind != Kind.GET) {
+            ConditionalRequests.refuseUnsupportedHeaders(headers);
         }
         return new KeyRequest(
-                what,
+                kind,
                 key,
                 options,
                 query.flag("explain"),
-                what == Kind.PUT ? contentType(headers.get(HttpHeader.CONTENT_TYPE)) : "",
+                kind == Kind.PUT ? contentType(headers.get(HttpHeader.CONTENT_TYPE)) : "",
                 ttlSeconds * 1000,
                 headers,
                 request.body());
@@ -91,13 +91,13 @@ public record KeyRequest(
      * Refuses a context for a key that does not keep siblings, and a delete without a context for a
      * key that does.
      */
-    void requireContext(boolean siblings) {
-        if (options.context() != null && !siblings) {
+    void checkContext(boolean keepsSiblings) {
+        if (options.context() != null && !keepsSiblings) {
             throw ProblemException.badRequest(
                     "this key does not use Dynamo-Context: the last write wins; only keys with a"
                             + " prefix in siblings of nodes.json keep concurrent values");
         }
-        if (what == Kind.DELETE && options.context() == null && siblings) {
+        if (kind == Kind.DELETE && options.context() == null && keepsSiblings) {
             throw ProblemException.badRequest(
                     "this key can have several values, and a delete removes only those that you"
                             + " have read; read the key first, and send the Dynamo-Context of the"
@@ -109,7 +109,7 @@ public record KeyRequest(
         return new ValueToWrite(body, contentType, ttlMillis);
     }
 
-    private static Kind what(String method) {
+    private static Kind kind(String method) {
         return switch (method) {
             case "GET", "HEAD" -> Kind.GET;
             case "PUT" -> Kind.PUT;

@@ -33,7 +33,7 @@ import java.util.function.Supplier;
  */
 public record KeyResponses(Ring ring, Clock clock, Supplier<ContextCodec> contextCodec) {
 
-    private static final Set<String> UNCHOSEN_TYPES =
+    private static final Set<String> DEFAULT_TYPES =
             Set.of(Cell.DEFAULT_CONTENT_TYPE, "application/x-www-form-urlencoded");
 
     /**
@@ -75,9 +75,9 @@ public record KeyResponses(Ring ring, Clock clock, Supplier<ContextCodec> contex
                                     ("only %d of %d required replicas of a partition listed its"
                                                     + " keys")
                                             .formatted(answered, needed))
-                            .after(needed, answered)
-                            .as("rejected", List.of())
-                            .answer();
+                            .withQuorum(needed, answered)
+                            .withOutcome("rejected", List.of())
+                            .toResponse();
         };
     }
 
@@ -91,27 +91,28 @@ public record KeyResponses(Ring ring, Clock clock, Supplier<ContextCodec> contex
                     case ReadOutcome.Several several ->
                             (several.alive().size() == 1
                                             ? value(several.alive().getFirst(), headers, nowMillis)
-                                            : SiblingResponses.several(several, headers))
+                                            : SiblingResponses.multipleChoices(several, headers))
                                     .header(
-                                            SiblingResponses.CONTEXT,
+                                            SiblingResponses.CONTEXT_HEADER,
                                             contextCodec.get().ofRead(key, several.held()));
-                    case ReadOutcome.NotFound nothing -> nothing(key, nothing.winner());
+                    case ReadOutcome.NotFound notFound -> notFound(key, notFound.winner());
                     case ReadOutcome.Unavailable(String why, int answered, int needed, _) ->
                             ProblemException.retryLater(
                                             ("too few replicas answered the read: %s; %d of %d"
                                                             + " required replicas answered")
                                                     .formatted(why, answered, needed))
-                                    .after(needed, answered)
-                                    .as("rejected", replicas(outcome.replicas()))
-                                    .answer();
+                                    .withQuorum(needed, answered)
+                                    .withOutcome("rejected", replicas(outcome.replicas()))
+                                    .toResponse();
                 };
-        return consistency(answer, outcome.replicas(), outcome.rounds().strict());
+        return withReplicaHeaders(answer, outcome.replicas(), outcome.rounds().strict());
     }
 
-    private BufferedResponse nothing(Key key, @Nullable Cell winner) {
-        BufferedResponse answer = new ProblemException(404, "this key has no value").answer();
+    private BufferedResponse notFound(Key key, @Nullable Cell winner) {
+        BufferedResponse answer = new ProblemException(404, "this key has no value").toResponse();
         return winner instanceof Siblings replaced
-                ? answer.header(SiblingResponses.CONTEXT, contextCodec.get().ofRead(key, replaced))
+                ? answer.header(
+                        SiblingResponses.CONTEXT_HEADER, contextCodec.get().ofRead(key, replaced))
                 : answer;
     }
 
@@ -124,7 +125,7 @@ public record KeyResponses(Ring ring, Clock clock, Supplier<ContextCodec> contex
                         ? new ProblemException(
                                         412,
                                         "the value has another version than the condition requires")
-                                .answer()
+                                .toResponse()
                         : new BufferedResponse(status);
         answer.header("ETag", etag)
                 .header(
@@ -137,7 +138,7 @@ public record KeyResponses(Ring ring, Clock clock, Supplier<ContextCodec> contex
         if (cell.expiresAtMillis() != Cell.NEVER) {
             answer.header("Dynamo-Expires", Long.toString(cell.expiresAtMillis()));
         }
-        return status == 200 ? content(answer, cell, headers) : answer;
+        return status == 200 ? withValue(answer, cell, headers) : answer;
     }
 
     /**
@@ -145,9 +146,9 @@ public record KeyResponses(Ring ring, Clock clock, Supplier<ContextCodec> contex
      * the value to a file if the client that stored it chose no type, or if {@code curl -d}
      * declared a form. If such a value is text, the browser shows it.
      */
-    private static BufferedResponse content(
+    private static BufferedResponse withValue(
             BufferedResponse answer, Cell.Live cell, HttpFields headers) {
-        if (UNCHOSEN_TYPES.contains(cell.contentType())
+        if (DEFAULT_TYPES.contains(cell.contentType())
                 && isFromBrowser(headers)
                 && SiblingValue.text(cell.value()) != null) {
             return answer.header("Vary", "Accept").body("text/plain;charset=utf-8", cell.value());
@@ -192,49 +193,60 @@ public record KeyResponses(Ring ring, Clock clock, Supplier<ContextCodec> contex
                     case WriteOutcome.Written written ->
                             new BufferedResponse(204).header("ETag", etag(written.version()));
                     case WriteOutcome.Conflict conflict ->
-                            new ProblemException(status(outcome), conflict.why()).answer();
+                            new ProblemException(status(outcome), conflict.why()).toResponse();
                     case WriteOutcome.Rejected rejected ->
                             ProblemException.retryLater(
                                             "the write was not sent to any replica: "
                                                     + rejected.why())
-                                    .after(rejected.needed(), 0)
+                                    .withQuorum(rejected.needed(), 0)
                                     .with("live", rejected.live())
-                                    .as("rejected", replicas(rejected.replicas()))
-                                    .answer();
-                    case WriteOutcome.Indeterminate(int acks, int needed, Siblings again, _) ->
+                                    .withOutcome("rejected", replicas(rejected.replicas()))
+                                    .toResponse();
+                    case WriteOutcome.Indeterminate(
+                                    int acks,
+                                    int needed,
+                                    Siblings retryContext,
+                                    _) ->
                             ProblemException.retryLater(
                                             "too few replicas acknowledged the write"
-                                                    + mayAppear(again))
-                                    .header(SiblingResponses.CONTEXT, context(request, again))
-                                    .after(needed, acks)
-                                    .as("indeterminate", replicas(outcome.replicas()))
-                                    .answer();
-                    case WriteOutcome.DiskFull(int acks, int needed, Siblings again, _) -> {
+                                                    + retryAdvice(retryContext))
+                                    .header(
+                                            SiblingResponses.CONTEXT_HEADER,
+                                            context(request, retryContext))
+                                    .withQuorum(needed, acks)
+                                    .withOutcome("indeterminate", replicas(outcome.replicas()))
+                                    .toResponse();
+                    case WriteOutcome.DiskFull(int acks, int needed, Siblings retryContext, _) -> {
                         String why = whyFull(outcome.replicas());
                         String detail = "too few replicas have space (" + why + ")";
-                        yield new ProblemException(status(outcome), detail + mayAppear(again))
-                                .header(SiblingResponses.CONTEXT, context(request, again))
-                                .after(needed, acks)
-                                .as("indeterminate", replicas(outcome.replicas()))
-                                .answer();
+                        yield new ProblemException(
+                                        status(outcome), detail + retryAdvice(retryContext))
+                                .header(
+                                        SiblingResponses.CONTEXT_HEADER,
+                                        context(request, retryContext))
+                                .withQuorum(needed, acks)
+                                .withOutcome("indeterminate", replicas(outcome.replicas()))
+                                .toResponse();
                     }
                 };
-        return consistency(answer, outcome.replicas(), outcome.rounds().strict());
+        return withReplicaHeaders(answer, outcome.replicas(), outcome.rounds().strict());
     }
 
     /**
      * Returns the end of the message, which tells the client how to repeat the write. If the key
      * keeps siblings, repeating the write without a context could add the value a second time.
      */
-    private static String mayAppear(@Nullable Siblings again) {
-        return again == null
+    private static String retryAdvice(@Nullable Siblings retryContext) {
+        return retryContext == null
                 ? "; the write may still become visible; it is safe to repeat it"
                 : "; the write may still become visible; to repeat it, send the Dynamo-Context of"
                         + " this answer, so that the new write replaces it";
     }
 
-    private @Nullable String context(KeyRequest request, @Nullable Siblings again) {
-        return again == null ? null : contextCodec.get().ofFailedWrite(request.key(), again);
+    private @Nullable String context(KeyRequest request, @Nullable Siblings retryContext) {
+        return retryContext == null
+                ? null
+                : contextCodec.get().ofFailedWrite(request.key(), retryContext);
     }
 
     /** Returns the reason that a replica with a full disk gave. */
@@ -257,27 +269,27 @@ public record KeyResponses(Ring ring, Clock clock, Supplier<ContextCodec> contex
     }
 
     private static ExplainResponse.Replica replica(ReplicaAnswer answer) {
-        NodeId primary = answer.fallbackFor();
+        NodeId owner = answer.fallbackFor();
         Version version = answer.version();
         return new ExplainResponse.Replica(
                 answer.node().value(),
-                primary == null ? null : primary.value(),
+                owner == null ? null : owner.value(),
                 answer.answer().word(),
                 version == null ? null : version.toString(),
                 answer.elapsedMicros(),
                 answer.detail().isEmpty() ? null : answer.detail());
     }
 
-    private static BufferedResponse consistency(
+    private static BufferedResponse withReplicaHeaders(
             BufferedResponse answer, List<ReplicaAnswer> replicas, boolean strict) {
-        StringBuilder words = new StringBuilder(48);
+        StringBuilder summary = new StringBuilder(48);
         for (ReplicaAnswer replica : replicas) {
-            words.append(words.isEmpty() ? "" : " ")
+            summary.append(summary.isEmpty() ? "" : " ")
                     .append(replica.node().value())
                     .append('=')
                     .append(replica.answer().word());
         }
-        return answer.header("Dynamo-Replicas", words.toString())
+        return answer.header("Dynamo-Replicas", summary.toString())
                 .header("Dynamo-Consistency", strict ? "strict" : "sloppy");
     }
 }

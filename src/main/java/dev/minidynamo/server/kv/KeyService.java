@@ -40,74 +40,74 @@ public class KeyService {
     private final QuorumCoordinator coordinator;
     private final Scheduler loop;
     private final Clock clock;
-    private final LocalNodeRingView node;
+    private final LocalNodeRingView ringView;
     private final QuorumMode defaultMode;
-    private final KeyResponses answers;
+    private final KeyResponses keyResponses;
     private final Semaphore permits;
 
     KeyService(
             QuorumCoordinator coordinator,
             Scheduler loop,
             Clock clock,
-            LocalNodeRingView node,
+            LocalNodeRingView ringView,
             ApiOptions options) {
         this.coordinator = coordinator;
         this.loop = loop;
         this.clock = clock;
-        this.node = node;
+        this.ringView = ringView;
         this.defaultMode = options.defaultMode();
-        this.answers = new KeyResponses(node.ring(), clock, node.contextCodec());
-        this.permits = new Semaphore(options.bounds().operations());
+        this.keyResponses = new KeyResponses(ringView.ring(), clock, ringView.contextCodec());
+        this.permits = new Semaphore(options.limits().maxOperations());
     }
 
     public CompletableFuture<BufferedResponse> get(KeyRequest request) {
         return this.<ReadOutcome>run(
                 request.options(),
                 done -> coordinator.get(request.key(), request.options(), done),
-                (outcome, micros) -> answers.read(request, outcome, micros));
+                (outcome, micros) -> keyResponses.read(request, outcome, micros));
     }
 
     public CompletableFuture<BufferedResponse> put(KeyRequest request) {
         return this.<WriteOutcome>run(
                 request.options(),
                 done -> coordinator.put(request.key(), request.value(), request.options(), done),
-                (outcome, micros) -> answers.written(request, outcome, micros));
+                (outcome, micros) -> keyResponses.written(request, outcome, micros));
     }
 
     public CompletableFuture<BufferedResponse> delete(KeyRequest request) {
         return this.<WriteOutcome>run(
                 request.options(),
                 done -> coordinator.delete(request.key(), request.options(), done),
-                (outcome, micros) -> answers.written(request, outcome, micros));
+                (outcome, micros) -> keyResponses.written(request, outcome, micros));
     }
 
     CompletableFuture<BufferedResponse> list(ListKeysRequest request) {
         return this.<ListOutcome>run(
                 request.options(),
                 done -> coordinator.list(request.page(), request.options(), done),
-                (outcome, _) -> answers.page(outcome));
+                (outcome, _) -> keyResponses.page(outcome));
     }
 
     /**
      * Runs an operation on the event loop. If it fails because of a bug, the answer is 500.
      *
      * @param operation starts the operation, and passes its outcome to the given consumer
-     * @param answer creates the answer from the outcome and the duration in microseconds
+     * @param toResponse creates the answer from the outcome and the duration in microseconds
      */
     private <T> CompletableFuture<BufferedResponse> run(
             OperationOptions options,
             Consumer<Consumer<T>> operation,
-            BiFunction<T, Long, BufferedResponse> answer) {
+            BiFunction<T, Long, BufferedResponse> toResponse) {
         if (!permits.tryAcquire()) {
-            return CompletableFuture.completedFuture(overloaded(options.quorum()).answer());
+            return CompletableFuture.completedFuture(overloaded(options.quorum()).toResponse());
         }
-        long began = clock.monotonicNanos();
+        long startNanos = clock.monotonicNanos();
         CompletableFuture<BufferedResponse> result = new CompletableFuture<>();
         var _ = result.whenComplete((_, _) -> permits.release());
         Consumer<T> done =
                 outcome -> {
-                    long micros = (clock.monotonicNanos() - began) / 1000;
-                    attempt(() -> result.complete(answer.apply(outcome, micros)), result);
+                    long micros = (clock.monotonicNanos() - startNanos) / 1000;
+                    attempt(() -> result.complete(toResponse.apply(outcome, micros)), result);
                 };
         loop.execute(() -> attempt(() -> operation.accept(done), result));
         return result;
@@ -115,7 +115,7 @@ public class KeyService {
 
     private void attempt(Runnable task, CompletableFuture<BufferedResponse> result) {
         if (!loop.attempt(task)) {
-            result.complete(ProblemException.bug().answer());
+            result.complete(ProblemException.bug().toResponse());
         }
     }
 
@@ -126,7 +126,7 @@ public class KeyService {
 
     /** Returns the refusal of a request that has not been parsed, with its required quorum. */
     public ProblemException overloaded(String method, @Nullable String query) {
-        ClusterConfig config = node.config(defaultMode);
+        ClusterConfig config = ringView.config(defaultMode);
         boolean reads = method.equals("GET") || method.equals("HEAD");
         Matcher given = (reads ? R : W).matcher(query == null ? "" : query);
         int usual = reads ? config.r() : config.w();

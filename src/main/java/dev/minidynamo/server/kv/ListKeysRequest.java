@@ -25,7 +25,7 @@ record ListKeysRequest(Scan page, OperationOptions options) implements KeyContro
     static final List<String> PARAMETERS = List.of("prefix", "limit", "cursor", "r", "timeout");
 
     /** Whether a request lists keys, rather than reading one. */
-    static boolean isAskedFor(RawRequest request) {
+    static boolean matches(RawRequest request) {
         String query = request.query();
         return request.path().equals(KeyRequest.PARAMETER_PATH)
                 && (query == null || !(query.startsWith("key=") || query.contains("&key=")));

@@ -67,25 +67,25 @@ public final class QueryParameters {
         return value == null ? null : new String(value, StandardCharsets.UTF_8);
     }
 
-    /** Returns a whole number within {@code least..most}, or {@code otherwise} if it is missing. */
-    long number(String name, long least, long most, long otherwise) {
+    /** Returns a whole number within {@code min..max}, or {@code defaultValue} if it is missing. */
+    long number(String name, long min, long max, long defaultValue) {
         String text = text(name);
         if (text == null) {
-            return otherwise;
+            return defaultValue;
         }
         try {
             long value = Long.parseLong(text);
-            if (value >= least && value <= most) {
+            if (value >= min && value <= max) {
                 return value;
             }
         } catch (NumberFormatException e) {
             // refused below
         }
-        throw wrong(name, text, "a whole number from " + least + " to " + most);
+        throw invalid(name, text, "a whole number from " + min + " to " + max);
     }
 
     long timeoutMillis(ApiOptions options) {
-        return number("timeout", 1, MAX_TIMEOUT_MILLIS, options.times().operationMillis());
+        return number("timeout", 1, MAX_TIMEOUT_MILLIS, options.timeouts().operationMillis());
     }
 
     /**
@@ -93,11 +93,12 @@ public final class QueryParameters {
      * valid, a node refuses it at once, and the result is the default.
      */
     public static long timeoutMillisOf(@Nullable String raw) {
-        int usual = ApiOptions.Times.DEFAULT.operationMillis();
+        int defaultMillis = ApiOptions.Timeouts.DEFAULT.operationMillis();
         try {
-            return new QueryParameters(raw, ALL).number("timeout", 1, MAX_TIMEOUT_MILLIS, usual);
+            return new QueryParameters(raw, ALL)
+                    .number("timeout", 1, MAX_TIMEOUT_MILLIS, defaultMillis);
         } catch (ProblemException invalid) {
-            return usual;
+            return defaultMillis;
         }
     }
 
@@ -106,20 +107,20 @@ public final class QueryParameters {
             case null -> false;
             case "false" -> false;
             case "true", "" -> true;
-            case String other -> throw wrong(name, other, "true or false");
+            case String other -> throw invalid(name, other, "true or false");
         };
     }
 
-    QuorumMode mode(QuorumMode otherwise) {
+    QuorumMode mode(QuorumMode defaultValue) {
         return switch (text("mode")) {
-            case null -> otherwise;
+            case null -> defaultValue;
             case "strict" -> QuorumMode.STRICT;
             case "sloppy" -> QuorumMode.SLOPPY;
-            case String other -> throw wrong("mode", other, "strict or sloppy");
+            case String other -> throw invalid("mode", other, "strict or sloppy");
         };
     }
 
-    private static ProblemException wrong(String name, String text, String accepted) {
+    private static ProblemException invalid(String name, String text, String accepted) {
         return ProblemException.badRequest(
                 name + " is \"" + ProblemException.excerpt(text) + "\"; it must be " + accepted);
     }

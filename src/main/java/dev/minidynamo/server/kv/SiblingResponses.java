@@ -24,7 +24,7 @@ import java.util.UUID;
  */
 public final class SiblingResponses {
 
-    static final String CONTEXT = "Dynamo-Context";
+    static final String CONTEXT_HEADER = "Dynamo-Context";
 
     private static final String MULTIPART = "multipart/mixed";
 
@@ -35,7 +35,7 @@ public final class SiblingResponses {
      * the context is not valid or belongs to another key.
      */
     static @Nullable Siblings contextOf(HttpFields headers, Key key) {
-        String text = headers.get(CONTEXT);
+        String text = headers.get(CONTEXT_HEADER);
         if (text == null || text.isBlank()) {
             return null;
         }
@@ -43,7 +43,10 @@ public final class SiblingResponses {
             return ContextCodec.decode(key, text);
         } catch (IllegalArgumentException e) {
             throw ProblemException.badRequest(
-                    CONTEXT + " " + e.getMessage() + "; send the one from a read of this key");
+                    CONTEXT_HEADER
+                            + " "
+                            + e.getMessage()
+                            + "; send the one from a read of this key");
         }
     }
 
@@ -51,15 +54,15 @@ public final class SiblingResponses {
      * Returns all values, as JSON or, if the client accepts {@code multipart/mixed}, as unchanged
      * parts.
      */
-    static BufferedResponse several(ReadOutcome.Several several, HttpFields headers) {
+    static BufferedResponse multipleChoices(ReadOutcome.Several several, HttpFields headers) {
         String accepted = headers.get("Accept");
-        BufferedResponse answer = new BufferedResponse(300);
+        BufferedResponse response = new BufferedResponse(300);
         if (accepted != null && accepted.contains(MULTIPART)) {
             String boundary = UUID.randomUUID().toString();
-            return answer.body(
+            return response.body(
                     MULTIPART + "; boundary=" + boundary, parts(several.alive(), boundary));
         }
-        return answer.json(Map.of("values", json(several.alive())));
+        return response.json(Map.of("values", json(several.alive())));
     }
 
     public static List<SiblingValue> json(List<Cell.Live> values) {

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  */
 public final class UriKeyParser {
 
-    private static final String KEY_HINT =
+    private static final String PARAMETER_ADVICE =
             "send such a key as a percent-encoded parameter: /kv?key=…";
 
     /** A segment of one or two dots, plain or percent-encoded, with or without parameters. */
@@ -40,7 +40,7 @@ public final class UriKeyParser {
             throw ProblemException.badRequest(
                     "the path contains a segment \".\" or \"..\", which clients and servers change;"
                             + " "
-                            + KEY_HINT);
+                            + PARAMETER_ADVICE);
         }
         checkEncoding(path);
         checkEncoding(query);
@@ -85,7 +85,7 @@ public final class UriKeyParser {
                     "the URL contains bytes that are not UTF-8; percent-encode them");
         }
         try {
-            String bytes = oneCharEach(raw.getBytes(StandardCharsets.UTF_8));
+            String bytes = toLatin1(raw.getBytes(StandardCharsets.UTF_8));
             return UriUtils.decode(bytes, StandardCharsets.ISO_8859_1)
                     .getBytes(StandardCharsets.ISO_8859_1);
         } catch (IllegalArgumentException e) {
@@ -97,11 +97,11 @@ public final class UriKeyParser {
 
     /** Percent-encodes bytes for a path or a query; {@link #decode} reverses it. */
     static String encode(byte[] bytes) {
-        return UriUtils.encode(oneCharEach(bytes), StandardCharsets.ISO_8859_1);
+        return UriUtils.encode(toLatin1(bytes), StandardCharsets.ISO_8859_1);
     }
 
     /** Converts each byte to one character (Latin-1), because Spring's methods need text. */
-    private static String oneCharEach(byte[] bytes) {
+    private static String toLatin1(byte[] bytes) {
         return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 }

@@ -124,7 +124,7 @@ class ActuatorConfiguration {
     }
 
     @Bean
-    NodeStatusSampler samples(
+    NodeStatusSampler nodeStatusSampler(
             Scheduler loop, Node node, HttpTransport transport, LocalNodeRingView context) {
         return new NodeStatusSampler(
                 loop,
@@ -132,23 +132,23 @@ class ActuatorConfiguration {
                         new NodeStatusSample(
                                 node.status(),
                                 transport.traffic(),
-                                transport.otherRings(),
-                                context.isLetIn()),
+                                transport.mismatchedPeers(),
+                                context.isAccepted()),
                 System::nanoTime);
     }
 
     @Bean
-    MeterBinder nodeMetrics(NodeStatusSampler samples) {
-        return registry -> NodeMetrics.register(registry, samples);
+    MeterBinder nodeMetrics(NodeStatusSampler sampler) {
+        return registry -> NodeMetrics.register(registry, sampler);
     }
 
     @Bean
-    MeterBinder peerMetrics(Scheduler loop, NodeStatusSampler samples, Node node) {
+    MeterBinder peerMetrics(Scheduler loop, NodeStatusSampler sampler, Node node) {
         return registry -> {
-            PeerMetrics metrics = new PeerMetrics(registry, samples);
-            metrics.follow(peers(node, node.ring().members()));
+            PeerMetrics metrics = new PeerMetrics(registry, sampler);
+            metrics.setPeers(peers(node, node.ring().members()));
             loop.execute(
-                    () -> node.rings().onChange(members -> metrics.follow(peers(node, members))));
+                    () -> node.rings().onChange(members -> metrics.setPeers(peers(node, members))));
         };
     }
 
@@ -158,8 +158,8 @@ class ActuatorConfiguration {
     }
 
     @Bean
-    MeterBinder latencyHistograms(NodeStatusSampler samples, PrometheusRegistry prometheus) {
-        return _ -> prometheus.register(new LatencyHistograms(samples));
+    MeterBinder latencyHistograms(NodeStatusSampler sampler, PrometheusRegistry prometheus) {
+        return _ -> prometheus.register(new LatencyHistograms(sampler));
     }
 
     @Bean

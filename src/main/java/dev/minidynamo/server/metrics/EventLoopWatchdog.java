@@ -43,12 +43,12 @@ final class EventLoopWatchdog {
         if (checks == 1) {
             loop.execute(() -> waitingChecks.set(0));
         } else if (checks == MAX_WAITING_CHECKS) {
-            Exception where = new Exception("the event loop waits here");
-            where.setStackTrace(watched.getStackTrace());
+            Exception location = new Exception("the event loop waits here");
+            location.setStackTrace(watched.getStackTrace());
             LOG.error(
                     "The event loop is waiting, so the node serves nothing. Filters, interceptors"
                             + " and controllers must not block for /kv and /internal/batch.",
-                    where);
+                    location);
         }
     }
 }

@@ -16,10 +16,10 @@ import java.util.Locale;
  * Prometheus histogram. Micrometer's histograms cannot take existing counts; they would have to
  * record every single operation.
  */
-record LatencyHistograms(NodeStatusSampler samples) implements Collector {
+record LatencyHistograms(NodeStatusSampler sampler) implements Collector {
 
     private static final String NAME = "dynamo_operation_latency_seconds";
-    private static final double MICROS = 1e6;
+    private static final double MICROS_PER_SECOND = 1e6;
 
     @Override
     public HistogramSnapshot collect() {
@@ -28,12 +28,12 @@ record LatencyHistograms(NodeStatusSampler samples) implements Collector {
                         .name(NAME)
                         .unit(Unit.SECONDS)
                         .help("Latency of the operations coordinated by this node");
-        NodeStatusSample sample = samples.latest();
+        NodeStatusSample sample = sampler.latest();
         if (sample != null) {
             for (ModeStatus mode : sample.status().coordinator().modes()) {
-                String word = mode.mode().name().toLowerCase(Locale.ROOT);
-                histogram.dataPoint(point("read", word, mode.readLatency()));
-                histogram.dataPoint(point("write", word, mode.writeLatency()));
+                String modeName = mode.mode().name().toLowerCase(Locale.ROOT);
+                histogram.dataPoint(point("read", modeName, mode.readLatency()));
+                histogram.dataPoint(point("write", modeName, mode.writeLatency()));
             }
         }
         return histogram.build();
@@ -47,13 +47,13 @@ record LatencyHistograms(NodeStatusSampler samples) implements Collector {
             double bound =
                     last
                             ? Double.POSITIVE_INFINITY
-                            : LatencyHistogram.BOUNDS_MICROS.get(i) / MICROS;
+                            : LatencyHistogram.BOUNDS_MICROS.get(i) / MICROS_PER_SECOND;
             buckets.bucket(bound, latency.counts().get(i));
         }
         return HistogramSnapshot.HistogramDataPointSnapshot.builder()
                 .labels(Labels.of("operation", operation, "mode", mode))
                 .classicHistogramBuckets(buckets.build())
-                .sum(latency.sumMicros() / MICROS)
+                .sum(latency.sumMicros() / MICROS_PER_SECOND)
                 .build();
     }
 }

@@ -28,17 +28,17 @@ import java.util.function.Function;
  */
 @Configuration(proxyBeanMethods = false)
 @Lazy
-record NodeHealthIndicators(NodeStatusSampler samples) {
+record NodeHealthIndicators(NodeStatusSampler sampler) {
 
-    static final String HUNG = "The event loop does not answer.";
+    static final String LOOP_NOT_ANSWERING = "The event loop does not answer.";
 
     /** Returns an indicator that evaluates the latest sample. */
-    private HealthIndicator by(Function<NodeStatusSample, Health> judge) {
+    private HealthIndicator fromSample(Function<NodeStatusSample, Health> evaluate) {
         return () -> {
-            NodeStatusSample sample = samples.latestUnlessHung();
+            NodeStatusSample sample = sampler.latestUnlessHung();
             return sample == null
-                    ? Health.down().withDetail("why", HUNG).build()
-                    : judge.apply(sample);
+                    ? Health.down().withDetail("why", LOOP_NOT_ANSWERING).build()
+                    : evaluate.apply(sample);
         };
     }
 
@@ -48,41 +48,41 @@ record NodeHealthIndicators(NodeStatusSampler samples) {
      */
     @Bean
     HealthIndicator readinessStateHealthIndicator(
-            ApplicationAvailability application, LocalNodeRingView node) {
-        return new ReadinessTracker(samples, application, node);
+            ApplicationAvailability application, LocalNodeRingView ringView) {
+        return new ReadinessTracker(sampler, application, ringView);
     }
 
     /** Whether enough nodes are up for R and W, and no node is run by two processes at once. */
     @Bean
     HealthIndicator quorumHealthIndicator(ClusterConfig cluster) {
-        return by(sample ->
+        return fromSample(sample ->
                 quorum(
                         cluster,
                         sample.status().node(),
                         sample.status().failureDetector(),
-                        sample.otherRings()));
+                        sample.mismatchedPeers()));
     }
 
     static Health quorum(
             ClusterConfig cluster,
             NodeId self,
             FailureDetectorStatus failureDetector,
-            Set<NodeId> otherRings) {
+            Set<NodeId> mismatchedPeers) {
         List<String> up = new ArrayList<>(List.of(self.value()));
         failureDetector.peers().stream()
                 .filter(peer -> peer.liveness() != FailureDetector.Liveness.DOWN)
-                .filter(peer -> !otherRings.contains(peer.id()))
+                .filter(peer -> !mismatchedPeers.contains(peer.id()))
                 .forEach(peer -> up.add(peer.id().value()));
         int needed = Math.max(cluster.r(), cluster.w());
-        List<String> twice =
+        List<String> duplicated =
                 failureDetector.peers().stream()
                         .filter(FailureDetectorStatus.Peer::runsTwice)
                         .map(peer -> peer.id().value())
                         .toList();
-        return upIf(up.size() >= needed && twice.isEmpty())
-                .withDetail("runTwice", twice)
+        return upIf(up.size() >= needed && duplicated.isEmpty())
+                .withDetail("runTwice", duplicated)
                 .withDetail("up", up.stream().sorted().toList())
-                .withDetail("otherRing", otherRings.stream().map(NodeId::value).toList())
+                .withDetail("otherRing", mismatchedPeers.stream().map(NodeId::value).toList())
                 .withDetail("needed", needed)
                 .withDetail("nodes", failureDetector.peers().size() + 1)
                 .build();
@@ -91,11 +91,11 @@ record NodeHealthIndicators(NodeStatusSampler samples) {
     /** Whether the store accepts writes and has no damaged data. */
     @Bean
     HealthIndicator storageHealthIndicator() {
-        return by(sample -> {
+        return fromSample(sample -> {
             StoreStatus store = sample.status().store();
             LogStatus log = store.log();
-            boolean takes = !log.failed() && !log.spaceShort() && !store.isMemoryShort();
-            return upIf(takes && store.damagedLeaves() == 0)
+            boolean acceptsWrites = !log.failed() && !log.spaceShort() && !store.isMemoryShort();
+            return upIf(acceptsWrites && store.damagedLeaves() == 0)
                     .withDetail("keys", store.liveKeys())
                     .withDetail("logBytes", log.bytes())
                     .withDetail("diskFull", log.spaceShort())
@@ -114,7 +114,7 @@ record NodeHealthIndicators(NodeStatusSampler samples) {
      */
     @Bean
     HealthIndicator hintsHealthIndicator() {
-        return by(sample -> {
+        return fromSample(sample -> {
             HintStatus hints = sample.status().hints();
             List<HintStatus.Target> targets = hints.targets();
             return Health.up()
@@ -132,9 +132,9 @@ record NodeHealthIndicators(NodeStatusSampler samples) {
 
     /** Whether this node's clock agrees with the majority's (promise P8). */
     @Bean
-    HealthIndicator clockHealthIndicator(Node node) {
-        long allowedMillis = node.options().coordinator().maxDriftMillis();
-        return by(sample -> {
+    HealthIndicator clockHealthIndicator(Node ringView) {
+        long allowedMillis = ringView.options().coordinator().maxDriftMillis();
+        return fromSample(sample -> {
             long offset = sample.status().clock().offsetMillis();
             return upIf(Math.abs(offset) <= allowedMillis)
                     .withDetail("offsetMillis", offset)
@@ -146,7 +146,7 @@ record NodeHealthIndicators(NodeStatusSampler samples) {
     /** Whether the node's {@code nodes.json} is one that the ring may follow. */
     @Bean
     HealthIndicator nodesFileHealthIndicator() {
-        return by(sample -> {
+        return fromSample(sample -> {
             String refusal = sample.status().nodesFileRefusal();
             return refusal.isEmpty()
                     ? Health.up().build()
@@ -154,7 +154,7 @@ record NodeHealthIndicators(NodeStatusSampler samples) {
         });
     }
 
-    private static Health.Builder upIf(boolean well) {
-        return well ? Health.up() : Health.down();
+    private static Health.Builder upIf(boolean healthy) {
+        return healthy ? Health.up() : Health.down();
     }
 }

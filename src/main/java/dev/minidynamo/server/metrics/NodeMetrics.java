@@ -17,8 +17,8 @@ import java.util.function.ToDoubleFunction;
 /** The metrics of a node: its operations, its store and its clocks. */
 final class NodeMetrics {
 
-    private static final double NANOS = 1e9;
-    private static final double MILLIS = 1e3;
+    private static final double NANOS_PER_SECOND = 1e9;
+    private static final double MILLIS_PER_SECOND = 1e3;
 
     private static final MetricDefinition OPERATIONS =
             new MetricDefinition(
@@ -42,23 +42,23 @@ final class NodeMetrics {
 
     private NodeMetrics() {}
 
-    static void register(MeterRegistry registry, NodeStatusSampler samples) {
+    static void register(MeterRegistry registry, NodeStatusSampler sampler) {
         StatusMeterRegistrar<NodeStatus> node =
                 new StatusMeterRegistrar<>(
-                        registry, samples, Tags.empty(), NodeStatusSample::status);
+                        registry, sampler, Tags.empty(), NodeStatusSample::status);
         for (QuorumMode mode : QuorumMode.values()) {
             Tags tags = Tags.of("mode", mode.name().toLowerCase(Locale.ROOT));
             operations(
                     new StatusMeterRegistrar<>(
                             registry,
-                            samples,
+                            sampler,
                             tags,
                             sample -> sample.status().coordinator().modes().get(mode.ordinal())));
         }
-        coordinator(node.of(sample -> sample.status().coordinator()));
-        store(node.of(sample -> sample.status().store()));
-        log(node.of(sample -> sample.status().store().log()));
-        clocks(node.of(sample -> sample.status().clock()));
+        coordinator(node.forPart(sample -> sample.status().coordinator()));
+        store(node.forPart(sample -> sample.status().store()));
+        log(node.forPart(sample -> sample.status().store().log()));
+        clocks(node.forPart(sample -> sample.status().clock()));
         synchronisation(node);
     }
 
@@ -124,7 +124,7 @@ final class NodeMetrics {
                         "dynamo.recovery",
                         "seconds",
                         "Time that recovering the store took at the last start"),
-                status -> status.start().millis() / MILLIS);
+                status -> status.start().millis() / MILLIS_PER_SECOND);
         store.gauge(
                 new MetricDefinition(
                         "dynamo.key.memory", "bytes", "Memory used by the index of keys"),
@@ -138,15 +138,25 @@ final class NodeMetrics {
     }
 
     private static double age(long atMillis) {
-        return atMillis == 0 ? Double.NaN : (System.currentTimeMillis() - atMillis) / MILLIS;
+        return atMillis == 0
+                ? Double.NaN
+                : (System.currentTimeMillis() - atMillis) / MILLIS_PER_SECOND;
     }
 
     private static void log(StatusMeterRegistrar<LogStatus> log) {
         log.gauge(
                 new MetricDefinition("dynamo.log.segments", "segments", "Files of the store's log"),
                 LogStatus::segments);
-        log.gauge(SYNC_LATENCY, status -> status.syncP50Nanos() / NANOS, "quantile", "0.5");
-        log.gauge(SYNC_LATENCY, status -> status.syncP99Nanos() / NANOS, "quantile", "0.99");
+        log.gauge(
+                SYNC_LATENCY,
+                status -> status.syncP50Nanos() / NANOS_PER_SECOND,
+                "quantile",
+                "0.5");
+        log.gauge(
+                SYNC_LATENCY,
+                status -> status.syncP99Nanos() / NANOS_PER_SECOND,
+                "quantile",
+                "0.99");
         log.gauge(
                 new MetricDefinition(
                         "dynamo.disk.full",
@@ -170,7 +180,7 @@ final class NodeMetrics {
                         "seconds",
                         "Offset of this node's clock from the majority's;"
                                 + " positive if it is ahead"),
-                status -> status.offsetMillis() / MILLIS);
+                status -> status.offsetMillis() / MILLIS_PER_SECOND);
         clock.gauge(
                 new MetricDefinition(
                         "dynamo.hlc.drift",
@@ -181,7 +191,7 @@ final class NodeMetrics {
 
     private static double hlcDrift(NodeStatus.ClockStatus clock) {
         long ahead = clock.hlc() - Version.timestampOf(clock.wallMillis());
-        return Math.max(0, ahead / (double) Version.timestampOf(1)) / MILLIS;
+        return Math.max(0, ahead / (double) Version.timestampOf(1)) / MILLIS_PER_SECOND;
     }
 
     private static void synchronisation(StatusMeterRegistrar<NodeStatus> node) {

@@ -10,12 +10,12 @@ import java.util.Set;
 /**
  * The state of a node at one moment.
  *
- * @param otherRings the peers that refuse this node's requests, because their ring has other
+ * @param mismatchedPeers the peers that refuse this node's requests, because their ring has other
  *     members or settings
- * @param letIn whether the cluster has accepted this node as a member
+ * @param accepted whether the cluster has accepted this node as a member
  */
 record NodeStatusSample(
         NodeStatus status,
         Map<NodeId, PeerTrafficStats> traffic,
-        Set<NodeId> otherRings,
-        boolean letIn) {}
+        Set<NodeId> mismatchedPeers,
+        boolean accepted) {}

@@ -16,22 +16,23 @@ import java.util.function.Supplier;
  */
 final class NodeStatusSampler {
 
-    private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long HUNG_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long HUNG_AFTER_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long TIMEOUT_MILLIS = 500;
 
-    private final EventLoopCaller loop;
-    private final Supplier<NodeStatusSample> look;
-    private final LongSupplier nanos;
+    private final EventLoopCaller loopCaller;
+    private final Supplier<NodeStatusSample> source;
+    private final LongSupplier nanoClock;
     private @Nullable NodeStatusSample last;
     private long takenNanos;
     private boolean silent;
     private long silentSinceNanos;
 
-    NodeStatusSampler(Scheduler loop, Supplier<NodeStatusSample> look, LongSupplier nanos) {
-        this.loop = new EventLoopCaller(loop, TIMEOUT_MILLIS);
-        this.look = look;
-        this.nanos = nanos;
+    NodeStatusSampler(
+            Scheduler loopCaller, Supplier<NodeStatusSample> source, LongSupplier nanoClock) {
+        this.loopCaller = new EventLoopCaller(loopCaller, TIMEOUT_MILLIS);
+        this.source = source;
+        this.nanoClock = nanoClock;
     }
 
     /**
@@ -39,8 +40,8 @@ final class NodeStatusSampler {
      * if there has been none yet.
      */
     synchronized @Nullable NodeStatusSample latest() {
-        if (last == null || nanos.getAsLong() - takenNanos > FRESH_NANOS) {
-            long askedAt = nanos.getAsLong();
+        if (last == null || nanoClock.getAsLong() - takenNanos > MAX_AGE_NANOS) {
+            long askedAt = nanoClock.getAsLong();
             NodeStatusSample fresh = take();
             if (fresh != null) {
                 last = fresh;
@@ -48,7 +49,7 @@ final class NodeStatusSampler {
                 silentSinceNanos = askedAt;
             }
             silent = fresh == null;
-            takenNanos = nanos.getAsLong();
+            takenNanos = nanoClock.getAsLong();
         }
         return last;
     }
@@ -56,13 +57,15 @@ final class NodeStatusSampler {
     /** Returns the latest sample, or null if the loop has not answered for some seconds. */
     synchronized @Nullable NodeStatusSample latestUnlessHung() {
         NodeStatusSample sample = latest();
-        return silent && nanos.getAsLong() - silentSinceNanos > HUNG_NANOS ? null : sample;
+        return silent && nanoClock.getAsLong() - silentSinceNanos > HUNG_AFTER_NANOS
+                ? null
+                : sample;
     }
 
     private @Nullable NodeStatusSample take() {
         try {
-            return loop.call(look);
-        } catch (RuntimeException late) {
+            return loopCaller.call(source);
+        } catch (RuntimeException timeout) {
             return null;
         }
     }

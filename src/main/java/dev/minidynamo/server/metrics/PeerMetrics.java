@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 final class PeerMetrics {
 
     private static final String PEER = "peer";
-    private static final double MILLIS = 1e3;
+    private static final double MILLIS_PER_SECOND = 1e3;
     private static final MetricDefinition HINTS =
             new MetricDefinition("dynamo.processed.hints", "hints", "Hints for a peer, by outcome");
     private static final MetricDefinition TRANSFERRED =
@@ -31,144 +31,148 @@ final class PeerMetrics {
                     "keys",
                     "Keys that anti-entropy copied from a peer (pulled) or to it (pushed)");
 
-    private static final MetricDefinition BODIES =
+    private static final MetricDefinition BATCH_BYTES =
             new MetricDefinition(
                     "dynamo.peer",
                     "bytes",
                     "Bytes of the batches sent to a peer and of its answers");
 
     private final MeterRegistry registry;
-    private final NodeStatusSampler samples;
+    private final NodeStatusSampler sampler;
     private final Set<NodeId> known = new TreeSet<>();
 
-    PeerMetrics(MeterRegistry registry, NodeStatusSampler samples) {
+    PeerMetrics(MeterRegistry registry, NodeStatusSampler sampler) {
         this.registry = registry;
-        this.samples = samples;
+        this.sampler = sampler;
     }
 
     /** Registers the metrics of these peers, and removes the metrics of all other peers. */
-    synchronized void follow(Collection<NodeId> peers) {
-        known.stream().filter(peer -> !peers.contains(peer)).forEach(this::forget);
+    synchronized void setPeers(Collection<NodeId> peers) {
+        known.stream().filter(peer -> !peers.contains(peer)).forEach(this::remove);
         known.retainAll(peers);
         peers.stream().filter(known::add).forEach(this::add);
     }
 
-    private void forget(NodeId peer) {
+    private void remove(NodeId peer) {
         registry.getMeters().stream()
                 .filter(meter -> peer.value().equals(meter.getId().getTag(PEER)))
                 .forEach(registry::remove);
     }
 
     private void add(NodeId peer) {
-        StatusMeterRegistrar<PeerTrafficStats> sent =
+        StatusMeterRegistrar<PeerTrafficStats> meters =
                 new StatusMeterRegistrar<>(
                         registry,
-                        samples,
+                        sampler,
                         Tags.of(PEER, peer.value()),
                         sample -> sample.traffic().get(peer));
-        traffic(sent);
+        traffic(meters);
         liveness(
-                sent.of(sample -> {
-                    List<FailureDetectorStatus.Peer> all =
+                meters.forPart(sample -> {
+                    List<FailureDetectorStatus.Peer> statuses =
                             sample.status().failureDetector().peers();
-                    return find(all, one -> one.id().equals(peer));
+                    return find(statuses, status -> status.id().equals(peer));
                 }));
         hints(
-                sent.of(sample ->
-                        find(sample.status().hints().targets(), one -> one.target().equals(peer))));
+                meters.forPart(sample ->
+                        find(
+                                sample.status().hints().targets(),
+                                status -> status.target().equals(peer))));
         antiEntropy(
-                sent.of(sample ->
-                        find(sample.status().antiEntropy().peers(), one -> one.id().equals(peer))));
+                meters.forPart(sample ->
+                        find(
+                                sample.status().antiEntropy().peers(),
+                                status -> status.id().equals(peer))));
     }
 
-    private static <T> @Nullable T find(List<T> all, Predicate<T> wanted) {
-        return all.stream().filter(wanted).findFirst().orElse(null);
+    private static <T> @Nullable T find(List<T> statuses, Predicate<T> wanted) {
+        return statuses.stream().filter(wanted).findFirst().orElse(null);
     }
 
-    private static void traffic(StatusMeterRegistrar<PeerTrafficStats> sent) {
-        sent.gauge(
+    private static void traffic(StatusMeterRegistrar<PeerTrafficStats> meters) {
+        meters.gauge(
                 new MetricDefinition("dynamo.queue", "bytes", "Bytes waiting to be sent to a peer"),
                 PeerTrafficStats::queuedBytes);
-        sent.counter(
+        meters.counter(
                 new MetricDefinition(
                         "dynamo.peer.batches", "batches", "Batches that a peer answered"),
                 PeerTrafficStats::batches);
-        sent.counter(
+        meters.counter(
                 new MetricDefinition(
                         "dynamo.peer.requests",
                         "requests",
                         "Requests that a peer answered; a batch carries one or more"),
                 PeerTrafficStats::requests);
-        sent.counter(BODIES, PeerTrafficStats::sentBytes, "direction", "sent");
-        sent.counter(BODIES, PeerTrafficStats::receivedBytes, "direction", "received");
+        meters.counter(BATCH_BYTES, PeerTrafficStats::sentBytes, "direction", "sent");
+        meters.counter(BATCH_BYTES, PeerTrafficStats::receivedBytes, "direction", "received");
     }
 
-    private static void liveness(StatusMeterRegistrar<FailureDetectorStatus.Peer> member) {
-        member.gauge(
+    private static void liveness(StatusMeterRegistrar<FailureDetectorStatus.Peer> meters) {
+        meters.gauge(
                 new MetricDefinition(
                         "dynamo.peer.phi",
                         "phi",
                         "Suspicion that a peer is down: a suspicion of 1 is wrong"
                                 + " once in 10 times, 2 once in 100"),
                 FailureDetectorStatus.Peer::phi);
-        member.gauge(
+        meters.gauge(
                 new MetricDefinition(
                         "dynamo.peer.up", "boolean", "1 if this node considers the peer up"),
                 peer -> peer.liveness() == FailureDetector.Liveness.UP ? 1 : 0);
-        member.gauge(
+        meters.gauge(
                 new MetricDefinition(
                         "dynamo.peer.silence",
                         "seconds",
                         "Time since the last message from a peer"),
-                peer -> peer.silentMillis() / MILLIS);
-        member.gauge(
+                peer -> peer.silentMillis() / MILLIS_PER_SECOND);
+        meters.gauge(
                 new MetricDefinition(
                         "dynamo.peer.round.trip", "seconds", "Round trip of a peer's heartbeats"),
-                peer -> peer.roundTripMillis() / MILLIS);
-        member.gauge(
+                peer -> peer.roundTripMillis() / MILLIS_PER_SECOND);
+        meters.gauge(
                 new MetricDefinition(
                         "dynamo.peer.clock.offset",
                         "seconds",
                         "Lead of a peer's clock over this node's clock"),
-                peer -> peer.clockOffsetMillis() / MILLIS);
+                peer -> peer.clockOffsetMillis() / MILLIS_PER_SECOND);
     }
 
-    private static void hints(StatusMeterRegistrar<HintStatus.Target> held) {
-        held.gauge(
+    private static void hints(StatusMeterRegistrar<HintStatus.Target> meters) {
+        meters.gauge(
                 new MetricDefinition("dynamo.hints", "hints", "Hints held for a peer"),
                 HintStatus.Target::count);
-        held.gauge(
+        meters.gauge(
                 new MetricDefinition("dynamo.hint", "bytes", "Bytes of the hints held for a peer"),
                 HintStatus.Target::bytes);
-        held.gauge(
+        meters.gauge(
                 new MetricDefinition(
                         "dynamo.hint.oldest", "seconds", "Age of the oldest hint held for a peer"),
-                target -> target.oldestAgeMillis() / MILLIS);
-        held.counter(HINTS, HintStatus.Target::stored, "outcome", "stored");
-        held.counter(HINTS, HintStatus.Target::delivered, "outcome", "delivered");
-        held.counter(HINTS, HintStatus.Target::expired, "outcome", "expired");
-        held.counter(HINTS, HintStatus.Target::overflowed, "outcome", "overflowed");
-        held.counter(HINTS, HintStatus.Target::damaged, "outcome", "damaged");
-        held.counter(HINTS, HintStatus.Target::refused, "outcome", "refused");
-        held.counter(HINTS, HintStatus.Target::failed, "outcome", "failed");
+                target -> target.oldestAgeMillis() / MILLIS_PER_SECOND);
+        meters.counter(HINTS, HintStatus.Target::stored, "outcome", "stored");
+        meters.counter(HINTS, HintStatus.Target::delivered, "outcome", "delivered");
+        meters.counter(HINTS, HintStatus.Target::expired, "outcome", "expired");
+        meters.counter(HINTS, HintStatus.Target::overflowed, "outcome", "overflowed");
+        meters.counter(HINTS, HintStatus.Target::damaged, "outcome", "damaged");
+        meters.counter(HINTS, HintStatus.Target::refused, "outcome", "refused");
+        meters.counter(HINTS, HintStatus.Target::failed, "outcome", "failed");
     }
 
-    private static void antiEntropy(StatusMeterRegistrar<AntiEntropyStatus.Peer> compared) {
-        compared.gauge(
+    private static void antiEntropy(StatusMeterRegistrar<AntiEntropyStatus.Peer> meters) {
+        meters.gauge(
                 new MetricDefinition(
                         "dynamo.divergence",
                         "entries",
                         "Entries that differed from a peer's in the last comparison"),
                 AntiEntropyStatus.Peer::differing);
-        compared.counter(TRANSFERRED, AntiEntropyStatus.Peer::pulled, "direction", "pulled");
-        compared.counter(TRANSFERRED, AntiEntropyStatus.Peer::pushed, "direction", "pushed");
-        compared.counter(
+        meters.counter(TRANSFERRED, AntiEntropyStatus.Peer::pulled, "direction", "pulled");
+        meters.counter(TRANSFERRED, AntiEntropyStatus.Peer::pushed, "direction", "pushed");
+        meters.counter(
                 new MetricDefinition(
                         "dynamo.antientropy",
                         "bytes",
                         "Bytes exchanged with a peer for comparisons"),
                 AntiEntropyStatus.Peer::bytes);
-        compared.counter(
+        meters.counter(
                 new MetricDefinition(
                         "dynamo.antientropy.errors",
                         "errors",

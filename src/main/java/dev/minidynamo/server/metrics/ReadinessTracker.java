@@ -24,40 +24,40 @@ import java.util.List;
  */
 final class ReadinessTracker implements HealthIndicator {
 
-    private final NodeStatusSampler samples;
-    private final ApplicationAvailability application;
-    private final LocalNodeRingView node;
+    private final NodeStatusSampler sampler;
+    private final ApplicationAvailability availability;
+    private final LocalNodeRingView ringView;
     private volatile boolean caughtUp;
 
     ReadinessTracker(
-            NodeStatusSampler samples,
-            ApplicationAvailability application,
-            LocalNodeRingView node) {
-        this.samples = samples;
-        this.application = application;
-        this.node = node;
+            NodeStatusSampler sampler,
+            ApplicationAvailability availability,
+            LocalNodeRingView ringView) {
+        this.sampler = sampler;
+        this.availability = availability;
+        this.ringView = ringView;
     }
 
     @Override
     public Health health() {
-        NodeStatusSample sample = samples.latestUnlessHung();
+        NodeStatusSample sample = sampler.latestUnlessHung();
         if (sample == null) {
-            return Health.down().withDetail("why", NodeHealthIndicators.HUNG).build();
+            return Health.down().withDetail("why", NodeHealthIndicators.LOOP_NOT_ANSWERING).build();
         }
-        if (application.getReadinessState() != ReadinessState.ACCEPTING_TRAFFIC) {
-            return not("The node is stopping.");
+        if (availability.getReadinessState() != ReadinessState.ACCEPTING_TRAFFIC) {
+            return notReady("The node is stopping.");
         }
-        if (!sample.letIn()) {
-            return not("The node is no member of the ring.");
+        if (!sample.accepted()) {
+            return notReady("The node is no member of the ring.");
         }
-        if (node.isLeaving()) {
-            return not("The node is leaving the ring.");
+        if (ringView.isLeaving()) {
+            return notReady("The node is leaving the ring.");
         }
-        caughtUp = caughtUp || hasCaughtUp(sample, node.config().r());
-        return caughtUp ? Health.up().build() : not("Strict reads are not possible yet.");
+        caughtUp = caughtUp || hasCaughtUp(sample, ringView.config().r());
+        return caughtUp ? Health.up().build() : notReady("Strict reads are not possible yet.");
     }
 
-    private static Health not(String why) {
+    private static Health notReady(String why) {
         return Health.outOfService().withDetail("why", why).build();
     }
 
@@ -69,7 +69,7 @@ final class ReadinessTracker implements HealthIndicator {
         long answering =
                 peers.stream()
                         .filter(peer -> peer.liveness() == Liveness.UP && peer.synchronised())
-                        .filter(peer -> !sample.otherRings().contains(peer.id()))
+                        .filter(peer -> !sample.mismatchedPeers().contains(peer.id()))
                         .count();
         return sample.status().synchronised() && answering + 1 >= r;
     }

@@ -18,36 +18,36 @@ import java.util.function.ToDoubleFunction;
  */
 record StatusMeterRegistrar<T>(
         MeterRegistry registry,
-        NodeStatusSampler samples,
+        NodeStatusSampler sampler,
         Tags tags,
         Function<NodeStatusSample, @Nullable T> part) {
 
     /** Returns an instance with the same tags that reads another part. */
-    <P> StatusMeterRegistrar<P> of(Function<NodeStatusSample, @Nullable P> other) {
-        return new StatusMeterRegistrar<>(registry, samples, tags, other);
+    <P> StatusMeterRegistrar<P> forPart(Function<NodeStatusSample, @Nullable P> other) {
+        return new StatusMeterRegistrar<>(registry, sampler, tags, other);
     }
 
     /** Registers a value that can rise and fall. */
-    void gauge(MetricDefinition about, ToDoubleFunction<T> value, String... more) {
-        Gauge.builder(about.name(), samples, reading(value))
-                .baseUnit(about.unit())
-                .description(about.description())
-                .tags(tags.and(more))
+    void gauge(MetricDefinition definition, ToDoubleFunction<T> value, String... moreTags) {
+        Gauge.builder(definition.name(), sampler, reading(value))
+                .baseUnit(definition.unit())
+                .description(definition.description())
+                .tags(tags.and(moreTags))
                 .register(registry);
     }
 
     /** Registers a counter, which only grows while the node runs. */
-    void counter(MetricDefinition about, ToDoubleFunction<T> count, String... more) {
-        FunctionCounter.builder(about.name(), samples, reading(count))
-                .baseUnit(about.unit())
-                .description(about.description())
-                .tags(tags.and(more))
+    void counter(MetricDefinition definition, ToDoubleFunction<T> count, String... moreTags) {
+        FunctionCounter.builder(definition.name(), sampler, reading(count))
+                .baseUnit(definition.unit())
+                .description(definition.description())
+                .tags(tags.and(moreTags))
                 .register(registry);
     }
 
     private ToDoubleFunction<NodeStatusSampler> reading(ToDoubleFunction<T> value) {
-        return samples -> {
-            NodeStatusSample sample = samples.latest();
+        return source -> {
+            NodeStatusSample sample = source.latest();
             T read = sample == null ? null : part.apply(sample);
             return read != null ? value.applyAsDouble(read) : sample == null ? Double.NaN : 0;
         };

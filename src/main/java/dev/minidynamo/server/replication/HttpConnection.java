@@ -48,10 +48,10 @@ public final class HttpConnection implements AutoCloseable {
     private final InputStream in;
     private final OutputStream out;
     private final byte[] buffer = new byte[32 * 1024];
-    private final ResponseReader answer = new ResponseReader();
-    private final HttpParser parser = new HttpParser(answer, MAX_HEAD_BYTES); // caches headers
+    private final ResponseReader reader = new ResponseReader();
+    private final HttpParser parser = new HttpParser(reader, MAX_HEAD_BYTES); // caches headers
     private boolean reusable = true;
-    private int waitMillis;
+    private int readTimeoutMillis;
 
     /**
      * @param closable the socket that {@link #close} closes; with TLS the plain socket below,
@@ -76,7 +76,7 @@ public final class HttpConnection implements AutoCloseable {
                 throw new IOException("the host name " + host + " is unknown");
             }
             socket.connect(address, CONNECT_TIMEOUT_MILLIS);
-            Socket used = tls == null ? socket : secured(socket, host, port, tls);
+            Socket used = tls == null ? socket : startTls(socket, host, port, tls);
             return new HttpConnection(used, socket);
         } catch (IOException | RuntimeException e) {
             socket.close();
@@ -85,7 +85,7 @@ public final class HttpConnection implements AutoCloseable {
     }
 
     /** Starts TLS, and checks that the peer's certificate is valid for its host name. */
-    private static Socket secured(Socket plain, String host, int port, SSLContext tls)
+    private static Socket startTls(Socket plain, String host, int port, SSLContext tls)
             throws IOException {
         SSLSocket secured =
                 (SSLSocket) tls.getSocketFactory().createSocket(plain, host, port, true);
@@ -104,17 +104,17 @@ public final class HttpConnection implements AutoCloseable {
     }
 
     /** Sets the timeout for the next bytes of an answer. */
-    public void waitAtMost(Duration time) throws IOException {
-        waitMillis = (int) Math.min(Integer.MAX_VALUE, time.toMillis());
-        socket.setSoTimeout(waitMillis);
+    public void setReadTimeout(Duration time) throws IOException {
+        readTimeoutMillis = (int) Math.min(Integer.MAX_VALUE, time.toMillis());
+        socket.setSoTimeout(readTimeoutMillis);
     }
 
-    boolean closed() {
+    boolean isClosed() {
         return closable.isClosed();
     }
 
     /** Whether the peer has closed an idle connection, or sent unexpected data. */
-    public boolean stale() {
+    public boolean isStale() {
         try {
             socket.setSoTimeout(1);
             try {
@@ -123,7 +123,7 @@ public final class HttpConnection implements AutoCloseable {
             } catch (SocketTimeoutException quiet) {
                 return false;
             } finally {
-                socket.setSoTimeout(waitMillis);
+                socket.setSoTimeout(readTimeoutMillis);
             }
         } catch (IOException e) {
             return true;
@@ -156,9 +156,9 @@ public final class HttpConnection implements AutoCloseable {
         out.write(message);
         ByteBuffer read = ByteBuffer.wrap(buffer, 0, 0);
         do {
-            if (answer.complete) { // the answer to the last request, or an interim answer (1xx)
+            if (reader.complete) { // the answer to the last request, or an interim answer (1xx)
                 parser.reset();
-                answer.begin();
+                reader.begin();
             }
             if (!read.hasRemaining()) {
                 int bytes = in.read(buffer);
@@ -168,21 +168,21 @@ public final class HttpConnection implements AutoCloseable {
                 }
             }
             parser.parseNext(read);
-            if (answer.problem != null) {
-                throw new IOException(answer.problem);
+            if (reader.problem != null) {
+                throw new IOException(reader.problem);
             }
-        } while (answer.status < 200 || !answer.complete);
-        reusable = answer.keepsOpen && !read.hasRemaining();
-        return new Response(answer.status, answer.whole(), answer.horizon);
+        } while (reader.status < 200 || !reader.complete);
+        reusable = reader.keepAlive && !read.hasRemaining();
+        return new Response(reader.status, reader.bodyBytes(), reader.horizon);
     }
 
     /** The part of an answer that has been read. */
     private static final class ResponseReader implements HttpParser.ResponseHandler {
 
         private int status;
-        private boolean keepsOpen;
+        private boolean keepAlive;
         private byte[] body = {};
-        private int promised;
+        private int expectedBytes;
         private int length;
         private boolean complete = true;
         private @Nullable String horizon;
@@ -190,7 +190,7 @@ public final class HttpConnection implements AutoCloseable {
 
         void begin() {
             body = new byte[0];
-            promised = MAX_RESPONSE_BYTES;
+            expectedBytes = MAX_RESPONSE_BYTES;
             length = 0;
             horizon = null;
             complete = false;
@@ -199,22 +199,22 @@ public final class HttpConnection implements AutoCloseable {
         @Override
         public void startResponse(HttpVersion version, int code, String reason) {
             status = code;
-            keepsOpen = version == HttpVersion.HTTP_1_1;
+            keepAlive = version == HttpVersion.HTTP_1_1;
         }
 
         @Override
         public void parsedHeader(HttpField field) {
             if (field.getHeader() == HttpHeader.CONNECTION) {
-                keepsOpen &= !field.contains("close");
+                keepAlive &= !field.contains("close");
             } else if (field.getHeader() == HttpHeader.CONTENT_LENGTH) {
-                expect(field.getLongValue());
-                promised = (int) Math.min(promised, field.getLongValue());
+                checkLength(field.getLongValue());
+                expectedBytes = (int) Math.min(expectedBytes, field.getLongValue());
             } else if (field.is(HorizonHeader.NAME)) {
                 horizon = field.getValue();
             }
         }
 
-        private void expect(long bytes) {
+        private void checkLength(long bytes) {
             if (bytes > MAX_RESPONSE_BYTES) {
                 problem = "the answer is too long: " + bytes + " bytes";
             }
@@ -228,19 +228,19 @@ public final class HttpConnection implements AutoCloseable {
         @Override
         public boolean content(ByteBuffer part) {
             int end = length + part.remaining();
-            expect(end);
+            checkLength(end);
             if (problem != null) {
                 return true;
             }
             if (end > body.length) {
-                body = Arrays.copyOf(body, Math.max(end, Math.min(promised, 2 * body.length)));
+                body = Arrays.copyOf(body, Math.max(end, Math.min(expectedBytes, 2 * body.length)));
             }
             part.get(body, length, part.remaining());
             length = end;
             return false;
         }
 
-        byte[] whole() {
+        byte[] bodyBytes() {
             return length == body.length ? body : Arrays.copyOf(body, length);
         }
 

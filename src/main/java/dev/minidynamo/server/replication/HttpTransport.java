@@ -35,9 +35,9 @@ import javax.net.ssl.SSLContext;
 public final class HttpTransport implements Transport, AutoCloseable {
 
     /** The HTTP header with a random name of the process that sends a batch. */
-    public static final String PROCESS = "Dynamo-Process";
+    public static final String PROCESS_HEADER = "Dynamo-Process";
 
-    private static final long SWEEP_MILLIS = 10;
+    private static final long TIMEOUT_CHECK_MILLIS = 10;
 
     private final NodeId self;
     private final EventLoop loop;
@@ -45,9 +45,9 @@ public final class HttpTransport implements Transport, AutoCloseable {
     private final List<PendingPeerRequest> outstanding = new ArrayList<>();
     private final @Nullable String secret;
     private final @Nullable SSLContext tls;
-    private final RingMismatchTracker otherRings = new RingMismatchTracker(System::nanoTime);
+    private final RingMismatchTracker mismatchedPeers = new RingMismatchTracker(System::nanoTime);
     private PeerQueue.@Nullable Context context;
-    private boolean sweepArranged;
+    private boolean timeoutCheckScheduled;
     private boolean closed;
 
     private record Queues(PeerQueue writes, PeerQueue reads, PeerQueue background) {
@@ -73,26 +73,29 @@ public final class HttpTransport implements Transport, AutoCloseable {
     }
 
     /** Creates the queues to all other nodes; called before the first {@link #send}. */
-    public void connect(ClusterConfig config, BatchHeaderExchange identity, LinkFaults faults) {
-        context = new PeerQueue.Context(loop, identity, faults, otherRings, secret, tls);
-        reach(config);
+    public void connect(
+            ClusterConfig config, BatchHeaderExchange headerExchange, LinkFaults linkFaults) {
+        context =
+                new PeerQueue.Context(
+                        loop, headerExchange, linkFaults, mismatchedPeers, secret, tls);
+        updatePeers(config);
     }
 
     /**
      * Creates the missing queues to the members of the cluster, and closes the queues to former
      * members.
      */
-    public void reach(ClusterConfig config) {
+    public void updatePeers(ClusterConfig config) {
         PeerQueue.Context shared = context;
         if (shared == null) {
             return;
         }
-        Map<NodeId, Queues> gone = new TreeMap<>(peers);
-        config.ids().forEach(gone::remove);
-        gone.forEach((peer, queues) -> {
+        Map<NodeId, Queues> formerPeers = new TreeMap<>(peers);
+        config.ids().forEach(formerPeers::remove);
+        formerPeers.forEach((peer, queues) -> {
             peers.remove(peer);
             queues.all().forEach(PeerQueue::close);
-            otherRings.forget(peer);
+            mismatchedPeers.forget(peer);
         });
         for (ClusterConfig.Member member : config.nodes()) {
             if (!member.id().equals(self)) {
@@ -148,22 +151,22 @@ public final class HttpTransport implements Transport, AutoCloseable {
 
     /** Returns the traffic to each peer, and the bytes that wait to be sent to it. */
     public Map<NodeId, PeerTrafficStats> traffic() {
-        Map<NodeId, PeerTrafficStats> all = new TreeMap<>();
+        Map<NodeId, PeerTrafficStats> traffic = new TreeMap<>();
         peers.forEach((id, queues) ->
-                all.put(
+                traffic.put(
                         id,
                         queues.all()
                                 .map(PeerQueue::traffic)
                                 .reduce(PeerTrafficStats.NONE, PeerTrafficStats::plus)));
-        return all;
+        return traffic;
     }
 
     /**
      * Returns the peers that refuse this node's requests, because their ring has other members or
      * settings.
      */
-    public Set<NodeId> otherRings() {
-        return otherRings.peers();
+    public Set<NodeId> mismatchedPeers() {
+        return mismatchedPeers.peers();
     }
 
     /** Stops sending and ends the threads of the queues. */
@@ -176,30 +179,30 @@ public final class HttpTransport implements Transport, AutoCloseable {
     private void enqueue(PeerQueue queue, PendingPeerRequest pending) {
         if (queue.offer(pending)) {
             outstanding.add(pending);
-            arrangeSweep();
+            scheduleTimeoutCheck();
         } else {
-            Reply full = queue.full();
+            Reply full = queue.queueFullReply();
             loop.execute(() -> pending.answer(full));
         }
     }
 
-    private void arrangeSweep() {
-        if (!sweepArranged && !outstanding.isEmpty()) {
-            sweepArranged = true;
-            loop.after(SWEEP_MILLIS, this::sweep);
+    private void scheduleTimeoutCheck() {
+        if (!timeoutCheckScheduled && !outstanding.isEmpty()) {
+            timeoutCheckScheduled = true;
+            loop.after(TIMEOUT_CHECK_MILLIS, this::failTimedOutRequests);
         }
     }
 
-    private void sweep() {
+    private void failTimedOutRequests() {
         long now = System.nanoTime();
         outstanding.removeIf(PendingPeerRequest::answered);
-        List<PendingPeerRequest> late =
+        List<PendingPeerRequest> timedOut =
                 outstanding.stream().filter(one -> now - one.deadlineNanos >= 0).toList();
-        late.forEach(one -> one.answer(one.timedOut()));
-        if (!late.isEmpty()) {
-            queues().forEach(PeerQueue::abortIfPointless);
+        timedOut.forEach(one -> one.answer(one.timeoutReply()));
+        if (!timedOut.isEmpty()) {
+            queues().forEach(PeerQueue::abortIfAllTimedOut);
         }
-        sweepArranged = false;
-        arrangeSweep();
+        timeoutCheckScheduled = false;
+        scheduleTimeoutCheck();
     }
 }

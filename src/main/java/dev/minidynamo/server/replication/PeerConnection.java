@@ -52,8 +52,8 @@ final class PeerConnection {
          */
         record Answered(BatchAnswer answer, int sentBytes, int bytes) implements Result {}
 
-        /** There was no valid answer. Each request of the batch gets the reply {@code instead}. */
-        record Unanswered(Reply instead) implements Result {}
+        /** There was no valid answer. Each request of the batch gets the reply {@code failure}. */
+        record Unanswered(Reply failure) implements Result {}
     }
 
     PeerConnection(Member peer, @Nullable String secret, @Nullable SSLContext tls) {
@@ -69,34 +69,35 @@ final class PeerConnection {
                 %s%s: %s\r
                 Content-Type: application/octet-stream\r
                 """
-                        .formatted(address, token, HttpTransport.PROCESS, THIS_PROCESS)
+                        .formatted(address, token, HttpTransport.PROCESS_HEADER, THIS_PROCESS)
                         .getBytes(StandardCharsets.UTF_8);
     }
 
     /** Aborts the current POST; can be called on any thread. */
     void abort() {
-        HttpConnection open = connection;
-        if (open != null) {
-            open.close();
+        HttpConnection current = connection;
+        if (current != null) {
+            current.close();
         }
     }
 
     Result post(BatchHeader header, List<PendingPeerRequest> requests) {
         try {
-            HttpConnection open = connection();
-            if (open == null) {
+            HttpConnection current = connection();
+            if (current == null) {
                 String why = "no connection to " + peer + " at " + address + ": " + lastFailure;
                 return new Result.Unanswered(new Reply.Failed(Reply.Failure.UNREACHABLE, why));
             }
             long now = System.nanoTime();
-            List<RequestBatch.Item> items = requests.stream().map(one -> one.leftAt(now)).toList();
+            List<RequestBatch.Item> items =
+                    requests.stream().map(request -> request.toBatchItem(now)).toList();
             byte[] body = BatchCodec.encode(new RequestBatch(header, items));
-            HttpConnection.Response response = open.post(head, header.horizon(), body);
+            HttpConnection.Response response = current.post(head, header.horizon(), body);
             lastUseNanos = System.nanoTime();
-            if (!open.reusable()) {
+            if (!current.reusable()) {
                 disconnect();
             }
-            return understood(response, requests.size(), body.length);
+            return parseResponse(response, requests.size(), body.length);
         } catch (IOException e) {
             disconnect();
             return broken("the connection to " + peer + " failed: " + e.getMessage());
@@ -112,11 +113,11 @@ final class PeerConnection {
 
     /** Returns the open connection or a new one, or null if the peer cannot be reached. */
     private @Nullable HttpConnection connection() {
-        HttpConnection open = connection;
-        if (open != null) {
+        HttpConnection current = connection;
+        if (current != null) {
             boolean idle = System.nanoTime() - lastUseNanos > IDLE_NANOS;
-            if (!open.closed() && !(idle && open.stale())) {
-                return open;
+            if (!current.isClosed() && !(idle && current.isStale())) {
+                return current;
             }
             disconnect();
         }
@@ -125,10 +126,10 @@ final class PeerConnection {
         }
         try {
             int port = Integer.parseInt(address.substring(host.length() + 1));
-            open = HttpConnection.connect(host, port, tls);
+            current = HttpConnection.connect(host, port, tls);
             lastFailure = null;
-            connection = open;
-            return open;
+            connection = current;
+            return current;
         } catch (IOException e) {
             lastFailure = String.valueOf(e.getMessage());
             lastFailureNanos = System.nanoTime();
@@ -136,7 +137,7 @@ final class PeerConnection {
         }
     }
 
-    private Result understood(HttpConnection.Response response, int requests, int sentBytes)
+    private Result parseResponse(HttpConnection.Response response, int requests, int sentBytes)
             throws MalformedMessageException {
         int status = response.status();
         if (status == 401 || status == 403) {

@@ -52,24 +52,24 @@ final class PeerQueue {
     private final NodeId peer;
     private final Context context;
     private final PeerConnection connection;
-    private final ExecutorService thread;
+    private final ExecutorService sender;
     private final List<ArrayDeque<PendingPeerRequest>> queues = new ArrayList<>();
-    private List<PendingPeerRequest> underWay = List.of();
-    private Scheduler.@Nullable Timer heldUp;
+    private List<PendingPeerRequest> inFlight = List.of();
+    private Scheduler.@Nullable Timer injectedDelay;
     private long queuedBytes;
-    private long batches;
-    private long carried;
+    private long answeredBatches;
+    private long answeredRequests;
     private long sentBytes;
     private long receivedBytes;
     private double answerBytesPerRequest = 64;
-    private boolean flushArranged;
+    private boolean flushScheduled;
 
     /** The objects that all queues of a node share. */
     record Context(
             EventLoop loop,
-            BatchHeaderExchange identity,
-            LinkFaults faults,
-            RingMismatchTracker otherRings,
+            BatchHeaderExchange headerExchange,
+            LinkFaults linkFaults,
+            RingMismatchTracker mismatchedPeers,
             @Nullable String secret,
             @Nullable SSLContext tls) {}
 
@@ -77,7 +77,7 @@ final class PeerQueue {
         this.peer = peer.id();
         this.context = context;
         this.connection = new PeerConnection(peer, context.secret, context.tls);
-        this.thread = DiskWorkerThread.thread("to-" + peer.id() + "-" + name);
+        this.sender = DiskWorkerThread.thread("to-" + peer.id() + "-" + name);
         for (int i = 0; i < Priority.values().length; i++) {
             queues.add(new ArrayDeque<>());
         }
@@ -91,127 +91,130 @@ final class PeerQueue {
         }
         queuedBytes += bytes;
         queues.get(pending.priority.ordinal()).add(pending);
-        arrangeFlush();
+        scheduleFlush();
         return true;
     }
 
     PeerTrafficStats traffic() {
-        return new PeerTrafficStats(batches, carried, sentBytes, receivedBytes, queuedBytes);
+        return new PeerTrafficStats(
+                answeredBatches, answeredRequests, sentBytes, receivedBytes, queuedBytes);
     }
 
     /** Aborts the current POST if all its requests have been answered or have timed out. */
-    void abortIfPointless() {
-        if (underWay.isEmpty() || !underWay.stream().allMatch(PendingPeerRequest::answered)) {
+    void abortIfAllTimedOut() {
+        if (inFlight.isEmpty() || !inFlight.stream().allMatch(PendingPeerRequest::answered)) {
             return;
         }
-        if (heldUp == null) {
+        if (injectedDelay == null) {
             connection.abort();
         } else {
-            heldUp.cancel();
-            ended();
+            injectedDelay.cancel();
+            finishBatch();
         }
     }
 
     void close() {
-        thread.shutdown();
+        sender.shutdown();
         connection.abort();
     }
 
-    private void arrangeFlush() {
-        if (!flushArranged && underWay.isEmpty()) {
-            flushArranged = true;
+    private void scheduleFlush() {
+        if (!flushScheduled && inFlight.isEmpty()) {
+            flushScheduled = true;
             context.loop.whenIdle(this::flush);
         }
     }
 
     private void flush() {
-        flushArranged = false;
-        while (underWay.isEmpty()) {
+        flushScheduled = false;
+        while (inFlight.isEmpty()) {
             List<PendingPeerRequest> requests = takeBatch();
             if (requests.isEmpty()) {
                 return;
             }
             requests.forEach(PendingPeerRequest::markSent);
-            LinkFaults.Rule rule = context.faults.rule(peer);
+            LinkFaults.Rule rule = context.linkFaults.rule(peer);
             if (rule != null && rule.loses(ThreadLocalRandom.current().nextInt(100))) {
                 continue; // an injected fault loses the batch, so its requests time out
             }
-            underWay = requests;
-            BatchHeader header = context.identity.header();
+            inFlight = requests;
+            BatchHeader header = context.headerExchange.header();
             if (rule == null) {
                 post(header);
             } else {
-                heldUp = context.loop.after(rule.delayMillis(), () -> post(header));
+                injectedDelay = context.loop.after(rule.delayMillis(), () -> post(header));
             }
         }
     }
 
     private List<PendingPeerRequest> takeBatch() {
-        int most =
+        int maxItems =
                 (int) Math.clamp(EXPECTED_ANSWER_BYTES / answerBytesPerRequest, 1, MAX_BATCH_ITEMS);
-        List<PendingPeerRequest> taken = new ArrayList<>();
+        List<PendingPeerRequest> batch = new ArrayList<>();
         long bytes = 0;
         for (ArrayDeque<PendingPeerRequest> queue : queues) {
-            while (taken.size() < most && !queue.isEmpty()) {
+            while (batch.size() < maxItems && !queue.isEmpty()) {
                 PendingPeerRequest next = queue.element();
                 int size = next.bytes();
                 if (!next.answered()) {
                     bytes += size;
-                    if (!taken.isEmpty() && (bytes > MAX_BATCH_BYTES || !fits(next, taken))) {
-                        return taken;
+                    if (!batch.isEmpty()
+                            && (bytes > MAX_BATCH_BYTES || !canShareBatch(next, batch))) {
+                        return batch;
                     }
-                    taken.add(next);
+                    batch.add(next);
                 }
                 queuedBytes -= size;
                 queue.remove();
             }
         }
-        return taken;
+        return batch;
     }
 
     /**
      * Whether a request can be added to the batch. Requests about the ring are sent in batches of
      * their own, because a peer whose ring differs from this node's accepts no other requests.
      */
-    private static boolean fits(PendingPeerRequest next, List<PendingPeerRequest> taken) {
-        return next.request.isAboutTheRing() == taken.getLast().request.isAboutTheRing();
+    private static boolean canShareBatch(PendingPeerRequest next, List<PendingPeerRequest> batch) {
+        return next.request.isAboutTheRing() == batch.getLast().request.isAboutTheRing();
     }
 
     private void post(BatchHeader header) {
-        heldUp = null;
-        List<PendingPeerRequest> batch = underWay;
-        thread.execute(() -> {
+        injectedDelay = null;
+        List<PendingPeerRequest> batch = inFlight;
+        sender.execute(() -> {
             PeerConnection.Result result = connection.post(header, batch);
             context.loop.execute(() -> {
-                ended();
+                finishBatch();
                 switch (result) {
-                    case Unanswered(Reply instead) -> batch.forEach(one -> one.answer(instead));
-                    case Answered answered -> answered(batch, answered);
+                    case Unanswered(Reply failure) ->
+                            batch.forEach(pending -> pending.answer(failure));
+                    case Answered answered -> onAnswer(batch, answered);
                 }
             });
         });
     }
 
-    private void ended() {
-        heldUp = null;
-        underWay = List.of();
+    private void finishBatch() {
+        injectedDelay = null;
+        inFlight = List.of();
         if (queuedBytes > 0) {
-            arrangeFlush();
+            scheduleFlush();
         }
     }
 
-    private void answered(List<PendingPeerRequest> batch, Answered answered) {
-        batches++;
-        carried += batch.size();
+    private void onAnswer(List<PendingPeerRequest> batch, Answered answered) {
+        answeredBatches++;
+        answeredRequests += batch.size();
         sentBytes += answered.sentBytes();
         receivedBytes += answered.bytes();
-        double each = (double) answered.bytes() / batch.size();
-        answerBytesPerRequest = Math.max(1, Math.max(each, 0.8 * answerBytesPerRequest));
+        double bytesPerRequest = (double) answered.bytes() / batch.size();
+        answerBytesPerRequest = Math.max(1, Math.max(bytesPerRequest, 0.8 * answerBytesPerRequest));
         switch (answered.answer()) {
             case BatchAnswer.Replies(BatchHeader from, List<Reply> replies) -> {
-                context.identity.observe(from, "");
-                if (from.ringFingerprint() == context.identity.ringFingerprint()) {
-                    context.otherRings.accepted(peer);
+                context.headerExchange.observe(from, "");
+                if (from.ringFingerprint() == context.headerExchange.ringFingerprint()) {
+                    context.mismatchedPeers.accepted(peer);
                 }
                 for (int i = 0; i < batch.size(); i++) {
                     batch.get(i).answer(replies.get(i));
@@ -219,7 +222,7 @@ final class PeerQueue {
             }
             case BatchAnswer.Refusal(Reason reason, String detail) -> {
                 Reply refused = new Reply.Refused(reason, refusalText(reason, detail));
-                batch.forEach(one -> one.answer(refused));
+                batch.forEach(pending -> pending.answer(refused));
             }
         }
     }
@@ -228,15 +231,15 @@ final class PeerQueue {
         if (reason != Reason.RING_MISMATCH) {
             return detail;
         }
-        String sentence =
+        String description =
                 "%s has another ring: %s; this node has %s"
-                        .formatted(peer, detail, context.identity.ringDescription());
-        context.otherRings.refused(peer, sentence);
-        return sentence;
+                        .formatted(peer, detail, context.headerExchange.ringDescription());
+        context.mismatchedPeers.refused(peer, description);
+        return description;
     }
 
     /** Returns the reply to a request that did not fit into the queue. */
-    Reply full() {
+    Reply queueFullReply() {
         return new Reply.Failed(
                 Failure.NOT_SENT,
                 "the queue to " + peer + " is full: " + queuedBytes + " bytes are waiting");

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 
 /**
  * A request whose sender waits for the reply, and gets exactly one. Used on the event loop, except
- * for {@link #leftAt}.
+ * for {@link #toBatchItem}.
  */
 final class PendingPeerRequest {
 
@@ -56,13 +56,13 @@ final class PendingPeerRequest {
     }
 
     /** Returns the request with its remaining timeout. */
-    RequestBatch.Item leftAt(long nanos) {
-        long millis = Math.clamp((deadlineNanos - nanos) / 1_000_000L, 0, Integer.MAX_VALUE);
+    RequestBatch.Item toBatchItem(long nowNanos) {
+        long millis = Math.clamp((deadlineNanos - nowNanos) / 1_000_000L, 0, Integer.MAX_VALUE);
         return new RequestBatch.Item((int) millis, priority, request);
     }
 
     /** Returns the reply for a timeout; it shows whether the request was sent. */
-    Reply timedOut() {
+    Reply timeoutReply() {
         return sent
                 ? new Reply.Failed(Reply.Failure.TIMEOUT, to + " did not answer in time")
                 : new Reply.Failed(
@@ -80,7 +80,8 @@ final class PendingPeerRequest {
                             update.key().bytes().length + update.change().valueBytes();
                     case Request.Read read -> read.key().bytes().length;
                     case Request.Fetch fetch -> 8 * fetch.tokens().size();
-                    case Request.ConfirmTombstones ask -> OVERHEAD_BYTES * ask.tombstones().size();
+                    case Request.ConfirmTombstones confirm ->
+                            OVERHEAD_BYTES * confirm.tombstones().size();
                     case Request.ReapTombstones reap -> OVERHEAD_BYTES * reap.tombstones().size();
                     default -> 0;
                 };

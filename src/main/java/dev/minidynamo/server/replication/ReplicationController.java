@@ -40,13 +40,13 @@ import java.util.function.Consumer;
 public record ReplicationController(
         Scheduler loop,
         Clock clock,
-        BatchHeaderExchange identity,
-        RequestHandler handler,
-        LinkFaults faults,
-        BatchAdmissionCheck admission) {
+        BatchHeaderExchange headerExchange,
+        RequestHandler requestHandler,
+        LinkFaults linkFaults,
+        BatchAdmissionCheck admissionCheck) {
 
     /** The maximum size of the answer to a batch. */
-    private static final int MAX_BYTES = 64 << 20;
+    private static final int MAX_RESPONSE_BYTES = 64 << 20;
 
     private static final int MAX_WAIT_MILLIS = 60_000;
 
@@ -55,7 +55,7 @@ public record ReplicationController(
      * sent this long after the last request of the batch has timed out. An earlier answer would
      * show the sender that this node is up.
      */
-    private static final int UNHEARD_MILLIS = 1_000;
+    private static final int LOST_BATCH_DELAY_MILLIS = 1_000;
 
     private static final BatchAnswer LOST =
             new BatchAnswer.Refusal(Reason.OVERLOADED, "dropped by an injected fault");
@@ -74,8 +74,8 @@ public record ReplicationController(
     }
 
     private void attempt(RawRequest request, Consumer<BufferedResponse> send) {
-        if (!loop.attempt(() -> answer(request, send))) {
-            send.accept(ProblemException.bug().answer());
+        if (!loop.attempt(() -> receive(request, send))) {
+            send.accept(ProblemException.bug().toResponse());
         }
     }
 
@@ -83,42 +83,44 @@ public record ReplicationController(
      * Answers 200 with the encoded replies, even if requests fail, or 400 if the body is not a
      * valid batch.
      */
-    private void answer(RawRequest request, Consumer<BufferedResponse> answer) {
+    private void receive(RawRequest request, Consumer<BufferedResponse> answer) {
         String process =
-                Objects.requireNonNullElse(request.headers().get(HttpTransport.PROCESS), "");
+                Objects.requireNonNullElse(request.headers().get(HttpTransport.PROCESS_HEADER), "");
         Horizon horizon = HorizonHeader.parse(request.headers().get(HorizonHeader.NAME));
-        Collector collector;
+        ReplyCollector collector;
         try {
             RequestBatch batch = BatchCodec.decodeRequests(request.body());
             collector =
-                    new Collector(
+                    new ReplyCollector(
                             new RequestBatch(batch.header().withHorizon(horizon), batch.items()),
                             process,
                             answer);
         } catch (MalformedMessageException e) {
-            answer.accept(ProblemException.badRequest(String.valueOf(e.getMessage())).answer());
+            answer.accept(ProblemException.badRequest(String.valueOf(e.getMessage())).toResponse());
             return;
         }
-        LinkFaults.Rule rule = faults.rule(collector.batch.header().sender());
+        LinkFaults.Rule rule = linkFaults.rule(collector.batch.header().sender());
         if (rule == null) {
             collector.handle();
         } else if (rule.loses(ThreadLocalRandom.current().nextInt(100))) {
-            later(collector.longestMillis() + UNHEARD_MILLIS, () -> collector.finish(LOST));
+            schedule(
+                    collector.longestTimeoutMillis() + LOST_BATCH_DELAY_MILLIS,
+                    () -> collector.finish(LOST));
         } else {
-            later(rule.delayMillis(), collector::handle);
+            schedule(rule.delayMillis(), collector::handle);
         }
     }
 
-    private Scheduler.Timer later(int millis, Runnable task) {
+    private Scheduler.Timer schedule(int millis, Runnable task) {
         return loop.after(Math.min(millis, MAX_WAIT_MILLIS), task);
     }
 
     /** Collects the replies to one batch. */
-    private final class Collector {
+    private final class ReplyCollector {
 
         private final RequestBatch batch;
         private final String process;
-        private final Consumer<BufferedResponse> answer;
+        private final Consumer<BufferedResponse> respond;
         private final long arrivedNanos = clock.monotonicNanos();
         private final List<Reply> replies;
 
@@ -128,17 +130,17 @@ public record ReplicationController(
          */
         private int missing;
 
-        private Scheduler.Timer guard = () -> {};
+        private Scheduler.Timer timeout = () -> {};
 
-        Collector(RequestBatch batch, String process, Consumer<BufferedResponse> answer) {
+        ReplyCollector(RequestBatch batch, String process, Consumer<BufferedResponse> respond) {
             this.batch = batch;
             this.process = process;
-            this.answer = answer;
+            this.respond = respond;
             this.missing = batch.items().size() + 1;
             this.replies = new ArrayList<>(Collections.nCopies(missing - 1, OVERDUE));
         }
 
-        int longestMillis() {
+        int longestTimeoutMillis() {
             int longest = 0;
             for (RequestBatch.Item item : batch.items()) {
                 longest = Math.max(longest, item.timeoutMillis());
@@ -147,12 +149,12 @@ public record ReplicationController(
         }
 
         void handle() {
-            BatchAnswer.Refusal refusal = admission.refusal(batch);
+            BatchAnswer.Refusal refusal = admissionCheck.refusal(batch);
             if (refusal != null) {
                 finish(refusal);
                 return;
             }
-            identity.observe(batch.header(), process);
+            headerExchange.observe(batch.header(), process);
             long waitedMillis = (clock.monotonicNanos() - arrivedNanos) / 1_000_000;
             for (int i = 0; i < replies.size(); i++) {
                 RequestBatch.Item item = batch.items().get(i);
@@ -163,7 +165,7 @@ public record ReplicationController(
                 }
             }
             if (missing > 1) {
-                guard = later(longestMillis(), this::complete);
+                timeout = schedule(longestTimeoutMillis(), this::complete);
             }
             countDown();
         }
@@ -171,7 +173,7 @@ public record ReplicationController(
         private void handle(int index, Request request) {
             NodeId sender = batch.header().sender();
             if (!loop.attempt(
-                    () -> handler.handle(sender, request, reply -> replied(index, reply)))) {
+                    () -> requestHandler.handle(sender, request, reply -> replied(index, reply)))) {
                 replied(index, BUG);
             }
         }
@@ -191,19 +193,19 @@ public record ReplicationController(
 
         private void complete() {
             missing = 0;
-            guard.cancel();
-            finish(new BatchAnswer.Replies(identity.header(), replies));
+            timeout.cancel();
+            finish(new BatchAnswer.Replies(headerExchange.header(), replies));
         }
 
-        void finish(BatchAnswer whole) {
-            byte[] body = BatchCodec.encode(whole, MAX_BYTES);
+        void finish(BatchAnswer answer) {
+            byte[] body = BatchCodec.encode(answer, MAX_RESPONSE_BYTES);
             BufferedResponse response =
                     new BufferedResponse(200).body("application/octet-stream", body);
-            if (whole instanceof BatchAnswer.Replies(BatchHeader header, var _)
+            if (answer instanceof BatchAnswer.Replies(BatchHeader header, var _)
                     && header.horizon() != null) {
                 response.header(HorizonHeader.NAME, HorizonHeader.format(header.horizon()));
             }
-            answer.accept(response);
+            respond.accept(response);
         }
     }
 }

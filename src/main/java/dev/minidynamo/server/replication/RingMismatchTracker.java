@@ -19,39 +19,41 @@ import java.util.function.LongSupplier;
 final class RingMismatchTracker {
 
     private static final Logger LOG = LoggerFactory.getLogger(RingMismatchTracker.class);
-    private static final long MOMENT_NANOS = 3_000_000_000L;
+    private static final long WARN_AFTER_NANOS = 3_000_000_000L;
 
-    private final LongSupplier nanos;
-    private final Map<NodeId, Long> since = new TreeMap<>();
+    private final LongSupplier nanoClock;
+    private final Map<NodeId, Long> firstRefusalNanos = new TreeMap<>();
     private final Set<NodeId> logged = new TreeSet<>();
 
-    RingMismatchTracker(LongSupplier nanos) {
-        this.nanos = nanos;
+    RingMismatchTracker(LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
     }
 
-    /** Records that a peer refused requests; {@code sentence} describes both rings. */
-    void refused(NodeId peer, String sentence) {
-        long now = nanos.getAsLong();
-        Long first = since.putIfAbsent(peer, now);
-        if (first != null && now - first >= MOMENT_NANOS && logged.add(peer)) {
+    /** Records that a peer refused requests; {@code description} describes both rings. */
+    void refused(NodeId peer, String description) {
+        long now = nanoClock.getAsLong();
+        Long first = firstRefusalNanos.putIfAbsent(peer, now);
+        if (first != null && now - first >= WARN_AFTER_NANOS && logged.add(peer)) {
             LOG.warn(
                     "{}. The nodes refuse each other's requests until their rings are equal.",
-                    sentence);
+                    description);
         }
     }
 
     void accepted(NodeId peer) {
-        if (!since.isEmpty() && since.remove(peer) != null && logged.remove(peer)) {
+        if (!firstRefusalNanos.isEmpty()
+                && firstRefusalNanos.remove(peer) != null
+                && logged.remove(peer)) {
             LOG.info("{} now has the same ring as this node.", peer);
         }
     }
 
     void forget(NodeId peer) {
-        since.remove(peer);
+        firstRefusalNanos.remove(peer);
         logged.remove(peer);
     }
 
     Set<NodeId> peers() {
-        return new TreeSet<>(since.keySet());
+        return new TreeSet<>(firstRefusalNanos.keySet());
     }
 }

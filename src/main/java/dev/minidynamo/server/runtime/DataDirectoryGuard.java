@@ -44,7 +44,7 @@ final class DataDirectoryGuard {
      */
     static DataDirectoryGuard prepare(Path root) throws IOException {
         if (isEmpty(root)) {
-            closeToOthers(root);
+            makePrivate(root);
         } else if (!belongsToANode(root)) {
             requireFreeNames(root);
         }
@@ -77,7 +77,7 @@ final class DataDirectoryGuard {
                 : new FileAttribute<?>[0];
     }
 
-    private static void closeToOthers(Path root) throws IOException {
+    private static void makePrivate(Path root) throws IOException {
         try {
             Files.setPosixFilePermissions(root, PosixFilePermissions.fromString(PRIVATE_FOLDER));
         } catch (FileSystemException | UnsupportedOperationException notOurs) {

@@ -24,17 +24,22 @@ final class DiskFullDetector {
 
     private static final long MIN_FREE_BYTES = 8 << 20;
     private static final int MAX_MESSAGE_LENGTH = 1024;
-    private static final String ENGLISH = "No space left on device";
+    private static final String ENGLISH_MESSAGE = "No space left on device";
 
     /** The messages for ENOSPC, and for EDQUOT on Linux and macOS. */
-    private static final List<String> WORDS =
-            List.of(ENGLISH, "Disk quota exceeded", messageOf(28), messageOf(122), messageOf(69));
+    private static final List<String> DISK_FULL_MESSAGES =
+            List.of(
+                    ENGLISH_MESSAGE,
+                    "Disk quota exceeded",
+                    messageOf(28),
+                    messageOf(122),
+                    messageOf(69));
 
     private DiskFullDetector() {}
 
     /** Converts a write error to a {@link DiskFullException} if the disk is full. */
-    static IOException translated(IOException e, Path place) {
-        return isNamedBy(e) || !hasRoom(place) ? full(e) : e;
+    static IOException translated(IOException e, Path path) {
+        return hasDiskFullMessage(e) || !hasFreeSpace(path) ? full(e) : e;
     }
 
     /**
@@ -43,12 +48,12 @@ final class DiskFullDetector {
      * because the state of the file is unknown after such an error.
      */
     static IOException translatedAtSync(IOException e) {
-        return isNamedBy(e) ? full(e) : e;
+        return hasDiskFullMessage(e) ? full(e) : e;
     }
 
-    private static boolean isNamedBy(IOException e) {
+    private static boolean hasDiskFullMessage(IOException e) {
         String message = String.valueOf(e.getMessage());
-        return WORDS.stream().anyMatch(message::contains);
+        return DISK_FULL_MESSAGES.stream().anyMatch(message::contains);
     }
 
     private static DiskFullException full(IOException e) {
@@ -57,9 +62,9 @@ final class DiskFullDetector {
         return full;
     }
 
-    private static boolean hasRoom(Path place) {
+    private static boolean hasFreeSpace(Path path) {
         try {
-            return Files.getFileStore(place).getUsableSpace() > MIN_FREE_BYTES;
+            return Files.getFileStore(path).getUsableSpace() > MIN_FREE_BYTES;
         } catch (IOException e) {
             return true;
         }
@@ -81,7 +86,7 @@ final class DiskFullDetector {
                                     .invokeExact(error);
             return text.reinterpret(MAX_MESSAGE_LENGTH).getString(0, locale);
         } catch (Throwable e) {
-            return ENGLISH; // native access is not allowed
+            return ENGLISH_MESSAGE; // native access is not allowed
         }
     }
 }

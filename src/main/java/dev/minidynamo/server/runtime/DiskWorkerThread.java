@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * channel that it uses.
  *
  * <p>If a job throws anything but {@link IOException}, there is a bug or the heap is exhausted. The
- * worker then calls {@code fatal} and accepts no more jobs.
+ * worker then calls {@code onFatalError} and accepts no more jobs.
  */
 public final class DiskWorkerThread implements DiskWorker, AutoCloseable {
 
@@ -26,12 +26,12 @@ public final class DiskWorkerThread implements DiskWorker, AutoCloseable {
 
     private final ExecutorService thread;
     private final Scheduler loop;
-    private final Consumer<Throwable> fatal;
+    private final Consumer<Throwable> onFatalError;
 
-    public DiskWorkerThread(String name, Scheduler loop, Consumer<Throwable> fatal) {
+    public DiskWorkerThread(String name, Scheduler loop, Consumer<Throwable> onFatalError) {
         this.thread = thread(name);
         this.loop = loop;
-        this.fatal = fatal;
+        this.onFatalError = onFatalError;
     }
 
     /**
@@ -64,7 +64,7 @@ public final class DiskWorkerThread implements DiskWorker, AutoCloseable {
                 LOG.error("A disk operation failed because of a bug. The node stops.", bug);
             } finally { // logging can fail if a class cannot be loaded
                 thread.shutdown();
-                fatal.accept(bug);
+                onFatalError.accept(bug);
             }
         }
     }

@@ -24,10 +24,10 @@ import java.util.function.Consumer;
  * The single thread on which the whole core of a node runs. It waits for tasks, timers and sockets
  * together, so that no other thread has to be woken to read a request or send an answer.
  *
- * <p>A task that throws is a bug. The loop then stops and calls {@code fatal}, which ends the
- * process, because the state of the core is undefined. Code that handles a client's request or a
- * peer's message runs in {@link #attempt} instead; there, only errors that would affect every later
- * request, such as an exhausted heap, end the process.
+ * <p>A task that throws is a bug. The loop then stops and calls {@code onFatalError}, which ends
+ * the process, because the state of the core is undefined. Code that handles a client's request or
+ * a peer's message runs in {@link #attempt} instead; there, only errors that would affect every
+ * later request, such as an exhausted heap, end the process.
  */
 public final class EventLoop implements Scheduler, AutoCloseable {
 
@@ -40,21 +40,21 @@ public final class EventLoop implements Scheduler, AutoCloseable {
     private static final int MAX_BUSY_ROUNDS = 8;
 
     private final Thread thread;
-    private final Consumer<Throwable> fatal;
-    private final Selector sockets;
-    private final LinkedBlockingQueue<Runnable> handedIn = new LinkedBlockingQueue<>();
+    private final Consumer<Throwable> onFatalError;
+    private final Selector selector;
+    private final LinkedBlockingQueue<Runnable> submitted = new LinkedBlockingQueue<>();
     private final List<Runnable> round = new ArrayList<>();
     private final PriorityQueue<ScheduledTask> timers = new PriorityQueue<>();
     private final ArrayDeque<Runnable> whenIdle = new ArrayDeque<>();
     private int busyRounds;
 
-    private volatile boolean waits;
+    private volatile boolean selecting;
     private volatile boolean stopped;
 
-    public EventLoop(String name, Consumer<Throwable> fatal) {
-        this.fatal = fatal;
+    public EventLoop(String name, Consumer<Throwable> onFatalError) {
+        this.onFatalError = onFatalError;
         try {
-            this.sockets = Selector.open();
+            this.selector = Selector.open();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -69,9 +69,9 @@ public final class EventLoop implements Scheduler, AutoCloseable {
 
     @Override
     public void execute(Runnable task) {
-        handedIn.add(task);
-        if (waits) {
-            sockets.wakeup();
+        submitted.add(task);
+        if (selecting) {
+            selector.wakeup();
         }
     }
 
@@ -81,7 +81,7 @@ public final class EventLoop implements Scheduler, AutoCloseable {
      * interest set.
      */
     public SelectionKey register(SelectableChannel channel) throws ClosedChannelException {
-        return channel.register(sockets, 0);
+        return channel.register(selector, 0);
     }
 
     @Override
@@ -160,20 +160,20 @@ public final class EventLoop implements Scheduler, AutoCloseable {
             while (!stopped) {
                 runRound();
             }
-            sockets.close();
+            selector.close();
         } catch (Throwable bug) {
             stopped = true;
             try {
                 LOG.error("A task of the event loop failed because of a bug. The node stops.", bug);
             } finally { // logging can fail if a class cannot be loaded
-                fatal.accept(bug);
+                onFatalError.accept(bug);
             }
         }
     }
 
     private void runRound() throws IOException {
         boolean idle = !awaitWork();
-        handedIn.drainTo(round);
+        submitted.drainTo(round);
         for (Runnable task : round) {
             if (!stopped) {
                 task.run();
@@ -198,20 +198,20 @@ public final class EventLoop implements Scheduler, AutoCloseable {
      */
     private boolean awaitWork() throws IOException {
         // Set before the queue is checked, so that execute() wakes the loop for every later task.
-        waits = true;
+        selecting = true;
         ScheduledTask next = timers.peek();
         long nanos = next == null ? Long.MAX_VALUE : next.dueNanos - System.nanoTime();
         long millis = Math.ceilDiv(nanos, 1_000_000L);
         int served =
-                millis > 0 && handedIn.isEmpty() && whenIdle.isEmpty()
-                        ? sockets.select(this::serve, millis)
-                        : sockets.selectNow(this::serve);
-        waits = false;
-        return served > 0 || !handedIn.isEmpty();
+                millis > 0 && submitted.isEmpty() && whenIdle.isEmpty()
+                        ? selector.select(this::serve, millis)
+                        : selector.selectNow(this::serve);
+        selecting = false;
+        return served > 0 || !submitted.isEmpty();
     }
 
     private void serve(SelectionKey ready) {
-        waits = false;
+        selecting = false;
         if (ready.attachment() instanceof Runnable task) {
             attempt(task);
         }

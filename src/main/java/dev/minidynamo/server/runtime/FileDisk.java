@@ -55,24 +55,25 @@ public final class FileDisk implements Disk, AutoCloseable {
     /** Locks the directory, and creates it if it does not exist. */
     public static FileDisk open(Path directory) throws IOException {
         Path root = directory.toAbsolutePath().normalize();
-        makeDurably(root);
+        createDurably(root);
         DataDirectoryGuard guard = DataDirectoryGuard.prepare(root);
         warnIfNotSynced(root);
         FileChannel channel = channel(root.resolve(DataDirectoryGuard.LOCK));
         if (tryLock(channel, root) == null) {
-            String holder = holder(channel).map(user -> " (process " + user.pid() + ")").orElse("");
+            String holder =
+                    holder(channel).map(process -> " (process " + process.pid() + ")").orElse("");
             channel.close();
             throw new DataDirectoryInUseException(
                     ("the data directory %s is in use by another process%s; stop that process, or"
                                     + " give this node its own --data-dir.")
                             .formatted(directory, holder));
         }
-        tellWho(channel);
+        writeProcessId(channel);
         return new FileDisk(root, channel, guard);
     }
 
     /** Writes the process ID to the lock file, for {@link #holder}. */
-    private static void tellWho(FileChannel channel) {
+    private static void writeProcessId(FileChannel channel) {
         // The text always has the same length, so overwriting it rarely needs free space.
         String pid = String.format(Locale.ROOT, "%-20d", ProcessHandle.current().pid());
         try {
@@ -93,12 +94,12 @@ public final class FileDisk implements Disk, AutoCloseable {
     }
 
     /** Creates a directory and its missing parents, and syncs the new entries to disk. */
-    private static void makeDurably(Path directory) throws IOException {
-        Path above = directory.getParent();
-        if (above != null && !Files.isDirectory(directory)) {
-            makeDurably(above);
+    private static void createDurably(Path directory) throws IOException {
+        Path parent = directory.getParent();
+        if (parent != null && !Files.isDirectory(directory)) {
+            createDurably(parent);
             Files.createDirectories(directory);
-            sync(above);
+            sync(parent);
         }
     }
 
@@ -115,11 +116,11 @@ public final class FileDisk implements Disk, AutoCloseable {
     }
 
     /** Returns the error for a file system that cannot lock files, as NFS without a lock server. */
-    static IOException withoutLocks(Path root, IOException why) throws IOException {
+    static IOException withoutLocks(Path root, IOException cause) throws IOException {
         return new IOException(
                 "its file system (%s) cannot lock files (%s); choose a local --data-dir"
-                        .formatted(Files.getFileStore(root).type(), why.getMessage()),
-                why);
+                        .formatted(Files.getFileStore(root).type(), cause.getMessage()),
+                cause);
     }
 
     /** Warns if the file system cannot sync directories, as with VirtualBox and CIFS. */
@@ -134,7 +135,7 @@ public final class FileDisk implements Disk, AutoCloseable {
     }
 
     /** Returns the process that uses a data directory, if there is one. */
-    public static Optional<ProcessHandle> user(Path directory) throws IOException {
+    public static Optional<ProcessHandle> lockHolder(Path directory) throws IOException {
         Path file = directory.resolve(DataDirectoryGuard.LOCK);
         if (!Files.exists(file)) {
             return Optional.empty();

@@ -22,14 +22,14 @@ class PortReservationTest {
             used = socket.getLocalPort();
         }
         List<Member> members = List.of(new Member(new NodeId("n1"), "127.0.0.1:" + used, "", null));
-        HostPort first = HostPort.freeBeside(members);
+        HostPort first = HostPort.nextFreeAfter(members);
         PortReservation held = new PortReservation(first);
-        HostPort second = HostPort.freeBeside(members);
+        HostPort second = HostPort.nextFreeAfter(members);
         assertThat(second.port()).isGreaterThan(first.port());
         assertThatThrownBy(() -> new PortReservation(first)).isInstanceOf(IOException.class);
 
         held.start();
         assertThat(held.isRunning()).isTrue();
-        assertThat(HostPort.freeBeside(members)).isEqualTo(first);
+        assertThat(HostPort.nextFreeAfter(members)).isEqualTo(first);
     }
 }

@@ -40,7 +40,7 @@ class CommandLineFlagsTest {
     @Test
     void aSwitchDoesNotTakeTheNextPropertyAsItsValue() {
         CommandSpec spec = CommandSpec.create();
-        new FlagDefinitions(spec).ofCluster();
+        new FlagDefinitions(spec).addClusterFlags();
         CommandLine line = new CommandLine(spec).setUnmatchedArgumentsAllowed(true);
 
         List<String> others =

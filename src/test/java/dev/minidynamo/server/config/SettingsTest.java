@@ -191,7 +191,7 @@ class SettingsTest {
             })
     void anUnknownSettingIsRefusedWithTheNearest(String name, String hint) {
         StandardEnvironment environment = environment(Map.of(), Map.of(name, "x"));
-        assertThatThrownBy(() -> UnknownSettingsCheck.refuse(environment))
+        assertThatThrownBy(() -> UnknownSettingsCheck.check(environment))
                 .hasMessage("unknown setting " + name + "; " + hint);
     }
 
@@ -212,7 +212,7 @@ class SettingsTest {
                 "PATH"
             })
     void everySpellingOfASettingIsTakenAndSoIsWhatIsNotOurs(String name) {
-        UnknownSettingsCheck.refuse(environment(Map.of(), Map.of(name, "x")));
+        UnknownSettingsCheck.check(environment(Map.of(), Map.of(name, "x")));
     }
 
     private static String sentenceOf(Throwable failure) {

@@ -45,8 +45,8 @@ class NodeRequestGateTest {
     private static TestNode node(List<String> secrets, @Nullable String apiToken) {
         return TestNode.alone(
                 new ApiOptions(
-                        ApiOptions.Bounds.ofValues(100),
-                        ApiOptions.Times.DEFAULT,
+                        ApiOptions.Limits.forValueSize(100),
+                        ApiOptions.Timeouts.DEFAULT,
                         QuorumMode.SLOPPY,
                         new ApiOptions.Access(secrets, apiToken, Set.of("proxied.example"))));
     }

@@ -34,9 +34,9 @@ class OverloadTest {
 
     @BeforeEach
     void start() {
-        ApiOptions.Bounds bounds =
-                new ApiOptions.Bounds(1 << 20, OPERATIONS, BODY_BYTES, CONNECTIONS);
-        ApiOptions.Times times = new ApiOptions.Times(2_000, HEAD_MILLIS, 60_000, 0);
+        ApiOptions.Limits bounds =
+                new ApiOptions.Limits(1 << 20, OPERATIONS, BODY_BYTES, CONNECTIONS);
+        ApiOptions.Timeouts times = new ApiOptions.Timeouts(2_000, HEAD_MILLIS, 60_000, 0);
         node = TestNode.alone(new ApiOptions(bounds, times, QuorumMode.SLOPPY, TestNode.OPEN));
     }
 

@@ -20,12 +20,12 @@ import java.util.List;
 class UnreadAnswersTest {
 
     private static final int VALUE_BYTES = 1 << 20;
-    private static final ApiOptions.Times TIMES = ApiOptions.Times.DEFAULT;
+    private static final ApiOptions.Timeouts TIMES = ApiOptions.Timeouts.DEFAULT;
 
     private final TestNode node =
             TestNode.alone(
                     new ApiOptions(
-                            new ApiOptions.Bounds(VALUE_BYTES, 512, 4 * VALUE_BYTES, 1_000),
+                            new ApiOptions.Limits(VALUE_BYTES, 512, 4 * VALUE_BYTES, 1_000),
                             TIMES,
                             QuorumMode.SLOPPY,
                             TestNode.OPEN));

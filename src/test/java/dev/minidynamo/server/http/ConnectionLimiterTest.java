@@ -24,7 +24,7 @@ class ConnectionLimiterTest {
     @Test
     void aConnectionThatAnotherThreadIsClosingDisturbsNoSweep() throws IOException {
         ConnectionLimiter connections =
-                new ConnectionLimiter(new SystemClock(), 1, TestNode.OPTIONS.times());
+                new ConnectionLimiter(new SystemClock(), 1, TestNode.OPTIONS.timeouts());
         Server server = new Server();
         EventLoopConnector connector =
                 new EventLoopConnector(server, new ServerConnector(server), null);
@@ -34,9 +34,9 @@ class ConnectionLimiterTest {
             SelectionKey key = channel.register(selector, 0);
             EventLoopConnector.Client endPoint = connector.new Client(channel, key);
             connections.onOpened(connection(endPoint));
-            connections.sweep(); // sees its first request
+            connections.closeIdleConnections(); // sees its first request
             key.cancel();
-            assertThatCode(connections::sweep).doesNotThrowAnyException();
+            assertThatCode(connections::closeIdleConnections).doesNotThrowAnyException();
         }
     }
 

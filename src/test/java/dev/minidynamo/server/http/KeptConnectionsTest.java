@@ -31,8 +31,8 @@ class KeptConnectionsTest {
 
     @BeforeEach
     void start() {
-        ApiOptions.Bounds bounds = new ApiOptions.Bounds(1 << 20, OPERATIONS, 2 << 20, 1_000);
-        ApiOptions.Times times = new ApiOptions.Times(2_000, 20_000, BODY_MILLIS, 0);
+        ApiOptions.Limits bounds = new ApiOptions.Limits(1 << 20, OPERATIONS, 2 << 20, 1_000);
+        ApiOptions.Timeouts times = new ApiOptions.Timeouts(2_000, 20_000, BODY_MILLIS, 0);
         node = TestNode.alone(new ApiOptions(bounds, times, QuorumMode.SLOPPY, TestNode.OPEN));
     }
 
@@ -264,7 +264,7 @@ class KeptConnectionsTest {
                         return silent.ended();
                     });
             assertThat(resting.ended()).isFalse();
-            node.advance(Duration.ofMillis(ConnectionLimiter.REST_MILLIS));
+            node.advance(Duration.ofMillis(ConnectionLimiter.IDLE_TIMEOUT_MILLIS));
             await().until(resting::ended);
         }
     }

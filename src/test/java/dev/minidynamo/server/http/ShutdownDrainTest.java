@@ -23,8 +23,8 @@ class ShutdownDrainTest {
         ApiOptions usual = TestNode.OPTIONS;
         ApiOptions patient =
                 new ApiOptions(
-                        usual.bounds(),
-                        usual.times().withDrain(Duration.ofSeconds(4)),
+                        usual.limits(),
+                        usual.timeouts().withDrain(Duration.ofSeconds(4)),
                         usual.defaultMode(),
                         usual.access());
         try (TestNode node = TestNode.alone(patient);

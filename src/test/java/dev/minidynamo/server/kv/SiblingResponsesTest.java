@@ -24,7 +24,7 @@ class SiblingResponsesTest {
             new Siblings(Siblings.NOTHING, List.of(new Version(7, new NodeId("n1"), 3)), List.of());
 
     private static HttpFields sent(String context) {
-        return HttpFields.build().add(SiblingResponses.CONTEXT, context);
+        return HttpFields.build().add(SiblingResponses.CONTEXT_HEADER, context);
     }
 
     @Test

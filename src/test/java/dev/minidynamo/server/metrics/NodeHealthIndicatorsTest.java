@@ -19,11 +19,11 @@ class NodeHealthIndicatorsTest {
     private static final NodeId N1 = new NodeId("n1");
     private static final NodeId N2 = new NodeId("n2");
 
-    private static Health quorum(Set<NodeId> otherRings) {
-        return quorum(otherRings, false);
+    private static Health quorum(Set<NodeId> mismatchedPeers) {
+        return quorum(mismatchedPeers, false);
     }
 
-    private static Health quorum(Set<NodeId> otherRings, boolean runsTwice) {
+    private static Health quorum(Set<NodeId> mismatchedPeers, boolean runsTwice) {
         ClusterConfig cluster =
                 new ClusterConfig(
                         "test",
@@ -39,7 +39,7 @@ class NodeHealthIndicatorsTest {
                 new FailureDetectorStatus.Peer(
                         N2, Liveness.UP, 0, 0, 0, 1, 0, true, false, 0, "", runsTwice);
         return NodeHealthIndicators.quorum(
-                cluster, N1, new FailureDetectorStatus(0, 0, List.of(up)), otherRings);
+                cluster, N1, new FailureDetectorStatus(0, 0, List.of(up)), mismatchedPeers);
     }
 
     @Test

@@ -32,9 +32,9 @@ class PeerMetricsTest {
     @Test
     void whoJoinsHasMetricsAndWhoHasLeftHasNone() {
         PeerMetrics metrics = new PeerMetrics(registry, new NodeStatusSampler(null, null, null));
-        metrics.follow(List.of(N2, N3));
+        metrics.setPeers(List.of(N2, N3));
         int ofTwo = registry.getMeters().size();
-        metrics.follow(List.of(N3, N4));
+        metrics.setPeers(List.of(N3, N4));
         assertThat(peers()).containsExactly("n3", "n4");
         assertThat(registry.getMeters()).hasSize(ofTwo);
     }

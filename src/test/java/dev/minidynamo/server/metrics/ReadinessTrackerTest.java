@@ -57,7 +57,9 @@ class ReadinessTrackerTest {
     }
 
     private static NodeStatusSample sample(
-            boolean synchronised, List<FailureDetectorStatus.Peer> peers, Set<NodeId> otherRings) {
+            boolean synchronised,
+            List<FailureDetectorStatus.Peer> peers,
+            Set<NodeId> mismatchedPeers) {
         NodeStatus status =
                 new NodeStatus(
                         new NodeId("n1"),
@@ -74,6 +76,6 @@ class ReadinessTrackerTest {
                         new FailureDetectorStatus(0, 0, peers),
                         "",
                         List.of());
-        return new NodeStatusSample(status, Map.of(), otherRings, true);
+        return new NodeStatusSample(status, Map.of(), mismatchedPeers, true);
     }
 }

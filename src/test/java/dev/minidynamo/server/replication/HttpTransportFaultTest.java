@@ -273,11 +273,11 @@ class HttpTransportFaultTest {
                                     .contains("the ring of n1");
                         });
         first(node.ping(N2, 5_000));
-        assertThat(node.transport.otherRings()).containsExactly(N2);
+        assertThat(node.transport.mismatchedPeers()).containsExactly(N2);
 
         peerAnswers(replies(N2, new Reply.Done()));
         first(node.ping(N2, 5_000));
-        assertThat(node.transport.otherRings()).isEmpty();
+        assertThat(node.transport.mismatchedPeers()).isEmpty();
     }
 
     @Test
