@@ -32,7 +32,7 @@ public final class JoinTask {
     }
 
     public void requestJoin() {
-        if (node.rings().isMember()) {
+        if (node.gossip().isMember()) {
             finish(node.ring().members().config());
             return;
         }
@@ -43,7 +43,7 @@ public final class JoinTask {
             retry(String.valueOf(impossible.getMessage()));
             return;
         }
-        node.rings().changes().change(next, this::retry);
+        node.ringChanges().change(next, this::retry);
     }
 
     /**

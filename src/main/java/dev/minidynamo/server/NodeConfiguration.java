@@ -2,7 +2,6 @@ package dev.minidynamo.server;
 
 import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.server.http.ApiOptions;
-import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.server.http.LocalNodeRingView;
 import dev.minidynamo.server.replication.HttpTransport;
 import dev.minidynamo.server.runtime.DiskWorkerThread;
@@ -44,8 +43,8 @@ import java.time.Duration;
 import javax.net.ssl.SSLContext;
 
 /**
- * Creates the node, with its threads, clock and network. {@link StoreConfiguration} lists its
- * parts. The simulator creates its nodes with the same {@link NodeAssembly}.
+ * Creates what a node runs on: its options, threads, clock and network. {@link StoreConfiguration}
+ * builds the node on top of these.
  */
 @Configuration(proxyBeanMethods = false)
 public class NodeConfiguration {
@@ -53,7 +52,7 @@ public class NodeConfiguration {
     private static final Logger LOG = LoggerFactory.getLogger(NodeConfiguration.class);
 
     /** The exit status after a fatal error; EX_SOFTWARE in sysexits.h. */
-    private static final int FATAL = 70;
+    private static final int EXIT_FATAL = 70;
 
     /**
      * The maximum total size of the values that wait to be written to the disk. The same limit
@@ -64,7 +63,7 @@ public class NodeConfiguration {
     /**
      * The heap that a node needs without any data. The index of the keys can use half of the rest.
      */
-    private static final long BESIDE_KEYS = 32 << 20;
+    private static final long BASE_HEAP_BYTES = 32 << 20;
 
     private final Settings settings;
     private final ClusterConfig cluster;
@@ -81,7 +80,7 @@ public class NodeConfiguration {
         try {
             LOG.error("{} The process ends; its next start recovers from the log.", reason);
         } finally { // logging can fail if a class cannot be loaded
-            Runtime.getRuntime().halt(FATAL);
+            Runtime.getRuntime().halt(EXIT_FATAL);
         }
     }
 
@@ -130,10 +129,9 @@ public class NodeConfiguration {
         return new HttpTransport(self, loop, settings.secret(), tls.getIfAvailable());
     }
 
-    /** Creates the node on its event loop. */
+    /** Gives the factories of the parts their options, and the real disk, network and threads. */
     @Bean
-    Node node(
-            EventLoop loop,
+    NodeAssembly nodeAssembly(
             Clock clock,
             FileDisk disk,
             DiskWorkerThread logWorker,
@@ -143,7 +141,7 @@ public class NodeConfiguration {
             HttpTransport transport,
             SpringTaskTimers timers,
             ObjectProvider<NodeAssemblyCustomizer> assemblies) {
-        NodeEnvironment ports =
+        NodeEnvironment environment =
                 new NodeEnvironment(
                         clock,
                         timers.scheduler(),
@@ -156,10 +154,7 @@ public class NodeConfiguration {
                         transport,
                         NodeConfiguration::halt,
                         LOG::info);
-        NodeAssembly assembly =
-                assemblies.getIfAvailable(() -> NodeAssembly::new).create(options(), ports);
-        return new EventLoopCaller(loop, Long.MAX_VALUE)
-                .await((ready, failed) -> assembly.assemble(ready, failed::accept));
+        return assemblies.getIfAvailable(() -> NodeAssembly::new).create(options(), environment);
     }
 
     @Bean
@@ -177,23 +172,28 @@ public class NodeConfiguration {
     }
 
     private NodeOptions options() {
-        StoreOptions usual = StoreOptions.defaults(cluster.cluster(), self);
-        Duration snapInterval = settings.snapInterval();
-        long heap = Runtime.getRuntime().maxMemory();
-        long queue = Math.min(MAX_QUEUED_BYTES, heap / 8);
-        LogOptions log = usual.log().withSync(settings.sync()).withMaxQueueBytes(queue);
-        StoreOptions store =
-                usual.withLog(log).withIndexBytes(Math.max(heap / 16, (heap - BESIDE_KEYS) / 2));
-        AntiEntropyOptions antiEntropy =
-                AntiEntropyOptions.of(
-                        settings.ae(), settings.aeInterval().toMillis(), settings.aeMax());
+        long heapBytes = Runtime.getRuntime().maxMemory();
+        // The writes that wait for the disk, and the unfinished requests, get an eighth each.
+        long queuedBytes = Math.min(MAX_QUEUED_BYTES, heapBytes / 8);
+        // Even a heap that is hardly above the base has a sixteenth for some keys.
+        long indexBytes = Math.max(heapBytes / 16, (heapBytes - BASE_HEAP_BYTES) / 2);
+        // A large value is copied several times on its way to a peer.
+        long largeReadBytes = heapBytes / 32;
+
+        StoreOptions defaults = StoreOptions.defaults(cluster.cluster(), self);
+        LogOptions log = defaults.log().withSync(settings.sync()).withMaxQueueBytes(queuedBytes);
+        StoreOptions store = defaults.withLog(log).withIndexBytes(indexBytes);
+        Duration snapshotInterval = settings.snapInterval();
         return new NodeOptions(
                 self,
                 cluster,
-                snapInterval == null ? store : store.withSnapshotEvery(snapInterval.toMillis()),
+                snapshotInterval == null
+                        ? store
+                        : store.withSnapshotEvery(snapshotInterval.toMillis()),
                 HintOptions.of(settings.hints(), settings.sync()),
-                antiEntropy,
-                CoordinatorOptions.of(queue).withMaxLargeReadBytes(heap / 32));
+                AntiEntropyOptions.of(
+                        settings.ae(), settings.aeInterval().toMillis(), settings.aeMax()),
+                CoordinatorOptions.of(queuedBytes).withMaxLargeReadBytes(largeReadBytes));
     }
 
     /**
@@ -204,9 +204,10 @@ public class NodeConfiguration {
      */
     @Bean
     WebServerFactoryCustomizer<JettyServletWebServerFactory> folderOfJetty() throws IOException {
-        File own = settings.dataOf(self).resolve("jetty").toFile();
-        boolean there = own.mkdir() || own.isDirectory();
-        File folder = there ? own : Files.createTempDirectory("mini-dynamo-jetty-").toFile();
+        File inDataFolder = settings.dataOf(self).resolve("jetty").toFile();
+        boolean exists = inDataFolder.mkdir() || inDataFolder.isDirectory();
+        File folder =
+                exists ? inDataFolder : Files.createTempDirectory("mini-dynamo-jetty-").toFile();
         return factory -> {
             factory.setDocumentRoot(folder);
             factory.addServerCustomizers(server -> {
@@ -224,7 +225,7 @@ public class NodeConfiguration {
                 self,
                 node.ring(),
                 transport::mismatchedPeers,
-                node.rings()::sloppyConfig,
+                node.gossip()::sloppyConfig,
                 node::contextCodec);
     }
 

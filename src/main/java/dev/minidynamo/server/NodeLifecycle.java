@@ -51,9 +51,9 @@ public class NodeLifecycle implements SmartLifecycle {
         boolean _ =
                 loopCaller.await(ready -> {
                     transport.connect(node.ring().members().config(), node, linkFaults);
-                    node.rings().onChange(members -> transport.updatePeers(members.config()));
-                    node.rings().onLeft(this::endProcess);
-                    node.rings().changes().agreement().farewell(drainMillis);
+                    node.gossip().onChange(members -> transport.updatePeers(members.config()));
+                    node.gossip().onLeft(this::endProcess);
+                    node.ringChanges().setFarewellMillis(drainMillis);
                     node.failureDetector()
                             .onSecondProcess(peer -> LOG.warn(NodeEventLog.runsTwice(peer)));
                     node.start();

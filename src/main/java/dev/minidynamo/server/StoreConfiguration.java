@@ -1,64 +1,157 @@
 package dev.minidynamo.server;
 
+import dev.minidynamo.server.http.EventLoopCaller;
+import dev.minidynamo.server.runtime.EventLoop;
+import dev.minidynamo.store.LocalOrRemoteTransport;
 import dev.minidynamo.store.Node;
+import dev.minidynamo.store.NodeAssembly;
+import dev.minidynamo.store.TimestampGuard;
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.WalStore;
 
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 
 /**
- * The five parts of the store, in the order in which a request meets them. For example, a client
- * sends {@code PUT /kv/hello} to n1:
+ * The parts of the store. The parameters of each method are the parts that it needs.
+ *
+ * <p>For example, a client sends {@code PUT /kv/hello} to n1:
  *
  * <ol>
  *   <li>{@code KeyController} receives the request, and {@code KeyService} calls the {@link
  *       QuorumCoordinator}.
- *   <li>The {@link Ring} says which nodes store the key, for example n2, n3 and n1.
- *   <li>The coordinator sends the value to these nodes. On each of them, {@code
- *       ReplicationController} receives it, and the {@link WalStore} writes it to the log on disk.
- *   <li>If n3 does not answer, another node stores the value too. Its {@link HintManager} delivers
- *       it to n3 later.
+ *   <li>The {@link Ring} says which nodes own the key, for example n2, n3 and n1.
+ *   <li>The coordinator sends the value to these nodes. On each of them, the {@link Node} passes it
+ *       to the {@link WalStore}, which writes it to the log on disk.
+ *   <li>If n3 does not answer, the {@link HintManager} of another node keeps the value as a hint,
+ *       and delivers it to n3 later.
  *   <li>When W nodes have stored the value, the client gets its answer.
  *   <li>The {@link AntiEntropyScheduler} compares the nodes in the background, and repairs what is
  *       still missing.
  * </ol>
  *
- * <p>{@link NodeConfiguration} creates the node that contains these parts.
+ * <p>The parts are plain Java, so that the simulator can run them too; {@link NodeAssembly} has a
+ * factory for each. They are used on one thread, the event loop, and are created there.
+ *
+ * <p>A {@code @Primary} bean replaces a part. The beans are lazy, so that a replaced part is not
+ * created, and opens no files.
  */
+@Lazy
 @Configuration(proxyBeanMethods = false)
 class StoreConfiguration {
 
-    /** Carries out reads and writes on the replicas of a key (Dynamo §4.5). */
-    @Bean
-    QuorumCoordinator quorumCoordinator(Node node) {
-        return node.coordinator();
+    private final NodeAssembly assembly;
+    private final EventLoopCaller loop;
+
+    StoreConfiguration(NodeAssembly assembly, EventLoop eventLoop) {
+        this.assembly = assembly;
+        this.loop = new EventLoopCaller(eventLoop, Long.MAX_VALUE);
     }
 
     /** Maps each key to the nodes that store it, by consistent hashing (Dynamo §4.2 and §4.3). */
     @Bean
-    Ring ring(Node node) {
-        return node.ring();
+    Ring ring() {
+        return loop.call(assembly::ring);
     }
 
     /** Stores this node's copies in a write-ahead log. The node closes it. */
     @Bean(destroyMethod = "")
-    WalStore store(Node node) {
-        return node.store();
+    WalStore store() {
+        return loop.await((opened, failed) -> assembly.openStore(opened, failed::accept));
     }
 
-    /** Keeps writes for nodes that did not answer, and delivers them later (Dynamo §4.6). */
+    /**
+     * Keeps writes for nodes that did not answer, and delivers them later (Dynamo §4.6). A hint
+     * that cannot be delivered moves to the store. The node closes it.
+     */
     @Bean(destroyMethod = "")
-    HintManager hintManager(Node node) {
-        return node.hints();
+    HintManager hintManager(
+            Ring ring,
+            WalStore store,
+            LocalOrRemoteTransport transport,
+            FailureDetector failureDetector) {
+        return loop.await((opened, failed) ->
+                assembly.openHintManager(
+                        ring, store, transport, failureDetector, opened, failed::accept));
     }
 
-    /** Compares this node's copies with those of other nodes, by Merkle trees (Dynamo §4.7). */
+    /**
+     * Compares this node's copies with those of other nodes, by Merkle trees (Dynamo §4.7). After a
+     * long absence, it also drops the outdated values from the store and from the hints.
+     */
     @Bean
-    AntiEntropyScheduler antiEntropyScheduler(Node node) {
-        return node.antiEntropy();
+    AntiEntropyScheduler antiEntropyScheduler(
+            Ring ring,
+            WalStore store,
+            HintManager hintManager,
+            LocalOrRemoteTransport transport,
+            FailureDetector failureDetector) {
+        return loop.call(() ->
+                assembly.antiEntropyScheduler(
+                        ring, store, hintManager, transport, failureDetector));
+    }
+
+    /**
+     * Carries out reads and writes on the replicas of a key (Dynamo §4.5). It reaches every store
+     * and every hint manager through the transport, also those of its own node.
+     */
+    @Bean
+    QuorumCoordinator quorumCoordinator(
+            Ring ring,
+            LocalOrRemoteTransport transport,
+            FailureDetector failureDetector,
+            TimestampGuard timestampGuard) {
+        return loop.call(
+                () -> assembly.quorumCoordinator(ring, transport, failureDetector, timestampGuard));
+    }
+
+    /** Starts and stops the parts, and passes the requests of all coordinators to them. */
+    @Bean
+    Node node(
+            Ring ring,
+            WalStore store,
+            HintManager hintManager,
+            AntiEntropyScheduler antiEntropyScheduler,
+            QuorumCoordinator quorumCoordinator,
+            LocalOrRemoteTransport transport,
+            FailureDetector failureDetector,
+            TimestampGuard timestampGuard) {
+        return loop.call(() ->
+                assembly.node(
+                        ring,
+                        store,
+                        hintManager,
+                        antiEntropyScheduler,
+                        quorumCoordinator,
+                        transport,
+                        failureDetector,
+                        timestampGuard));
+    }
+
+    // ---- what the five parts share
+
+    /** Sends a request to any node of the ring: to a peer by HTTP, to this node by a call. */
+    @Bean
+    LocalOrRemoteTransport localOrRemoteTransport(Ring ring) {
+        return loop.call(() -> assembly.transport(ring));
+    }
+
+    /** Knows from heartbeats which peers are up, and what their clocks say (Dynamo §4.8.3). */
+    @Bean
+    FailureDetector failureDetector(Ring ring, LocalOrRemoteTransport transport) {
+        return loop.call(() -> assembly.failureDetector(ring, transport));
+    }
+
+    /**
+     * Assigns the versions of writes. It keeps a bound in the store, so that they never go back.
+     */
+    @Bean
+    TimestampGuard timestampGuard(WalStore store, FailureDetector failureDetector) {
+        return loop.call(() -> assembly.timestampGuard(store, failureDetector));
     }
 }

@@ -24,9 +24,7 @@ import java.util.function.UnaryOperator;
  * The transport for all parts of a node. Requests to this node itself go to its handler, on the
  * event loop. All other requests go to the network, and the failure detector learns their outcomes.
  */
-final class LocalOrRemoteTransport implements Transport {
-
-    private static final long NANOS_PER_MILLI = 1_000_000;
+public final class LocalOrRemoteTransport implements Transport {
 
     private static final Reply LATE =
             new Reply.Failed(Reply.Failure.TIMEOUT, "the own disk did not answer");
@@ -53,7 +51,7 @@ final class LocalOrRemoteTransport implements Transport {
     record Parts(
             RequestHandler handler,
             FailureDetector failureDetector,
-            RingGossip rings,
+            RingGossip gossip,
             PurgeHorizon horizon) {}
 
     LocalOrRemoteTransport(NodeId self, NodeEnvironment ports, Ring ring) {
@@ -77,7 +75,7 @@ final class LocalOrRemoteTransport implements Transport {
                 new Parts(
                         interceptor.apply(parts.handler),
                         parts.failureDetector,
-                        parts.rings,
+                        parts.gossip,
                         parts.horizon);
     }
 
@@ -92,6 +90,7 @@ final class LocalOrRemoteTransport implements Transport {
         final long fingerprint = ring.fingerprint();
         Scheduler.Timer timer = () -> {};
         boolean answered;
+        boolean repeated;
 
         Call(
                 NodeId to,
@@ -102,7 +101,7 @@ final class LocalOrRemoteTransport implements Transport {
             this.to = to;
             this.request = request;
             this.priority = priority;
-            this.deadlineNanos = clock.monotonicNanos() + timeoutMillis * NANOS_PER_MILLI;
+            this.deadlineNanos = clock.monotonicNanos() + timeoutMillis * Clock.NANOS_PER_MILLI;
             this.onReply = onReply;
         }
 
@@ -111,7 +110,7 @@ final class LocalOrRemoteTransport implements Transport {
         }
 
         long leftMillis() {
-            return (deadlineNanos - clock.monotonicNanos()) / NANOS_PER_MILLI;
+            return (deadlineNanos - clock.monotonicNanos()) / Clock.NANOS_PER_MILLI;
         }
 
         void answerIfLate(Reply reply) {
@@ -138,7 +137,7 @@ final class LocalOrRemoteTransport implements Transport {
         if (to.equals(self)) {
             scheduler.execute(() -> handleHere(call));
         } else {
-            sendAway(call, timeoutMillis, true);
+            sendAway(call, timeoutMillis);
         }
     }
 
@@ -160,7 +159,7 @@ final class LocalOrRemoteTransport implements Transport {
      * sent once more. Otherwise, the caller gets the refusal, and has to look up the owners of the
      * key again.
      */
-    private void sendAway(Call call, long timeoutMillis, boolean first) {
+    private void sendAway(Call call, long timeoutMillis) {
         long sent = clock.monotonicNanos();
         Consumer<Reply> heard =
                 received -> {
@@ -169,11 +168,11 @@ final class LocalOrRemoteTransport implements Transport {
                         parts.failureDetector.observe(call.to, received, took);
                     }
                     Reply reply = isOfAnotherRing(call, received) ? RING_CHANGED : received;
-                    if (first
+                    if (!call.repeated
                             && reply.isRefusal(Reason.RING_MISMATCH)
                             && !call.request.isAboutTheRing()) {
                         call.answerIfLate(reply);
-                        parts.rings.exchange(call.to, () -> sendAgain(call, reply));
+                        parts.gossip.exchange(call.to, () -> sendAgain(call, reply));
                     } else {
                         call.answer(hasOutdatedCell(call.to, reply) ? Replica.OUTDATED : reply);
                     }
@@ -183,7 +182,7 @@ final class LocalOrRemoteTransport implements Transport {
 
     /**
      * Whether the other node had another ring when it answered. Nodes of this version refuse such
-     * requests themselves ({@link Node#handle}); earlier versions do not.
+     * requests themselves ({@link NodeRequestHandler#handle}); earlier versions do not.
      */
     private boolean isOfAnotherRing(Call call, Reply reply) {
         return !call.request.isAboutTheRing()
@@ -206,7 +205,8 @@ final class LocalOrRemoteTransport implements Transport {
     private void sendAgain(Call call, Reply refusal) {
         if (!call.answered && call.leftMillis() > 0 && !call.isOutdated()) {
             call.timer.cancel();
-            sendAway(call, call.leftMillis(), false);
+            call.repeated = true;
+            sendAway(call, call.leftMillis());
         } else {
             call.answer(refusal);
         }

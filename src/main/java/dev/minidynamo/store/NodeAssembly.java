@@ -1,16 +1,24 @@
 package dev.minidynamo.store;
 
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
-import dev.minidynamo.store.coordinator.CoordinatorPorts;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.HintManager;
+import dev.minidynamo.store.hints.LocalReplica;
+import dev.minidynamo.store.hints.WalStoreReplica;
+import dev.minidynamo.store.membership.NodesFileRingChange;
+import dev.minidynamo.store.membership.RingChangeCoordinator;
+import dev.minidynamo.store.membership.RingChangeVoter;
 import dev.minidynamo.store.membership.RingGossip;
-import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
+import dev.minidynamo.store.membership.SavedRing;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.NodeEnvironment;
+import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.RequestHandler;
+import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.replica.LargeReadLimit;
 import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.replica.Replica;
@@ -25,119 +33,269 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Builds a node from its parts, in the same way in production and in the simulator.
+ * The factories of a node's parts. The parameters of each factory are the parts that it needs. In
+ * production, a Spring bean calls each of them; the simulator calls them all in {@link #assemble}.
  *
- * <p>Lessons that disable a part, and the bugs that are planted to test the simulator, override the
- * protected methods. All methods are called on the event loop.
+ * <p>Lessons that disable a part, and the bugs that are planted to test the simulator, override
+ * them. All methods are called on the event loop.
  */
 public class NodeAssembly {
 
-    private final NodeOptions options;
-    private final NodeEnvironment ports;
+    protected final NodeId self;
+    protected final NodeOptions options;
+    protected final NodeEnvironment environment;
 
-    public NodeAssembly(NodeOptions options, NodeEnvironment ports) {
+    public NodeAssembly(NodeOptions options, NodeEnvironment environment) {
+        this.self = options.self();
         this.options = options;
-        this.ports = ports;
+        this.environment = environment;
     }
 
     /** Opens the files and builds the node, but does not start it. */
     public final void assemble(Consumer<Node> assembled, Consumer<IOException> failed) {
-        Ring ring =
-                new Ring(
-                        ring(
-                                RingGossip.lastRing(
-                                        ports.disk(), options.store(), options.cluster())));
-        LocalOrRemoteTransport transport = new LocalOrRemoteTransport(options.self(), ports, ring);
-        WalStore.open(
-                ports,
-                options.store(),
-                store -> {
-                    RepairStoreAndPeerAccess own = ownNode(ring, transport, store);
-                    HintManager.open(
-                            own,
-                            options.hints(),
-                            hints -> assembled.accept(build(transport, own, hints)),
-                            failed);
-                },
-                failed);
+        Ring ring = ring();
+        openStore(store -> assemble(ring, store, assembled, failed), failed);
     }
 
-    private RepairStoreAndPeerAccess ownNode(
-            Ring ring, LocalOrRemoteTransport transport, WalStore store) {
-        FailureDetector failureDetector =
-                new FailureDetector(
-                        options.self(), ring.nodes(), ports.clock(), ports.scheduler(), transport);
-        store.expireBy(failureDetector::clusterMillis);
-        return new RepairStoreAndPeerAccess(
-                options.self(),
+    private void assemble(
+            Ring ring, WalStore store, Consumer<Node> assembled, Consumer<IOException> failed) {
+        LocalOrRemoteTransport transport = transport(ring);
+        FailureDetector failureDetector = failureDetector(ring, transport);
+        Consumer<HintManager> withHints =
+                hints -> {
+                    AntiEntropyScheduler antiEntropy =
+                            antiEntropyScheduler(ring, store, hints, transport, failureDetector);
+                    TimestampGuard timestampGuard = timestampGuard(store, failureDetector);
+                    QuorumCoordinator coordinator =
+                            quorumCoordinator(ring, transport, failureDetector, timestampGuard);
+                    assembled.accept(
+                            node(
+                                    ring,
+                                    store,
+                                    hints,
+                                    antiEntropy,
+                                    coordinator,
+                                    transport,
+                                    failureDetector,
+                                    timestampGuard));
+                };
+        openHintManager(ring, store, transport, failureDetector, withHints, failed);
+    }
+
+    // ---- the five main parts
+
+    /** Returns the ring in the data folder or, if there is none, that of {@code nodes.json}. */
+    public Ring ring() {
+        return new Ring(
+                ringOf(SavedRing.read(environment.disk(), options.store(), options.cluster())));
+    }
+
+    public void openStore(Consumer<WalStore> opened, Consumer<IOException> failed) {
+        WalStore.open(environment, options.store(), opened, failed);
+    }
+
+    public void openHintManager(
+            Ring ring,
+            WalStore store,
+            Transport transport,
+            FailureDetector failureDetector,
+            Consumer<HintManager> opened,
+            Consumer<IOException> failed) {
+        LocalReplica replica =
+                new WalStoreReplica(
+                        self,
+                        ring,
+                        store,
+                        failureDetector,
+                        environment.hintWorker(),
+                        options.antiEntropy().graceMillis());
+        HintManager hints =
+                new HintManager(
+                        ring,
+                        replica,
+                        transport,
+                        failureDetector,
+                        environment,
+                        options.hints(),
+                        options.coordinator().siblingLimits());
+        hints.open(() -> opened.accept(hints), failed);
+    }
+
+    public AntiEntropyScheduler antiEntropyScheduler(
+            Ring ring,
+            WalStore store,
+            HintManager hints,
+            Transport transport,
+            FailureDetector failureDetector) {
+        return new AntiEntropyScheduler(
+                self,
                 ring,
                 store,
-                ports,
+                hints::all,
                 transport,
                 failureDetector,
-                options.antiEntropy(),
-                options.coordinator().siblingLimits());
+                environment,
+                options.antiEntropy());
     }
 
-    private Node build(
-            LocalOrRemoteTransport transport, RepairStoreAndPeerAccess own, HintManager hints) {
-        WalStore store = own.store();
-        HybridLogicalClock hlc = hybridClock(store);
-        TimestampGuard bound = new TimestampGuard(own, hlc, options.coordinator().maxDriftMillis());
-        AntiEntropyScheduler antiEntropy = antiEntropy(own, hints);
-        RingGossip rings = new RingGossip(options.cluster(), this::ring, own, hints, antiEntropy);
-        Node node =
-                new Node(
-                        options,
-                        ports,
-                        transport,
-                        rings,
-                        own.ring(),
-                        hlc,
-                        bound,
+    public QuorumCoordinator quorumCoordinator(
+            Ring ring,
+            Transport transport,
+            FailureDetector failureDetector,
+            VersionSource versionSource) {
+        return new QuorumCoordinator(
+                self,
+                ring,
+                transport,
+                failureDetector,
+                versionSource,
+                environment.clock(),
+                environment.scheduler(),
+                environment.random(),
+                options.coordinator());
+    }
+
+    // ---- the parts that they share
+
+    public LocalOrRemoteTransport transport(Ring ring) {
+        return new LocalOrRemoteTransport(self, environment, ring);
+    }
+
+    public FailureDetector failureDetector(Ring ring, Transport transport) {
+        return new FailureDetector(
+                self, ring.nodes(), environment.clock(), environment.scheduler(), transport);
+    }
+
+    public TimestampGuard timestampGuard(WalStore store, FailureDetector failureDetector) {
+        return new TimestampGuard(
+                self,
+                store,
+                hybridClock(store),
+                failureDetector,
+                environment.clock(),
+                environment.scheduler(),
+                options.coordinator().maxDriftMillis());
+    }
+
+    // ---- the node
+
+    /**
+     * Builds the node from these parts. Adds those that nothing else depends on: the changes of the
+     * ring, the removal of tombstones, and the handler of requests.
+     */
+    public final Node node(
+            Ring ring,
+            WalStore store,
+            HintManager hints,
+            AntiEntropyScheduler antiEntropy,
+            QuorumCoordinator coordinator,
+            LocalOrRemoteTransport transport,
+            FailureDetector failureDetector,
+            TimestampGuard timestampGuard) {
+        Clock clock = environment.clock();
+        Scheduler scheduler = environment.scheduler();
+        store.expireBy(failureDetector::clusterMillis);
+
+        NodesFileRingChange nodesFile = new NodesFileRingChange(options.cluster());
+        SavedRing savedRing = new SavedRing(ring.members(), environment.disk(), store);
+        RingChangeVoter voter =
+                new RingChangeVoter(
+                        self,
+                        ring,
+                        nodesFile,
+                        savedRing,
                         store,
                         hints,
-                        own.failureDetector(),
                         antiEntropy,
-                        new TombstoneReaper(own, hints::holdsOlderThan),
-                        new Replica(
-                                store,
-                                hints,
-                                antiEntropy::mayAnswer,
-                                mayAnswer(antiEntropy),
-                                bound,
-                                own.siblingLimits()),
-                        new LargeReadLimit(
-                                ports.scheduler(), options.coordinator().maxLargeReadBytes()),
-                        coordinator(own, bound),
-                        new NodeEventLog(ports),
-                        ports.clock().wallMillis());
-        RequestHandler handler = handler(node::handle, store, hints);
+                        failureDetector,
+                        clock);
+        RingGossip gossip =
+                new RingGossip(
+                        self,
+                        ring,
+                        this::ringOf,
+                        nodesFile,
+                        savedRing,
+                        store.horizon(),
+                        voter,
+                        antiEntropy,
+                        transport,
+                        failureDetector,
+                        scheduler);
+        RingChangeCoordinator ringChanges =
+                new RingChangeCoordinator(
+                        self,
+                        ring,
+                        nodesFile,
+                        gossip,
+                        voter,
+                        antiEntropy,
+                        transport,
+                        failureDetector,
+                        scheduler);
+
+        TombstoneReaper reaper =
+                new TombstoneReaper(
+                        self,
+                        ring,
+                        store,
+                        hints::holdsOlderThan,
+                        transport,
+                        failureDetector,
+                        scheduler,
+                        clock,
+                        options.antiEntropy());
+
+        Replica replica =
+                new Replica(
+                        store,
+                        hints,
+                        antiEntropy::mayAnswer,
+                        mayAnswer(antiEntropy),
+                        timestampGuard,
+                        options.coordinator().siblingLimits());
+        LargeReadLimit largeReads =
+                new LargeReadLimit(scheduler, options.coordinator().maxLargeReadBytes());
+        RequestHandler handler =
+                new NodeRequestHandler(
+                        ring,
+                        replica,
+                        largeReads,
+                        coordinator,
+                        antiEntropy,
+                        reaper,
+                        gossip,
+                        ringChanges,
+                        failureDetector,
+                        clock);
+        // The parts send through the transport, also to this node. So it learns of them last.
         transport.connect(
                 new LocalOrRemoteTransport.Parts(
-                        handler, own.failureDetector(), rings, store.horizon()));
-        return node;
+                        handler(handler, ring, store, hints),
+                        failureDetector,
+                        gossip,
+                        store.horizon()));
+
+        return new Node(
+                options,
+                environment,
+                ring,
+                store,
+                hints,
+                antiEntropy,
+                coordinator,
+                transport,
+                failureDetector,
+                timestampGuard,
+                reaper,
+                gossip,
+                ringChanges);
     }
 
-    private QuorumCoordinator coordinator(
-            RepairStoreAndPeerAccess own, VersionSource versionSource) {
-        CoordinatorPorts coordinatorPorts =
-                new CoordinatorPorts(
-                        own.clock(),
-                        own.scheduler(),
-                        own.transport(),
-                        own.failureDetector(),
-                        versionSource,
-                        ports.random());
-        QuorumCoordinator real =
-                new QuorumCoordinator(
-                        own.self(), own.ring(), coordinatorPorts, options.coordinator());
-        return coordinator(real, coordinatorPorts);
-    }
+    // ---- details that subclasses override
 
-    // ---- overridden by subclasses
-
-    protected Ring ring(Membership members) {
+    /** Computes the ring of some members. The result is only copied, so it may be shared. */
+    protected Ring ringOf(Membership members) {
         return new Ring(members);
     }
 
@@ -146,11 +304,7 @@ public class NodeAssembly {
      * out before its restart.
      */
     protected HybridLogicalClock hybridClock(WalStore store) {
-        return new HybridLogicalClock(ports.clock(), store.hlcFloor());
-    }
-
-    protected AntiEntropyScheduler antiEntropy(RepairStoreAndPeerAccess own, HintManager hints) {
-        return new AntiEntropyScheduler(own, hints::all);
+        return new HybridLogicalClock(environment.clock(), store.hlcFloor());
     }
 
     /** Returns the function that decides whether this node may answer for one of its keys. */
@@ -158,12 +312,9 @@ public class NodeAssembly {
         return antiEntropy::mayAnswer;
     }
 
-    protected RequestHandler handler(RequestHandler real, WalStore store, HintManager hints) {
-        return real;
-    }
-
-    /** Returns the coordinator of requests; a subclass may replace the given one. */
-    protected QuorumCoordinator coordinator(QuorumCoordinator real, CoordinatorPorts ports) {
+    /** Returns the handler of requests; a subclass may wrap the real one. */
+    protected RequestHandler handler(
+            RequestHandler real, Ring ring, WalStore store, HintManager hints) {
         return real;
     }
 }

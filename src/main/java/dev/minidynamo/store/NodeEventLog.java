@@ -1,13 +1,19 @@
 package dev.minidynamo.store;
 
+import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.hints.HintStatus;
+import dev.minidynamo.store.membership.RingChangeCoordinator;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.storage.StoreStatus;
+import dev.minidynamo.store.storage.WalStore;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +32,14 @@ public final class NodeEventLog {
     private static final long PERIOD_MILLIS = 1_000;
     private static final int KEPT = 200;
 
-    private final NodeEnvironment ports;
+    private final WalStore store;
+    private final HintManager hintManager;
+    private final AntiEntropyScheduler antiEntropy;
+    private final QuorumCoordinator coordinator;
+    private final FailureDetector failureDetector;
+    private final RingChangeCoordinator ringChanges;
+    private final NodeEnvironment environment;
+
     private final ArrayDeque<NodeEvent> events = new ArrayDeque<>();
 
     /** The counters at the last check, by the kind of event that reports an increase. */
@@ -41,8 +54,21 @@ public final class NodeEventLog {
     private boolean mayAnswer;
     private String otherFile = "";
 
-    NodeEventLog(NodeEnvironment ports) {
-        this.ports = ports;
+    NodeEventLog(
+            WalStore store,
+            HintManager hintManager,
+            AntiEntropyScheduler antiEntropy,
+            QuorumCoordinator coordinator,
+            FailureDetector failureDetector,
+            RingChangeCoordinator ringChanges,
+            NodeEnvironment environment) {
+        this.store = store;
+        this.hintManager = hintManager;
+        this.antiEntropy = antiEntropy;
+        this.coordinator = coordinator;
+        this.failureDetector = failureDetector;
+        this.ringChanges = ringChanges;
+        this.environment = environment;
     }
 
     List<NodeEvent> events() {
@@ -53,22 +79,26 @@ public final class NodeEventLog {
         if (events.size() == KEPT) {
             events.remove();
         }
-        events.add(new NodeEvent(++sequence, ports.clock().wallMillis(), kind, text));
+        events.add(new NodeEvent(++sequence, environment.clock().wallMillis(), kind, text));
     }
 
-    void start(Node node) {
-        mayAnswer = node.mayAnswer();
-        if (node.store().blank()) {
+    void start() {
+        mayAnswer = mayAnswerNow();
+        if (store.blank()) {
             add("blank", "Made without data and not synchronised since.");
         }
-        node.failureDetector().onChange(this::peerChanged);
-        node.failureDetector().onSecondProcess(peer -> add("peer_twice", runsTwice(peer)));
-        node.hints().onLoss(this::hintLost);
-        timer = ports.scheduler().every(PERIOD_MILLIS, () -> note(node));
+        failureDetector.onChange(this::peerChanged);
+        failureDetector.onSecondProcess(peer -> add("peer_twice", runsTwice(peer)));
+        hintManager.onLoss(this::hintLost);
+        timer = environment.scheduler().every(PERIOD_MILLIS, this::poll);
     }
 
     void stop() {
         timer.cancel();
+    }
+
+    private boolean mayAnswerNow() {
+        return antiEntropy.mayAnswer() == ReadEligibility.YES;
     }
 
     /** Returns the advice for an operator if two processes run with copies of one data folder. */
@@ -98,17 +128,14 @@ public final class NodeEventLog {
         lostHints.merge(target + " lost: " + why, 1L, Long::sum);
     }
 
-    private void note(Node node) {
-        String refusal = node.rings().fileRefusal();
-        String other =
-                refusal.isEmpty()
-                        ? node.rings().nodesFile.difference(node.ring().members())
-                        : refusal;
+    private void poll() {
+        String refusal = ringChanges.fileRefusal();
+        String other = refusal.isEmpty() ? ringChanges.fileDifference() : refusal;
         if (!other.equals(otherFile)) {
             otherFile = other;
             add("nodes_file", other.isEmpty() ? "nodes.json names the members." : other);
             if (!refusal.isEmpty()) {
-                ports.progress().accept(refusal);
+                environment.progress().accept(refusal);
             }
         }
         lostHints.forEach((lost, hints) ->
@@ -119,32 +146,32 @@ public final class NodeEventLog {
                                 + lost
                                 + ". Anti-entropy brings what they held."));
         lostHints.clear();
-        List<HintStatus.Target> hints = node.hints().status().targets();
+        List<HintStatus.Target> hints = hintManager.status().targets();
         long stored = hints.stream().mapToLong(HintStatus.Target::stored).sum();
         long delivered = hints.stream().mapToLong(HintStatus.Target::delivered).sum();
-        long repairs = node.coordinator().status().repairs();
-        long pulled = node.antiEntropy().status().totalPulled();
+        long repairs = coordinator.status().repairs();
+        long pulled = antiEntropy.status().totalPulled();
         noteMore("hint_stored", stored, "hint", "stored");
         noteMore("repaired", repairs, "stale replica", "repaired");
         noteMore("hint_delivered", delivered, "hint", "delivered");
         noteMore("pulled", pulled, "key", "pulled by anti-entropy");
-        noteStorage(node.store().status());
-        if (mayAnswer != node.mayAnswer()) {
+        noteStorage(store.status());
+        if (mayAnswer != mayAnswerNow()) {
             mayAnswer = !mayAnswer;
             String now = mayAnswer ? "Has caught up and counts in reads." : "Must catch up first.";
             add("synchronised", now);
         }
     }
 
-    private void noteStorage(StoreStatus store) {
-        StoreStatus.Snapshot snapshot = store.snapshot();
+    private void noteStorage(StoreStatus status) {
+        StoreStatus.Snapshot snapshot = status.snapshot();
         if (snapshot.atMillis() != snapshotAtMillis) {
             snapshotAtMillis = snapshot.atMillis();
             String bytes = count(snapshot.bytes(), "byte");
             long took = snapshot.tookMillis();
             add("snapshot", "The index is on disk: " + bytes + " in " + took + " ms.");
         }
-        noteMore("compacted", store.compaction().segments(), "segment", "of the log compacted");
+        noteMore("compacted", status.compaction().segments(), "segment", "of the log compacted");
     }
 
     private void noteMore(String kind, long now, String what, String done) {

@@ -1,10 +1,12 @@
 package dev.minidynamo.store;
 
 import dev.minidynamo.store.heartbeat.FailureDetector;
-import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.store.protocol.BatchHeader;
+import dev.minidynamo.store.storage.WalStore;
 import dev.minidynamo.store.version.HybridLogicalClock;
 import dev.minidynamo.store.version.VersionSource;
 
@@ -34,11 +36,14 @@ public final class TimestampGuard implements VersionSource {
     private static final long SOME_CLOCKS_NANOS = 2_000_000_000L;
     private static final long NO_CLOCKS_NANOS = 10_000_000_000L;
 
-    private final RepairStoreAndPeerAccess node;
-    private final Clock clock;
-    private final FailureDetector failureDetector;
+    private final NodeId self;
+    private final WalStore store;
     private final HybridLogicalClock hlc;
+    private final FailureDetector failureDetector;
+    private final Clock clock;
+    private final Scheduler scheduler;
     private final long maxDriftMillis;
+
     private Scheduler.Timer timer = () -> {};
     private long bound;
     private long startedNanos;
@@ -49,20 +54,29 @@ public final class TimestampGuard implements VersionSource {
 
     private boolean writing;
 
-    TimestampGuard(RepairStoreAndPeerAccess node, HybridLogicalClock hlc, long maxDriftMillis) {
-        this.node = node;
-        this.clock = node.clock();
-        this.failureDetector = node.failureDetector();
+    TimestampGuard(
+            NodeId self,
+            WalStore store,
+            HybridLogicalClock hlc,
+            FailureDetector failureDetector,
+            Clock clock,
+            Scheduler scheduler,
+            long maxDriftMillis) {
+        this.self = self;
+        this.store = store;
         this.hlc = hlc;
+        this.failureDetector = failureDetector;
+        this.clock = clock;
+        this.scheduler = scheduler;
         this.maxDriftMillis = maxDriftMillis;
-        this.bound = node.store().hlcFloor();
+        this.bound = store.hlcFloor();
     }
 
     void start() {
         startedNanos = clock.monotonicNanos();
         noteStep();
-        timer = node.scheduler().every(PERIOD_MILLIS, () -> persist(false));
-        persist(false);
+        timer = scheduler.every(PERIOD_MILLIS, () -> persist(/* writeIsWaiting= */ false));
+        persist(/* writeIsWaiting= */ false);
     }
 
     void stop() {
@@ -80,7 +94,7 @@ public final class TimestampGuard implements VersionSource {
         }
         boolean within = hlc.peek() < bound;
         if (!within) {
-            persist(true);
+            persist(/* writeIsWaiting= */ true);
         }
         return within;
     }
@@ -95,14 +109,14 @@ public final class TimestampGuard implements VersionSource {
      */
     private boolean isAboveFloor() {
         if (isNear(hlc.floor() >>> Version.COUNTER_BITS)
-                || clock.monotonicNanos() - startedNanos > AHEAD_MILLIS * 1_000_000) {
+                || clock.monotonicNanos() - startedNanos > AHEAD_MILLIS * Clock.NANOS_PER_MILLI) {
             hlc.observe(hlc.floor());
         }
         return hlc.last() >= hlc.floor();
     }
 
     /** Whether a time is ahead of the cluster's by no more than the allowed drift. */
-    boolean isNear(long wallMillis) {
+    private boolean isNear(long wallMillis) {
         return wallMillis - failureDetector.clusterMillis() <= maxDriftMillis;
     }
 
@@ -128,7 +142,7 @@ public final class TimestampGuard implements VersionSource {
 
     @Override
     public @Nullable Version next() {
-        return mayStamp() ? new Version(hlc.next(), node.self(), node.store().incarnation()) : null;
+        return mayStamp() ? new Version(hlc.next(), self, store.incarnation()) : null;
     }
 
     @Override
@@ -147,17 +161,33 @@ public final class TimestampGuard implements VersionSource {
         hlc.observe(seen.timestamp());
     }
 
+    /**
+     * Advances the hybrid clock to the timestamp of a peer, however far ahead this timestamp is.
+     * Ignores it only if the wall clock of the peer is too far ahead of the cluster's time, because
+     * the timestamp may then be wrong too.
+     */
+    void observe(BatchHeader peer) {
+        if (isNear(peer.wallMillis())) {
+            hlc.observe(peer.timestamp());
+        }
+    }
+
+    /** Returns the highest timestamp that this node has given out or seen. */
+    long lastTimestamp() {
+        return hlc.last();
+    }
+
     private void noteStep() {
-        long ahead = clock.wallMillis() - clock.monotonicNanos() / 1_000_000;
+        long ahead = clock.wallMillis() - clock.monotonicMillis();
         if (ahead - wallAheadMillis > maxDriftMillis) {
             steadyFromNanos = clock.monotonicNanos();
         }
         wallAheadMillis = ahead;
     }
 
-    private long nextBound(boolean stamping) {
+    private long nextBound(boolean writeIsWaiting) {
         noteStep();
-        if (isAhead() || !clocksAreKnown(stamping)) {
+        if (isAhead() || !clocksAreKnown(writeIsWaiting)) {
             return bound;
         }
         long above = hlc.last() + 1 + Version.timestampOf(STEP_MILLIS);
@@ -165,25 +195,25 @@ public final class TimestampGuard implements VersionSource {
         return Math.max(bound, Math.max(above, ahead));
     }
 
-    private boolean clocksAreKnown(boolean stamping) {
+    private boolean clocksAreKnown(boolean writeIsWaiting) {
         long steady = clock.monotonicNanos() - steadyFromNanos;
         double share = failureDetector.knownClocks();
         return share >= 1
-                || (stamping && steady >= NO_CLOCKS_NANOS)
+                || (writeIsWaiting && steady >= NO_CLOCKS_NANOS)
                 || (share > 0.5 && steady >= SOME_CLOCKS_NANOS);
     }
 
-    private void persist(boolean stamping) {
+    private void persist(boolean writeIsWaiting) {
         if (writing) {
             return;
         }
         writing = true;
-        long next = nextBound(stamping);
+        long next = nextBound(writeIsWaiting);
         Runnable written =
                 () -> {
                     writing = false;
                     bound = next;
                 };
-        node.store().persistClock(next, clock.wallMillis(), written);
+        store.persistClock(next, clock.wallMillis(), written);
     }
 }

@@ -14,7 +14,6 @@ import dev.minidynamo.server.replication.ReplicationController;
 import dev.minidynamo.server.runtime.EventLoop;
 import dev.minidynamo.server.runtime.SystemClock;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
-import dev.minidynamo.store.coordinator.CoordinatorPorts;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.heartbeat.FailureDetector;
@@ -134,13 +133,12 @@ public final class TestNode implements AutoCloseable {
                 new QuorumCoordinator(
                         self,
                         ring,
-                        new CoordinatorPorts(
-                                clock,
-                                loop,
-                                this::send,
-                                failureDetector(clock),
-                                new ExactVersionSource(self, clock, hlc),
-                                new SplittableRandom()),
+                        this::send,
+                        failureDetector(clock),
+                        new ExactVersionSource(self, clock, hlc),
+                        clock,
+                        loop,
+                        new SplittableRandom(),
                         CoordinatorOptions.of(64 << 20));
         String address = config.member(self).address();
         context =

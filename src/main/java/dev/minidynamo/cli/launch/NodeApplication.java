@@ -92,7 +92,7 @@ public final class NodeApplication {
         if (membership.joins()) {
             EventLoop loop = context.getBean(EventLoop.class);
             loop.execute(new JoinTask(node, loop, membership.self())::requestJoin);
-        } else if (!node.rings().isMember() && !node.ring().members().ofFiles()) {
+        } else if (!node.gossip().isMember() && !node.ring().members().ofFiles()) {
             LOG.warn(
                     "{} was removed from the ring and serves no keys. To join again, it needs an"
                             + " empty data folder.",

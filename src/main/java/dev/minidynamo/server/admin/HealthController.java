@@ -48,7 +48,7 @@ public class HealthController {
         if (node.store().status().isMemoryShort()) {
             return "ok, but the memory for keys is nearly full; increase the setting heap";
         }
-        String refusal = node.rings().fileRefusal();
+        String refusal = node.ringChanges().fileRefusal();
         return refusal.isEmpty() ? "ok" : "ok, but " + refusal;
     }
 }

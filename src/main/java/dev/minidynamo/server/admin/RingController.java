@@ -186,8 +186,7 @@ record RingController(EventLoopCaller loopCaller, Node node) {
         double keysPerPartition = (double) node.store().liveKeys() / Math.max(1, owned);
         List<Move> moves = Move.between(node.ring(), new Ring(next), _ -> keysPerPartition);
         if (!dryRun) {
-            String refusal =
-                    loopCaller.await(answer -> node.rings().changes().change(next, answer));
+            String refusal = loopCaller.await(answer -> node.ringChanges().change(next, answer));
             if (!refusal.isEmpty()) {
                 throw new ProblemException(409, refusal);
             }

@@ -48,7 +48,7 @@ final class LocalCopiesReader {
     /** Creates the reader, and starts to observe the node's writes. */
     LocalCopiesReader(Node node) {
         this.node = node;
-        this.changes = new RecentCopyChanges(node.store().cells(), node.ports().clock());
+        this.changes = new RecentCopyChanges(node.store().cells(), node.environment().clock());
         node.intercept(changes::observing);
     }
 

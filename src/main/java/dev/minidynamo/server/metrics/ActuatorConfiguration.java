@@ -147,8 +147,8 @@ class ActuatorConfiguration {
         return registry -> {
             PeerMetrics metrics = new PeerMetrics(registry, sampler);
             metrics.setPeers(peers(node, node.ring().members()));
-            loop.execute(
-                    () -> node.rings().onChange(members -> metrics.setPeers(peers(node, members))));
+            loop.execute(() ->
+                    node.gossip().onChange(members -> metrics.setPeers(peers(node, members))));
         };
     }
 

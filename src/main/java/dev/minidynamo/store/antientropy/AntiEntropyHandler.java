@@ -1,52 +1,96 @@
 package dev.minidynamo.store.antientropy;
 
 import dev.minidynamo.store.catchup.CatchUpManager;
+import dev.minidynamo.store.catchup.PartitionCatchUpTracker;
 import dev.minidynamo.store.catchup.StartupReadEligibility;
+import dev.minidynamo.store.catchup.UnfinishedRingChanges;
+import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.merkle.DiskReadPacer;
 import dev.minidynamo.store.merkle.MerkleSync;
 import dev.minidynamo.store.merkle.MerkleTree;
 import dev.minidynamo.store.merkle.MerkleWalk;
-import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Clock;
+import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.protocol.Reply.LeafEntry;
 import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.storage.MerkleLeafEntry;
+import dev.minidynamo.store.storage.WalStore;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
  * Answers the requests of peers that compare their data with this node's. The answers contain
  * hashes, entries and cells of its store.
- *
- * @param given the number of cells that each peer has fetched from this node
  */
-public record AntiEntropyHandler(
-        RepairStoreAndPeerAccess node,
-        MerkleTree tree,
-        StartupReadEligibility start,
-        CatchUpManager catchUp,
-        Map<NodeId, Long> given) {
+public final class AntiEntropyHandler {
 
     private static final int MAX_LEAVES = 4_096;
     private static final int MAX_TOKENS = 4_096;
 
     /** The size in bytes at which an answer ends. The last cell may exceed it. */
-    private static final long FETCH_BYTES = 1 << 20;
+    private static final long MAX_FETCH_BYTES = 1 << 20;
+
+    private final NodeId self;
+    private final WalStore store;
+    private final MerkleTree tree;
+    private final FailureDetector failureDetector;
+    private final StartupReadEligibility start;
+    private final UnfinishedRingChanges earlierRings;
+    private final PartitionCatchUpTracker partitions;
+    private final CatchUpManager catchUp;
+    private final Scheduler scheduler;
+    private final Clock clock;
+
+    /** The number of cells that each peer has fetched from this node. */
+    private final Map<NodeId, Long> cellsSent = new TreeMap<>();
+
+    AntiEntropyHandler(
+            NodeId self,
+            WalStore store,
+            MerkleTree tree,
+            FailureDetector failureDetector,
+            StartupReadEligibility start,
+            UnfinishedRingChanges earlierRings,
+            PartitionCatchUpTracker partitions,
+            CatchUpManager catchUp,
+            Scheduler scheduler,
+            Clock clock) {
+        this.self = self;
+        this.store = store;
+        this.tree = tree;
+        this.failureDetector = failureDetector;
+        this.start = start;
+        this.earlierRings = earlierRings;
+        this.partitions = partitions;
+        this.catchUp = catchUp;
+        this.scheduler = scheduler;
+        this.clock = clock;
+    }
+
+    long cellsSentTo(NodeId peer) {
+        return cellsSent.getOrDefault(peer, 0L);
+    }
+
+    long cellsSent() {
+        return cellsSent.values().stream().mapToLong(Long::longValue).sum();
+    }
 
     /**
      * Returns the hashes of some tree nodes. If this node may not answer for a partition below a
      * tree node, it returns a wrong hash, so that the peer finds a difference.
      */
     public Reply treeHashes(NodeId from, Request.TreeHashes request) {
-        catchUp.partitions.noticeDamage();
+        partitions.noticeDamage();
         int level = request.level();
         try {
             if (request.indexes().size() > MerkleTree.width(level)) {
@@ -67,19 +111,19 @@ public record AntiEntropyHandler(
         if (request.leaves().size() > MAX_LEAVES) {
             return unsupported("more than " + MAX_LEAVES + " leaves asked for");
         }
-        catchUp.partitions.noticeDamage();
+        partitions.noticeDamage();
         List<LeafEntry> entries = new ArrayList<>();
         for (int leaf : request.leaves()) {
             if (leaf < 0 || leaf >= MerkleTree.LEAVES) {
                 return unsupported("there is no leaf " + leaf);
             }
             int partition = leaf / MerkleTree.LEAVES_PER_PARTITION;
-            boolean whole = catchUp.partitions.earlier.hasLostNothing(partition);
+            boolean whole = earlierRings.hasLostNothing(partition);
             boolean answers = catchUp.mayAnswerWithin(MerkleTree.LEAF_LEVEL, leaf);
             if (!answers || (whole && !tree.owned().get(partition))) {
                 entries.add(MerkleWalk.mark(leaf, whole));
             }
-            for (MerkleLeafEntry entry : node.store().leaf(leaf)) {
+            for (MerkleLeafEntry entry : store.leaf(leaf)) {
                 entries.add(new LeafEntry(entry.token(), entry.timestamp(), entry.hash()));
             }
         }
@@ -87,25 +131,25 @@ public record AntiEntropyHandler(
     }
 
     public void fetch(NodeId from, Request.Fetch request, Consumer<Reply> onReply) {
-        if (!start.isPassed() && node.failureDetector().mayAnswer(from)) {
+        if (!start.isPassed() && failureDetector.mayAnswer(from)) {
             onReply.accept(
                     new Reply.Refused(
                             Reason.NOT_SYNCHRONISED,
-                            node.self() + " may hold what has been deleted since"));
+                            self + " may hold what has been deleted since"));
         } else if (request.tokens().size() > MAX_TOKENS) {
             onReply.accept(unsupported("more than " + MAX_TOKENS + " cells asked for"));
         } else {
             List<KeyCell> cells = new ArrayList<>();
             Runnable done =
                     () -> {
-                        given.merge(from, (long) cells.size(), Long::sum);
+                        cellsSent.merge(from, (long) cells.size(), Long::sum);
                         onReply.accept(new Reply.Cells(cells));
                     };
             read(
                     new ArrayDeque<>(request.tokens()),
-                    FETCH_BYTES,
+                    MAX_FETCH_BYTES,
                     cells,
-                    new DiskReadPacer(node),
+                    new DiskReadPacer(scheduler, clock),
                     done);
         }
     }
@@ -123,12 +167,12 @@ public record AntiEntropyHandler(
         long token = tokens.remove();
         Runnable read =
                 () -> {
-                    List<KeyCell> found = node.store().byToken(token);
+                    List<KeyCell> found = store.byToken(token);
                     cells.addAll(found);
                     long left = room - found.stream().mapToLong(MerkleSync::bytesOf).sum();
                     pacer.next(() -> read(tokens, left, cells, pacer, done));
                 };
-        node.store().onceReadable(token, read, done);
+        store.onceReadable(token, read, done);
     }
 
     private static Reply unsupported(String why) {

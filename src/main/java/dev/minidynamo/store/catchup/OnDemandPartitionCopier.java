@@ -1,8 +1,7 @@
 package dev.minidynamo.store.catchup;
 
 import dev.minidynamo.store.merkle.MerkleSync;
-import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
+import dev.minidynamo.store.merkle.MerkleSyncFactory;
 import dev.minidynamo.store.ring.PartitionSets;
 
 import java.util.ArrayList;
@@ -22,20 +21,22 @@ import java.util.TreeMap;
 final class OnDemandPartitionCopier {
 
     /** The maximum number of partitions that are copied at the same time. */
-    private static final int AT_ONCE = 256;
+    private static final int MAX_CONCURRENT_COPIES = 256;
 
-    private final RepairStoreAndPeerAccess node;
-    private final MerkleTree tree;
+    private final MerkleSyncFactory syncs;
     private final PartitionCatchUpTracker partitions;
+    private final UnfinishedRingChanges earlierRings;
 
     /** The actions that wait for a partition that is being copied, by partition. */
     private final Map<Integer, List<Runnable>> waiting = new TreeMap<>();
 
     OnDemandPartitionCopier(
-            RepairStoreAndPeerAccess node, MerkleTree tree, PartitionCatchUpTracker partitions) {
-        this.node = node;
-        this.tree = tree;
+            MerkleSyncFactory syncs,
+            PartitionCatchUpTracker partitions,
+            UnfinishedRingChanges earlierRings) {
+        this.syncs = syncs;
         this.partitions = partitions;
+        this.earlierRings = earlierRings;
     }
 
     /**
@@ -49,7 +50,7 @@ final class OnDemandPartitionCopier {
         List<Runnable> others = waiting.get(partition);
         if (others != null) {
             others.add(done);
-        } else if (waiting.size() < AT_ONCE) {
+        } else if (waiting.size() < MAX_CONCURRENT_COPIES) {
             waiting.put(partition, new ArrayList<>(List.of(done)));
             begin(partition);
         } else {
@@ -61,11 +62,7 @@ final class OnDemandPartitionCopier {
         BitSet one = PartitionSets.range(partition, partition + 1);
         long changes = partitions.changes;
         List<MerkleSync> open = new ArrayList<>();
-        partitions
-                .earlier
-                .sources(one)
-                .keySet()
-                .forEach(peer -> open.add(MerkleSync.ofAllEntries(node, tree, peer, one)));
+        earlierRings.sources(one).keySet().forEach(peer -> open.add(syncs.ofAllEntries(peer, one)));
         if (open.isEmpty()) {
             end(partition);
         }

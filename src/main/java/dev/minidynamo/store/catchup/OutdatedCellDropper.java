@@ -1,13 +1,15 @@
 package dev.minidynamo.store.catchup;
 
 import dev.minidynamo.store.hints.DroppableCells;
-import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Horizon;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.store.storage.IndexEntryPage;
+import dev.minidynamo.store.storage.IndexPageWalk;
 import dev.minidynamo.store.storage.PurgeHorizon;
+import dev.minidynamo.store.storage.WalStore;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -27,9 +29,12 @@ public final class OutdatedCellDropper {
     /** The number of cells that are dropped with one sync of the log. */
     private static final int PAGE_SIZE = 128;
 
-    private final RepairStoreAndPeerAccess node;
-    private final PurgeHorizon horizon;
+    private final Ring ring;
+    private final WalStore store;
     private final Supplier<List<? extends DroppableCells>> hints;
+    private final Scheduler scheduler;
+
+    private final PurgeHorizon horizon;
 
     /** Whether all cells of the current pass could be dropped or kept so far. */
     private boolean decided;
@@ -38,10 +43,15 @@ public final class OutdatedCellDropper {
     public long dropped;
 
     public OutdatedCellDropper(
-            RepairStoreAndPeerAccess node, Supplier<List<? extends DroppableCells>> hints) {
-        this.node = node;
-        this.horizon = node.store().horizon();
+            Ring ring,
+            WalStore store,
+            Supplier<List<? extends DroppableCells>> hints,
+            Scheduler scheduler) {
+        this.ring = ring;
+        this.store = store;
         this.hints = hints;
+        this.scheduler = scheduler;
+        this.horizon = store.horizon();
     }
 
     /**
@@ -65,8 +75,8 @@ public final class OutdatedCellDropper {
     }
 
     private void drop(DroppableCells cells, long beforeMillis, Runnable done) {
-        node.eachPage(
-                0,
+        IndexPageWalk.forEachPage(
+                scheduler,
                 leaf -> cells.writtenBefore(beforeMillis, leaf, PAGE_SIZE),
                 (page, next) ->
                         Scheduler.forEach(
@@ -80,7 +90,7 @@ public final class OutdatedCellDropper {
                     decided &= isDecided;
                     done.run();
                 };
-        List<NodeId> owners = node.owners(cell.key());
+        List<NodeId> owners = ring.owners(cell.key());
         if (cell.tombstone()) { // It cannot bring back a value.
             onDecided.accept(true);
         } else if (owners.stream().anyMatch(owner -> mayHaveRemoved(owner, cell))) {
@@ -101,24 +111,23 @@ public final class OutdatedCellDropper {
 
         @Override
         public boolean isWritingBefore(long millis) {
-            return node.store().cells().isWritingBefore(millis);
+            return store.cells().isWritingBefore(millis);
         }
 
         @Override
         public IndexEntryPage writtenBefore(long millis, int fromLeaf, int limit) {
-            return node.store().writtenBefore(millis, fromLeaf, limit);
+            return store.writtenBefore(millis, fromLeaf, limit);
         }
 
         @Override
         public void drop(IndexEntry cell, Consumer<Boolean> done) {
-            node.store()
-                    .giveUp(
-                            cell.key(),
-                            cell.version(),
-                            gone -> {
-                                dropped += gone ? 1 : 0;
-                                done.accept(gone);
-                            });
+            store.giveUp(
+                    cell.key(),
+                    cell.version(),
+                    gone -> {
+                        dropped += gone ? 1 : 0;
+                        done.accept(gone);
+                    });
         }
     }
 }

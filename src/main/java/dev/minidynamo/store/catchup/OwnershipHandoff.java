@@ -1,11 +1,17 @@
 package dev.minidynamo.store.catchup;
 
+import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.merkle.BackgroundRequests;
 import dev.minidynamo.store.merkle.DiskReadPacer;
 import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Clock;
+import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.MerkleLeafEntry;
+import dev.minidynamo.store.storage.WalStore;
 
 import java.util.ArrayDeque;
 import java.util.BitSet;
@@ -17,11 +23,19 @@ import java.util.Deque;
  */
 public final class OwnershipHandoff {
 
-    private static final int AT_ONCE = 256;
+    private static final int MAX_BATCH_KEYS = 256;
     private static final long PAUSE_MILLIS = 20;
 
-    private final RepairStoreAndPeerAccess node;
+    private final NodeId self;
+    private final Ring ring;
+    private final WalStore store;
     private final MerkleTree tree;
+    private final BackgroundRequests requests;
+    private final FailureDetector failureDetector;
+    private final Scheduler scheduler;
+    private final Clock clock;
+    private final int maxKeysPerSecond;
+
     private final Deque<Long> tokens = new ArrayDeque<>();
     private int cursor;
     private int underWay;
@@ -32,9 +46,25 @@ public final class OwnershipHandoff {
     /** The number of copies that this node has handed over and deleted since it started. */
     public long handedOver;
 
-    public OwnershipHandoff(RepairStoreAndPeerAccess node, MerkleTree tree) {
-        this.node = node;
+    public OwnershipHandoff(
+            NodeId self,
+            Ring ring,
+            WalStore store,
+            MerkleTree tree,
+            BackgroundRequests requests,
+            FailureDetector failureDetector,
+            Scheduler scheduler,
+            Clock clock,
+            int maxKeysPerSecond) {
+        this.self = self;
+        this.ring = ring;
+        this.store = store;
         this.tree = tree;
+        this.requests = requests;
+        this.failureDetector = failureDetector;
+        this.scheduler = scheduler;
+        this.clock = clock;
+        this.maxKeysPerSecond = maxKeysPerSecond;
     }
 
     public void stop() {
@@ -54,17 +84,17 @@ public final class OwnershipHandoff {
             cursor = (cursor + 1) % MerkleTree.LEAVES;
             int partition = leaf / MerkleTree.LEAVES_PER_PARTITION;
             if (strays.get(partition)
-                    && node.owners(partition).stream().allMatch(node.failureDetector()::isUp)) {
-                node.store().leaf(leaf).stream().map(MerkleLeafEntry::token).forEach(tokens::add);
+                    && ring.owners(partition).stream().allMatch(failureDetector::isUp)) {
+                store.leaf(leaf).stream().map(MerkleLeafEntry::token).forEach(tokens::add);
             }
         }
         progressed = false;
         underWay = 1;
-        next(new DiskReadPacer(node));
+        next(new DiskReadPacer(scheduler, clock));
     }
 
     private int batchSize() {
-        return Math.min(AT_ONCE, node.options().maxKeysPerSecond());
+        return Math.min(MAX_BATCH_KEYS, maxKeysPerSecond);
     }
 
     private void next(DiskReadPacer pacer) {
@@ -73,11 +103,11 @@ public final class OwnershipHandoff {
             ended(false);
             return;
         }
-        for (KeyCell stored : node.store().byToken(token)) {
+        for (KeyCell stored : store.byToken(token)) {
             underWay++;
-            node.askAll(
-                    node.owners(stored.key()),
-                    _ -> RepairStoreAndPeerAccess.write(stored),
+            requests.askAll(
+                    ring.owners(stored.key()),
+                    _ -> BackgroundRequests.writeOf(stored),
                     replies -> dropIf(replies.values().stream().allMatch(Reply::isStored), stored));
         }
         pacer.next(() -> next(pacer));
@@ -85,8 +115,8 @@ public final class OwnershipHandoff {
 
     private void dropIf(boolean everyOwnerHasIt, KeyCell stored) {
         // After another change of the ring, this node may own the copy again.
-        if (everyOwnerHasIt && !stopped && !node.isOwner(stored.key())) {
-            node.store().giveUp(stored, this::ended);
+        if (everyOwnerHasIt && !stopped && !ring.isOwner(self, stored.key())) {
+            store.giveUp(stored, this::ended);
         } else {
             ended(false);
         }
@@ -98,8 +128,8 @@ public final class OwnershipHandoff {
         underWay--;
         if (underWay == 0 && progressed && !stopped) {
             pausing = true;
-            long millis = batchSize() * 1_000L / node.options().maxKeysPerSecond();
-            node.scheduler().after(Math.max(PAUSE_MILLIS, millis), this::resume);
+            long millis = batchSize() * 1_000L / maxKeysPerSecond;
+            scheduler.after(Math.max(PAUSE_MILLIS, millis), this::resume);
         }
     }
 

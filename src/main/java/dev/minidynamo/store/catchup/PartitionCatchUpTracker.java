@@ -2,11 +2,12 @@ package dev.minidynamo.store.catchup;
 
 import dev.minidynamo.store.merkle.MerkleSync;
 import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
+import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.ring.PartitionSets;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.CompletePartitionsFile;
+import dev.minidynamo.store.storage.WalStore;
 
 import java.util.BitSet;
 import java.util.Collection;
@@ -20,20 +21,21 @@ import java.util.Collection;
  */
 public final class PartitionCatchUpTracker {
 
-    private final RepairStoreAndPeerAccess node;
+    private final NodeId self;
+    private final WalStore store;
     private final MerkleTree tree;
+    private final UnfinishedRingChanges earlier;
+
     private final CompletePartitionsFile complete;
 
     /** The partitions that this node still has to compare with their other owners. */
     final BitSet toCompare = new BitSet();
 
     /** The partitions that are new to this node. It may lack any of their keys. */
-    public final BitSet gained;
+    final BitSet gained;
 
     /** The partitions that this node still has to copy from their earlier owners. */
-    public final BitSet toCopy = new BitSet();
-
-    public final UnfinishedRingChanges earlier;
+    final BitSet toCopy = new BitSet();
 
     /** Counts losses and changes of the ring. A comparison that began before one proves nothing. */
     long changes;
@@ -43,14 +45,16 @@ public final class PartitionCatchUpTracker {
 
     private boolean writing;
 
-    PartitionCatchUpTracker(RepairStoreAndPeerAccess node, MerkleTree tree) {
-        this.node = node;
+    public PartitionCatchUpTracker(
+            NodeId self, WalStore store, MerkleTree tree, UnfinishedRingChanges earlier) {
+        this.self = self;
+        this.store = store;
         this.tree = tree;
-        this.complete = node.store().completePartitions();
+        this.earlier = earlier;
+        this.complete = store.completePartitions();
         this.gained = PartitionSets.without(tree.owned(), complete.known());
-        earlier = new UnfinishedRingChanges(node);
         toCopy.or(earlier.toCopy(tree.owned()));
-        lose(earlier.isEmpty() ? gained : PartitionSets.and(gained, earlier.lost));
+        lose(earlier.isEmpty() ? gained : earlier.lostAmong(gained));
     }
 
     // ---- the state of the partitions
@@ -67,6 +71,11 @@ public final class PartitionCatchUpTracker {
         BitSet all = (BitSet) toCompare.clone();
         all.or(toCopy);
         return all;
+    }
+
+    /** Returns the partitions that are new to this node, and that it still has to copy. */
+    public BitSet inTransfer() {
+        return PartitionSets.and(toCopy, gained);
     }
 
     /** Whether a change of the ring may be unfinished, on this node or on others. */
@@ -98,13 +107,13 @@ public final class PartitionCatchUpTracker {
 
     /** Treats the partitions with damaged records as lost. */
     public void noticeDamage() {
-        lose(partitionsOf(node.store().damagedLeaves()));
+        lose(partitionsOf(store.damagedLeaves()));
     }
 
     /** Adds the partitions that are new to this node, and removes those that it no longer owns. */
     void ringChanged(Ring before) {
         earlier.add(before);
-        BitSet more = PartitionSets.without(tree.owned(), before.ownedBy(node.self()));
+        BitSet more = PartitionSets.without(tree.owned(), before.ownedBy(self));
         gained.or(more);
         gained.and(tree.owned());
         toCompare.and(tree.owned());
@@ -166,7 +175,7 @@ public final class PartitionCatchUpTracker {
 
     private void add(BitSet whole) {
         gained.andNot(whole);
-        earlier.lost.andNot(whole);
+        earlier.regain(whole);
         complete.add(whole);
     }
 
@@ -198,7 +207,7 @@ public final class PartitionCatchUpTracker {
         if (writing || !outdated) {
             return;
         }
-        BitSet leaves = node.store().damagedLeaves();
+        BitSet leaves = store.damagedLeaves();
         BitSet whole = PartitionSets.and(complete.known(), tree.owned());
         whole.andNot(partitionsOf(leaves));
         whole.andNot(toCopy);
@@ -207,13 +216,13 @@ public final class PartitionCatchUpTracker {
         Runnable durable =
                 () -> {
                     writing = false;
-                    leaves.stream().forEach(node.store()::damageRepaired);
+                    leaves.stream().forEach(store::damageRepaired);
                     written.run();
                 };
         if (!earlier.isAnyNoted()) {
             complete.replace(whole, durable);
         } else {
-            node.writeFile(
+            store.writeStateFile(
                     earlier.note(),
                     _ -> complete.replace(whole, durable),
                     _ -> {

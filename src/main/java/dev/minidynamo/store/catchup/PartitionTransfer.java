@@ -1,9 +1,10 @@
 package dev.minidynamo.store.catchup;
 
 import dev.minidynamo.store.merkle.MerkleSync;
-import dev.minidynamo.store.merkle.MerkleTree;
-import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
+import dev.minidynamo.store.merkle.MerkleSyncFactory;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Clock;
+import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.ring.PartitionSets;
 
 import org.jspecify.annotations.Nullable;
@@ -29,9 +30,11 @@ final class PartitionTransfer {
 
     private static final long RETRY_MILLIS = 1_000;
 
-    private final RepairStoreAndPeerAccess node;
-    private final MerkleTree tree;
+    private final MerkleSyncFactory syncs;
     private final PartitionCatchUpTracker partitions;
+    private final UnfinishedRingChanges earlierRings;
+    private final Scheduler scheduler;
+    private final Clock clock;
     private final Runnable roundEnded;
 
     /** The earlier owners; the one whose last turn is longest ago comes first. */
@@ -56,13 +59,17 @@ final class PartitionTransfer {
      * @param roundEnded runs when {@link #proceed} should be called again
      */
     PartitionTransfer(
-            RepairStoreAndPeerAccess node,
-            MerkleTree tree,
+            MerkleSyncFactory syncs,
             PartitionCatchUpTracker partitions,
+            UnfinishedRingChanges earlierRings,
+            Scheduler scheduler,
+            Clock clock,
             Runnable roundEnded) {
-        this.node = node;
-        this.tree = tree;
+        this.syncs = syncs;
         this.partitions = partitions;
+        this.earlierRings = earlierRings;
+        this.scheduler = scheduler;
+        this.clock = clock;
         this.roundEnded = roundEnded;
     }
 
@@ -78,7 +85,7 @@ final class PartitionTransfer {
 
     /** Starts the next round, unless a round with a fast owner is under way. */
     void proceed() {
-        long now = node.monotonicMillis();
+        long now = clock.monotonicMillis();
         if (partitions.toCopy.isEmpty()
                 || now < pausedUntilMillis
                 || sources.values().stream()
@@ -86,7 +93,7 @@ final class PartitionTransfer {
             return;
         }
         Map<NodeId, BitSet> wanted =
-                partitions.earlier.sources(
+                earlierRings.sources(
                         PartitionSets.without(partitions.toCopy, partitions.toCompare));
         wanted.keySet().forEach(peer -> sources.computeIfAbsent(peer, _ -> new Source()));
         for (Map.Entry<NodeId, Source> next : sources.entrySet()) {
@@ -127,7 +134,7 @@ final class PartitionTransfer {
         sources.remove(peer);
         sources.put(peer, source);
         long changes = partitions.changes;
-        MerkleSync round = MerkleSync.ofAllEntries(node, tree, peer, source.slice);
+        MerkleSync round = syncs.ofAllEntries(peer, source.slice);
         round.endAfter(MAX_KEYS_PER_ROUND);
         source.round = round;
         round.start(() -> {
@@ -141,7 +148,7 @@ final class PartitionTransfer {
     }
 
     private void end(Source source, MerkleSync round) {
-        long now = node.monotonicMillis();
+        long now = clock.monotonicMillis();
         source.round = null;
         source.slice = new BitSet();
         if (!round.error.isEmpty()) {
@@ -149,6 +156,6 @@ final class PartitionTransfer {
         }
         long pause = round.pauseMillis();
         pausedUntilMillis = now + pause;
-        node.scheduler().after(pause, roundEnded);
+        scheduler.after(pause, roundEnded);
     }
 }

@@ -1,7 +1,7 @@
 package dev.minidynamo.store.catchup;
 
 import dev.minidynamo.store.heartbeat.FailureDetector;
-import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
+import dev.minidynamo.store.merkle.BackgroundRequests;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
@@ -20,17 +20,22 @@ import java.util.TreeMap;
  */
 final class PeerRingChangePoller {
 
-    private final RepairStoreAndPeerAccess node;
-    private final FailureDetector peers;
+    private final NodeId self;
+    private final Ring ring;
+    private final BackgroundRequests requests;
+    private final FailureDetector failureDetector;
 
     /** What the members have last reported on the current ring. */
     private final Map<NodeId, Reply.SharedRing> reports = new TreeMap<>();
 
     private boolean asking;
 
-    PeerRingChangePoller(RepairStoreAndPeerAccess node) {
-        this.node = node;
-        this.peers = node.failureDetector();
+    PeerRingChangePoller(
+            NodeId self, Ring ring, BackgroundRequests requests, FailureDetector failureDetector) {
+        this.self = self;
+        this.ring = ring;
+        this.requests = requests;
+        this.failureDetector = failureDetector;
     }
 
     void ringChanged() {
@@ -38,7 +43,7 @@ final class PeerRingChangePoller {
     }
 
     boolean haveHandedOver() {
-        return node.peers().stream().allMatch(o -> hasHandedOver(o) || !isAwaited(o));
+        return ring.peersOf(self).stream().allMatch(o -> hasHandedOver(o) || !isAwaited(o));
     }
 
     private boolean hasHandedOver(NodeId member) {
@@ -47,7 +52,7 @@ final class PeerRingChangePoller {
     }
 
     boolean haveFinished() {
-        return node.peers().stream().allMatch(this::hasFinished);
+        return ring.peersOf(self).stream().allMatch(this::hasFinished);
     }
 
     private boolean hasFinished(NodeId member) {
@@ -62,31 +67,33 @@ final class PeerRingChangePoller {
      * started without data.
      */
     private boolean isAwaited(NodeId member) {
-        return node.ring().members().changes() > 0
-                || (peers.isUp(member)
-                        && !peers.peer(member).neverAnswered()
-                        && !peers.peer(member).wasBlank());
+        return ring.members().changes() > 0
+                || (failureDetector.isUp(member)
+                        && !failureDetector.peer(member).neverAnswered()
+                        && !failureDetector.peer(member).wasBlank());
     }
 
     /** Asks the members that are up and have not finished, unless requests are under way. */
     void ask() {
         List<NodeId> others =
-                node.peers().stream().filter(o -> peers.isUp(o) && !hasFinished(o)).toList();
+                ring.peersOf(self).stream()
+                        .filter(o -> failureDetector.isUp(o) && !hasFinished(o))
+                        .toList();
         if (asking || others.isEmpty()) {
             return;
         }
         asking = true;
-        long ring = node.ring().fingerprint();
-        Request share = new Request.ShareRing(node.ring().members());
-        node.askAll(
+        long fingerprint = ring.fingerprint();
+        Request share = new Request.ShareRing(ring.members());
+        requests.askAll(
                 others,
                 _ -> share,
                 replies -> {
                     asking = false;
                     replies.forEach((member, reply) -> {
                         if (reply instanceof Reply.SharedRing shared
-                                && Ring.fingerprintOf(shared.members()) == ring
-                                && ring == node.ring().fingerprint()) {
+                                && Ring.fingerprintOf(shared.members()) == fingerprint
+                                && fingerprint == ring.fingerprint()) {
                             reports.put(member, shared);
                         }
                     });

@@ -2,8 +2,8 @@ package dev.minidynamo.store.catchup;
 
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
-import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ring.Ring;
 
 import java.util.List;
 import java.util.Set;
@@ -28,9 +28,10 @@ import java.util.function.Predicate;
  */
 final class SyncSourceSelector {
 
-    private final RepairStoreAndPeerAccess node;
+    private final NodeId self;
+    private final Ring ring;
+    private final FailureDetector failureDetector;
     private final StartupReadEligibility start;
-    private final FailureDetector peers;
 
     /**
      * The peers that could not answer reads {@link StartupReadEligibility#ASKING_MILLIS} after they
@@ -38,16 +39,18 @@ final class SyncSourceSelector {
      */
     private final Set<NodeId> wereBehind = new TreeSet<>();
 
-    SyncSourceSelector(RepairStoreAndPeerAccess node, StartupReadEligibility start) {
-        this.node = node;
+    SyncSourceSelector(
+            NodeId self, Ring ring, FailureDetector failureDetector, StartupReadEligibility start) {
+        this.self = self;
+        this.ring = ring;
+        this.failureDetector = failureDetector;
         this.start = start;
-        this.peers = node.failureDetector();
     }
 
     void noteWhoIsBehind() {
-        node.peers().stream()
-                .filter(o -> !peers.mayAnswer(o))
-                .filter(o -> peers.upMillis(o) > StartupReadEligibility.ASKING_MILLIS)
+        ring.peersOf(self).stream()
+                .filter(o -> !failureDetector.mayAnswer(o))
+                .filter(o -> failureDetector.upMillis(o) > StartupReadEligibility.ASKING_MILLIS)
                 .forEach(wereBehind::add);
     }
 
@@ -66,29 +69,32 @@ final class SyncSourceSelector {
         }
         return others.stream()
                 .filter(this::isUp)
-                .filter(o -> canAnswer(o) || peers.peer(o).wasBlank() || wereBehind.contains(o))
+                .filter(o ->
+                        canAnswer(o)
+                                || failureDetector.peer(o).wasBlank()
+                                || wereBehind.contains(o))
                 .toList();
     }
 
     private boolean isUp(NodeId peer) {
-        return peers.liveness(peer) == Liveness.UP;
+        return failureDetector.liveness(peer) == Liveness.UP;
     }
 
     private boolean canAnswer(NodeId peer) {
-        return isUp(peer) && peers.mayAnswer(peer);
+        return isUp(peer) && failureDetector.mayAnswer(peer);
     }
 
     private int writeQuorum() {
-        return node.ring().members().config().w();
+        return ring.members().config().w();
     }
 
     /** Returns N-W+1. Of any N-W+1 owners, at least one holds a given acknowledged write. */
     int needed() {
-        return node.ring().members().config().n() - writeQuorum() + 1;
+        return ring.members().config().n() - writeQuorum() + 1;
     }
 
     List<NodeId> of(int partition) {
-        return node.owners(partition).stream().filter(owner -> !owner.equals(node.self())).toList();
+        return ring.owners(partition).stream().filter(owner -> !owner.equals(self)).toList();
     }
 
     /**
@@ -109,18 +115,18 @@ final class SyncSourceSelector {
         List<NodeId> up = others.stream().filter(this::isUp).toList();
         return switch (start.mayAnswer()) {
             case BLANK ->
-                    1 + others.stream().filter(o -> peers.peer(o).wasBlank()).count()
+                    1 + others.stream().filter(o -> failureDetector.peer(o).wasBlank()).count()
                                     >= writeQuorum()
                             && others.stream()
                                     .allMatch(o ->
                                             compared.test(o)
-                                                    || peers.peer(o).isBlank()
+                                                    || failureDetector.peer(o).isBlank()
                                                     || hasNotStarted(o, up));
             case AWAY ->
                     up.size() + 1 >= writeQuorum()
                             && up.stream()
                                     .allMatch(o ->
-                                            peers.upMillis(o)
+                                            failureDetector.upMillis(o)
                                                     >= StartupReadEligibility.SILENT_PEER_MILLIS)
                             && up.stream().allMatch(compared)
                             && wereBehind.containsAll(up);
@@ -133,10 +139,11 @@ final class SyncSourceSelector {
      * it gets some time after the other owners have answered.
      */
     private boolean hasNotStarted(NodeId owner, List<NodeId> up) {
-        return peers.peer(owner).neverAnswered()
-                && (peers.peer(owner).refusesConnections()
+        return failureDetector.peer(owner).neverAnswered()
+                && (failureDetector.peer(owner).refusesConnections()
                         || up.stream()
                                 .allMatch(o ->
-                                        peers.upMillis(o) >= StartupReadEligibility.ASKING_MILLIS));
+                                        failureDetector.upMillis(o)
+                                                >= StartupReadEligibility.ASKING_MILLIS));
     }
 }

@@ -2,10 +2,10 @@ package dev.minidynamo.store.catchup;
 
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.merkle.MerkleSync;
-import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.DiskWorker;
 import dev.minidynamo.store.ring.PartitionSets;
 import dev.minidynamo.store.ring.Ring;
@@ -33,7 +33,10 @@ public final class UnfinishedRingChanges {
 
     private static final BitSet NONE = new BitSet();
 
-    private final RepairStoreAndPeerAccess node;
+    private final NodeId self;
+    private final Ring ring;
+    private final FailureDetector failureDetector;
+
     private final EarlierRingsFile file;
     private List<Ring> rings;
 
@@ -41,7 +44,7 @@ public final class UnfinishedRingChanges {
      * The partitions of which this node may have lost something that it stored as an owner, and has
      * not got everything back. Its own copy of these does not count, here or on other nodes.
      */
-    final BitSet lost = new BitSet();
+    private final BitSet lost = new BitSet();
 
     /** The partitions that this node has copied from each peer since the ring last changed. */
     private final Map<NodeId, BitSet> seen = new TreeMap<>();
@@ -52,14 +55,21 @@ public final class UnfinishedRingChanges {
     /** Whether the file lists a ring, or will do so when the last job has run. */
     private boolean onDisk;
 
-    UnfinishedRingChanges(RepairStoreAndPeerAccess node) {
-        this.node = node;
-        this.file = new EarlierRingsFile(node.ports().disk());
-        EarlierRingsFile.Contents last = file.read();
-        long epoch = node.ring().members().epoch();
-        rings = last.rings().stream().filter(ring -> ring.epoch() < epoch).map(Ring::new).toList();
-        onDisk = !last.rings().isEmpty();
-        lost.or(rings.isEmpty() ? NONE : last.lost());
+    public UnfinishedRingChanges(
+            NodeId self, Ring ring, FailureDetector failureDetector, Disk disk) {
+        this.self = self;
+        this.ring = ring;
+        this.failureDetector = failureDetector;
+        this.file = new EarlierRingsFile(disk);
+        EarlierRingsFile.Contents saved = file.read();
+        long epoch = ring.members().epoch();
+        rings =
+                saved.rings().stream()
+                        .filter(earlier -> earlier.epoch() < epoch)
+                        .map(Ring::new)
+                        .toList();
+        onDisk = !saved.rings().isEmpty();
+        lost.or(rings.isEmpty() ? NONE : saved.lost());
     }
 
     boolean isEmpty() {
@@ -74,15 +84,15 @@ public final class UnfinishedRingChanges {
     /** Returns the members of these rings that are no longer in the cluster. */
     public Set<NodeId> formerMembers() {
         Set<NodeId> former = new TreeSet<>();
-        rings.forEach(ring -> former.addAll(ring.nodes()));
-        former.removeIf(node::isMember);
+        rings.forEach(earlier -> former.addAll(earlier.nodes()));
+        former.removeIf(ring::contains);
         return former;
     }
 
     /** Adds the ring before a change. */
     void add(Ring before) {
-        rings = unfinished(before, node.ring().members());
-        lost.and(rings.size() > 1 ? lost : before.ownedBy(node.self()));
+        rings = unfinished(before, ring.members());
+        lost.and(rings.size() > 1 ? lost : before.ownedBy(self));
         seen.clear();
         whole.clear();
     }
@@ -107,7 +117,7 @@ public final class UnfinishedRingChanges {
 
     /** Returns a job that writes the file for the next ring, before this node adopts that ring. */
     public DiskWorker.Job<Boolean> noteBefore(Membership next) {
-        return writing(unfinished(node.ring(), next));
+        return writing(unfinished(ring, next));
     }
 
     /** Returns a job that writes down these rings, and what this node has lost. */
@@ -128,10 +138,20 @@ public final class UnfinishedRingChanges {
 
     /** Records that this node has lost something of these partitions, as far as it owned them. */
     void lose(BitSet partitions) {
-        lost.or(PartitionSets.and(partitions, node.ring().ownedBy(node.self())));
-        rings.forEach(ring -> lost.or(PartitionSets.and(partitions, ring.ownedBy(node.self()))));
+        lost.or(PartitionSets.and(partitions, ring.ownedBy(self)));
+        rings.forEach(earlier -> lost.or(PartitionSets.and(partitions, earlier.ownedBy(self))));
         seen.values().forEach(these -> these.andNot(partitions));
         whole.values().forEach(these -> these.andNot(partitions));
+    }
+
+    /** Returns those of the partitions of which this node may have lost something. */
+    BitSet lostAmong(BitSet partitions) {
+        return PartitionSets.and(partitions, lost);
+    }
+
+    /** Records that this node has everything of these partitions again. */
+    void regain(BitSet partitions) {
+        lost.andNot(partitions);
     }
 
     /** Records what this node has copied from a peer. */
@@ -145,63 +165,64 @@ public final class UnfinishedRingChanges {
      * it. It may still lack what it has to copy.
      */
     public boolean hasLostNothing(int partition) {
-        boolean owner = node.ring().ownedBy(node.self()).get(partition);
-        for (Ring ring : rings) {
-            owner |= ring.ownedBy(node.self()).get(partition);
+        boolean owner = ring.ownedBy(self).get(partition);
+        for (Ring earlier : rings) {
+            owner |= earlier.ownedBy(self).get(partition);
         }
         return owner && !lost.get(partition);
     }
 
     /** Returns those of the given partitions that this node still has to copy before it answers. */
     BitSet toCopy(BitSet partitions) {
-        ClusterConfig now = node.ring().members().config();
+        ClusterConfig now = ring.members().config();
         BitSet all = new BitSet();
-        for (Ring ring : rings) {
+        for (Ring earlier : rings) {
             List<BitSet> sets = new ArrayList<>(List.of(lost));
-            ring.nodes().forEach(owner -> sets.add(ring.ownedBy(owner)));
+            earlier.nodes().forEach(owner -> sets.add(earlier.ownedBy(owner)));
             sets.addAll(seen.values());
             sets.addAll(whole.values());
             PartitionSets.alike(partitions, sets).stream()
-                    .filter(these -> !copies(ring, these.nextSetBit(0)).suffice(now.n() - now.w()))
+                    .filter(these ->
+                            !copies(earlier, these.nextSetBit(0)).suffice(now.n() - now.w()))
                     .forEach(all::or);
         }
         return all;
     }
 
-    private PartitionCopyProgress copies(Ring ring, int partition) {
-        List<NodeId> owners = ring.preferenceList(partition).primaries();
-        boolean kept = owners.contains(node.self()) && !lost.get(partition);
+    private PartitionCopyProgress copies(Ring earlier, int partition) {
+        List<NodeId> owners = earlier.preferenceList(partition).primaries();
+        boolean kept = owners.contains(self) && !lost.get(partition);
         int complete = 0;
         int others = 0;
         for (NodeId owner : owners) {
-            boolean own = owner.equals(node.self());
+            boolean own = owner.equals(self);
             if (own ? kept : whole.getOrDefault(owner, NONE).get(partition)) {
                 complete++;
             } else if (own
                     || seen.getOrDefault(owner, NONE).get(partition)
-                    || !node.isMember(owner)) {
+                    || !ring.contains(owner)) {
                 others++;
             }
         }
         return new PartitionCopyProgress(
-                owners.size(), ring.members().config().w(), kept, complete, others);
+                owners.size(), earlier.members().config().w(), kept, complete, others);
     }
 
     /** Returns the partitions that a node owned on any of these rings. */
     BitSet ownedBy(NodeId owner) {
         BitSet all = new BitSet();
-        rings.forEach(ring -> all.or(ring.ownedBy(owner)));
+        rings.forEach(earlier -> all.or(earlier.ownedBy(owner)));
         return all;
     }
 
     /** Returns the peers from which some of the partitions can be copied now, with these. */
     Map<NodeId, BitSet> sources(BitSet toCopy) {
         Map<NodeId, BitSet> sources = new TreeMap<>();
-        for (NodeId peer : node.peers()) {
+        for (NodeId peer : ring.peersOf(self)) {
             BitSet these = PartitionSets.and(ownedBy(peer), toCopy);
             these.andNot(whole.getOrDefault(peer, NONE));
-            FailureDetector peers = node.failureDetector();
-            if (!these.isEmpty() && peers.isUp(peer) && peers.mayAnswer(peer)) {
+
+            if (!these.isEmpty() && failureDetector.isUp(peer) && failureDetector.mayAnswer(peer)) {
                 sources.put(peer, these);
             }
         }

@@ -1,34 +1,66 @@
 package dev.minidynamo.store.coordinator;
 
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.replica.LargeReadLimit;
+
 /** Counts the bytes of the values that unfinished requests keep in memory (promise P12). */
 final class BytesInFlight {
 
-    private final long max;
+    /** The reason why a request is refused while the memory is full. */
+    static final String OVERLOADED = "overloaded: too many bytes in unfinished requests";
+
+    private final long maxBytes;
     private long total;
 
-    BytesInFlight(long max) {
-        this.max = max;
+    BytesInFlight(long maxBytes) {
+        this.maxBytes = maxBytes;
     }
 
     long total() {
         return total;
     }
 
-    /** Whether new requests have to be refused. */
-    boolean isFull() {
-        return total > max;
+    Share newShare() {
+        return new Share();
     }
 
-    /**
-     * Whether a request must release its values as soon as the client has its answer. Otherwise
-     * they are kept to repair replicas.
-     */
-    boolean isHalfFull() {
-        return total > max / 2;
-    }
+    /** The bytes of one request. */
+    final class Share {
 
-    /** Adds the bytes of a value, or subtracts them if they are negative. */
-    void add(long bytes) {
-        total += bytes;
+        private long bytes;
+
+        /** Whether new requests have to be refused. */
+        boolean isNodeFull() {
+            return total > maxBytes;
+        }
+
+        /**
+         * Whether a request must release its values as soon as the client has its answer. Otherwise
+         * they are kept to repair replicas.
+         */
+        boolean isNodeHalfFull() {
+            return total > maxBytes / 2;
+        }
+
+        void add(long valueBytes) {
+            bytes += valueBytes;
+            total += valueBytes;
+        }
+
+        /**
+         * Adds a cell that was read; returns false if there is no memory for it. A request that
+         * already holds a value goes on, so that it can free the memory.
+         */
+        boolean tryAdd(Cell cell) {
+            if (bytes == 0 && LargeReadLimit.isLarge(cell) && isNodeFull()) {
+                return false;
+            }
+            add(cell.valueBytes());
+            return true;
+        }
+
+        void release() {
+            add(-bytes);
+        }
     }
 }

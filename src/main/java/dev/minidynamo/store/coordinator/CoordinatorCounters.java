@@ -17,7 +17,6 @@ final class CoordinatorCounters {
             Arrays.stream(QuorumMode.values()).map(_ -> new OfMode()).toList();
     long repairs;
     long repairsSkipped;
-    int backgroundRepairs;
 
     private static final class OfMode {
 

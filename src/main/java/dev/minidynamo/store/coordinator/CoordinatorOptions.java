@@ -26,20 +26,28 @@ public record CoordinatorOptions(
         SiblingLimits siblingLimits,
         long maxLargeReadBytes) {
 
-    /**
-     * Returns the default limits. A client waits for at most a minute. After that, hints and
-     * repairs may take the coordinator another minute. So the maximum age of a request is two
-     * minutes.
-     */
+    /** Longer than a slow sync or a pause for garbage collection, but within a usual timeout. */
+    private static final long FALLBACK_AFTER_MILLIS = 400;
+
+    /** Clocks that are synchronised by NTP stay well within this. */
+    private static final long MAX_DRIFT_MILLIS = 500;
+
+    /** A write to healthy replicas is complete long before this. */
+    private static final long YOUNG_MILLIS = 1_000;
+
+    /** A client waits for at most a minute. After that, hints and repairs may take another one. */
+    private static final long MAX_OPERATION_MILLIS = 120_000;
+
+    /** Returns the default limits. */
     public static CoordinatorOptions of(long maxInFlightBytes) {
         return new CoordinatorOptions(
-                400,
-                500,
+                FALLBACK_AFTER_MILLIS,
+                MAX_DRIFT_MILLIS,
                 maxInFlightBytes,
-                1_000,
-                120_000,
+                YOUNG_MILLIS,
+                MAX_OPERATION_MILLIS,
                 SiblingLimits.DEFAULT,
-                maxInFlightBytes);
+                /* maxLargeReadBytes= */ maxInFlightBytes);
     }
 
     public CoordinatorOptions withMaxLargeReadBytes(long bytes) {

@@ -35,6 +35,10 @@ public final class DotChainCache {
         this.firstNumber = random.nextInt();
     }
 
+    SiblingLimits limits() {
+        return limits;
+    }
+
     public DotChains of(Key key) {
         DotChains known = byKey.get(key);
         return known == null ? new DotChains(firstNumber, 0, List.of()) : known;

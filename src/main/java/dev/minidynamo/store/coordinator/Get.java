@@ -1,10 +1,14 @@
 package dev.minidynamo.store.coordinator;
 
 import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
+import dev.minidynamo.store.version.VersionSource;
 
 import org.jspecify.annotations.Nullable;
+
+import java.util.function.Consumer;
 
 /**
  * A read of one key (Dynamo §4.5): all N replicas are asked, the client gets the newest of R
@@ -13,83 +17,146 @@ import org.jspecify.annotations.Nullable;
  * <p>A strict read answers only when W replicas hold its answer, so that no later strict read finds
  * anything older (P5).
  */
-final class Get extends KeyOperation<ReadOutcome> {
+final class Get {
 
-    private ReadRound read;
-    private @Nullable WriteRound store;
+    private final Key key;
+    private final OperationOptions options;
+    private final VersionSource versionSource;
+    private final ReadRepairer repairer;
+    private final RoundRunner runner;
+    private final RequestDeadline deadline;
+    private final BytesInFlight.Share memory;
+    private final Consumer<ReadOutcome> done;
 
-    Get(QuorumCoordinator coordinator, Call<ReadOutcome> call) {
-        super(coordinator, call);
-        this.read = newRead();
+    /** The replicas and quorums on the current ring. */
+    private ReplicaSelector replicas;
+
+    private RequiredQuorums quorums;
+    private ReadRound readRound;
+
+    /** The round in which a strict read brings W replicas up to date, if it has to. */
+    private @Nullable WriteRound writeRound;
+
+    Get(
+            Key key,
+            OperationOptions options,
+            ReplicaSelector replicas,
+            VersionSource versionSource,
+            ReadRepairer repairer,
+            RoundRunner runner,
+            RequestDeadline deadline,
+            BytesInFlight.Share memory,
+            Consumer<ReadOutcome> done) {
+        this.key = key;
+        this.options = options;
+        this.versionSource = versionSource;
+        this.repairer = repairer;
+        this.runner = runner;
+        this.deadline = deadline;
+        this.memory = memory;
+        this.done = done;
+        prepare(replicas);
     }
 
-    private ReadRound newRead() {
+    private void prepare(ReplicaSelector current) {
+        replicas = current;
+        quorums = RequiredQuorums.ofRead(options, current.config(), current.keepsSiblings());
         int r = quorums.r();
-        return new ReadRound(this, r, quorums.strict() ? Math.max(r, quorums.w()) : r);
+        readRound =
+                ReadRound.ofValues(
+                        key, current, r, quorums.strict() ? Math.max(r, quorums.w()) : r);
+        writeRound = null;
     }
 
-    @Override
-    void run() {
-        read = newRead();
-        store = null;
-        begin(read, () -> hold(read.newest()));
+    void start() {
+        if (memory.isNodeFull()) {
+            reject(BytesInFlight.OVERLOADED);
+        } else {
+            read();
+        }
     }
 
-    private void hold(@Nullable Cell newest) {
+    /** Starts again after a change of the ring. */
+    void restart(ReplicaSelector newReplicas) {
+        prepare(newReplicas);
+        read();
+    }
+
+    // ---- 1. read R copies
+
+    private void read() {
+        runner.run(
+                readRound,
+                this::writeBackIfStrict,
+                () -> reject("too few of the key's replicas answer"));
+    }
+
+    // ---- 2. bring W replicas up to date
+
+    private void writeBackIfStrict() {
+        Cell newest = readRound.newest();
         if (quorums.strict() && newest != null) {
-            store = new WriteRound(this, newest, Cause.READ_REPAIR, read);
-            if (store.state() != VoteCount.State.REACHED) {
-                begin(store, () -> answer(outcome(newest)));
+            Request.Write write = new Request.Write(key, newest, Cause.READ_REPAIR, null);
+            WriteRound round = new WriteRound(write, replicas, quorums.w(), readRound);
+            if (round.state() != VoteCount.State.REACHED) {
+                writeRound = round;
+                runner.run(round, () -> answerWith(newest), () -> reject(whyWriteFailed(round)));
                 return;
             }
-            store = null;
         }
-        answer(outcome(newest));
+        answerWith(newest);
     }
 
-    private ReadOutcome outcome(@Nullable Cell newest) {
-        return ReadOutcome.of(newest, quorums.siblings(), coordinator.clusterMillis(), rounds());
+    private String whyWriteFailed(WriteRound round) {
+        return "only "
+                + round.filled()
+                + " of "
+                + quorums.w()
+                + " replicas could be brought to hold the newest value";
     }
 
-    @Override
-    void onFailure(RequestRound failed) {
-        refuse(
-                store == null
-                        ? "too few of the key's replicas answer"
-                        : "only "
-                                + store.filled()
-                                + " of "
-                                + quorums.w()
-                                + " replicas could be brought to hold the newest value");
+    // ---- 3. answer the client
+
+    private void answerWith(@Nullable Cell newest) {
+        answer(ReadOutcome.of(newest, quorums.siblings(), versionSource.nowMillis(), report()));
     }
 
-    @Override
-    void refuse(String why) {
-        answer(new ReadOutcome.Unavailable(why, read.answered(), quorums.r(), rounds()));
+    private void reject(String reason) {
+        answer(new ReadOutcome.Unavailable(reason, readRound.answered(), quorums.r(), report()));
     }
 
-    private ReplicaAnswersReport rounds() {
-        return report(read, store);
-    }
-
-    // ---- read repair, when all replicas have answered or failed
-
-    @Override
-    void onLateReply() {
-        Cell newest = read.newest();
-        if (store == null && newest != null && read.isOver() && !isTooOld()) {
-            Request.Write write = new Request.Write(key, newest, Cause.READ_REPAIR, null);
-            read.stale().forEach(stale -> coordinator.repair(stale.node, write, options));
+    private void answer(ReadOutcome outcome) {
+        runner.onClientAnswered();
+        if (memory.isNodeHalfFull()) {
+            readRound.releaseValues();
         }
+        done.accept(outcome);
+        releaseMemoryUnlessRepairMayFollow();
     }
 
-    @Override
-    boolean keepsValue() {
-        return store == null && read.newest() != null && read.isAwaited();
+    private ReplicaAnswersReport report() {
+        return ReplicaAnswersReport.of(quorums.strict(), replicas, readRound, writeRound);
     }
 
-    @Override
-    void forgetValue() {
-        read.forget();
+    // ---- 4. read repair
+
+    /** Repairs the owners that are behind, once all replicas have answered or failed. */
+    void repairIfComplete() {
+        Cell newest = readRound.newest();
+        if (writeRound == null
+                && newest != null
+                && readRound.isOver()
+                && !deadline.isTooOldToWrite()) {
+            for (RoundParticipant stale : readRound.staleOwners()) {
+                repairer.repair(stale.node, key, newest, options.timeoutMillis());
+            }
+        }
+        releaseMemoryUnlessRepairMayFollow();
+    }
+
+    private void releaseMemoryUnlessRepairMayFollow() {
+        if (writeRound != null || readRound.newest() == null || !readRound.awaitsReplies()) {
+            memory.release();
+        }
     }
 }

@@ -1,11 +1,16 @@
 package dev.minidynamo.store.coordinator;
 
+import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.PageEntry;
 import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.Transport;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.version.VersionSource;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,40 +37,57 @@ import java.util.stream.Collectors;
  */
 final class ListOperation {
 
-    private final QuorumCoordinator coordinator;
     private final OperationOptions options;
+    private final Ring ring;
+    private final Transport transport;
+    private final FailureDetector failureDetector;
+    private final VersionSource versionSource;
+    private final Clock clock;
     private final Consumer<ListOutcome> done;
+
     private final long deadlineNanos;
     private Request.Scan request;
 
     private final Map<NodeId, Set<Key>> listedBy = new TreeMap<>();
 
     ListOperation(
-            QuorumCoordinator coordinator,
             Request.Scan request,
             OperationOptions options,
+            Ring ring,
+            Transport transport,
+            FailureDetector failureDetector,
+            VersionSource versionSource,
+            Clock clock,
             Consumer<ListOutcome> done) {
-        this.coordinator = coordinator;
-        this.request = request;
         this.options = options;
+        this.ring = ring;
+        this.transport = transport;
+        this.failureDetector = failureDetector;
+        this.versionSource = versionSource;
+        this.clock = clock;
         this.done = done;
-        this.deadlineNanos = coordinator.nanos() + options.timeoutMillis() * 1_000_000;
+        this.request = request;
+        this.deadlineNanos =
+                clock.monotonicNanos() + options.timeoutMillis() * Clock.NANOS_PER_MILLI;
     }
 
     void start() {
-        List<NodeId> up =
-                coordinator.ring.nodes().stream()
-                        .filter(coordinator.ports.failureDetector()::isUp)
-                        .toList();
+        List<NodeId> up = ring.nodes().stream().filter(failureDetector::isUp).toList();
         listedBy.clear();
-        coordinator.askAll(up, request, leftMillis(), this::replied);
+        askAll(up, request, this::onPages);
     }
 
-    private long leftMillis() {
-        return (deadlineNanos - coordinator.nanos()) / 1_000_000;
+    private void askAll(
+            List<NodeId> nodes, Request question, Consumer<Map<NodeId, Reply>> onReplies) {
+        transport.sendAll(
+                nodes, _ -> question, Transport.Priority.CLIENT, remainingMillis(), onReplies);
     }
 
-    private void replied(Map<NodeId, Reply> replies) {
+    private long remainingMillis() {
+        return (deadlineNanos - clock.monotonicNanos()) / Clock.NANOS_PER_MILLI;
+    }
+
+    private void onPages(Map<NodeId, Reply> replies) {
         List<Reply.Page> pages = new ArrayList<>();
         replies.forEach((node, reply) -> {
             if (reply instanceof Reply.Page page) {
@@ -85,7 +107,7 @@ final class ListOperation {
 
     /** Returns the number of owners that answered, for the partition with the fewest answers. */
     private long fewestOwners() {
-        return coordinator.ring.preferenceLists().stream()
+        return ring.preferenceLists().stream()
                 .mapToLong(list -> list.primaries().stream().filter(listedBy::containsKey).count())
                 .min()
                 .orElse(0);
@@ -111,7 +133,7 @@ final class ListOperation {
     }
 
     private boolean isAlive(PageEntry entry) {
-        return entry.deadSinceMillis() > coordinator.clusterMillis();
+        return entry.deadSinceMillis() > versionSource.nowMillis();
     }
 
     /**
@@ -120,7 +142,7 @@ final class ListOperation {
      * the other replica holds.
      */
     private PageEntry newer(PageEntry a, PageEntry b) {
-        if (a.deadSinceMillis() != b.deadSinceMillis() && coordinator.ring.keepsSiblings(a.key())) {
+        if (a.deadSinceMillis() != b.deadSinceMillis() && ring.keepsSiblings(a.key())) {
             return a.deadSinceMillis() > b.deadSinceMillis() ? a : b;
         }
         return b.version().isNewerThan(a.version()) ? b : a;
@@ -139,7 +161,7 @@ final class ListOperation {
     }
 
     private void confirm(PageEntry entry, List<PageEntry> alive, Runnable end) {
-        Consumer<Map<NodeId, Reply>> heard =
+        Consumer<Map<NodeId, Reply>> onReplies =
                 replies -> {
                     if (replies.values().stream().anyMatch(reply -> hides(reply, entry))) {
                         alive.remove(entry);
@@ -147,14 +169,14 @@ final class ListOperation {
                     end.run();
                 };
         Request inspect = new Request.Inspect(entry.key());
-        coordinator.askAll(withoutIt(entry.key()), inspect, leftMillis(), heard);
+        askAll(ownersThatOmitted(entry.key()), inspect, onReplies);
     }
 
-    private List<NodeId> withoutIt(Key key) {
-        if (coordinator.ring.keepsSiblings(key)) {
+    private List<NodeId> ownersThatOmitted(Key key) {
+        if (ring.keepsSiblings(key)) {
             return List.of();
         }
-        return coordinator.ring.preferenceList(key).primaries().stream()
+        return ring.preferenceList(key).primaries().stream()
                 .filter(owner -> listedBy.containsKey(owner) && !listedBy.get(owner).contains(key))
                 .toList();
     }
@@ -168,7 +190,7 @@ final class ListOperation {
 
     /** Answers the client, or skips an empty page if more keys follow and there is time. */
     private void answer(List<PageEntry> alive, @Nullable Key next) {
-        if (alive.isEmpty() && next != null && leftMillis() > 0) {
+        if (alive.isEmpty() && next != null && remainingMillis() > 0) {
             request = new Request.Scan(request.prefix(), next, request.limit());
             start();
         } else {

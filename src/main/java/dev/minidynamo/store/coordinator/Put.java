@@ -2,12 +2,17 @@ package dev.minidynamo.store.coordinator;
 
 import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
 import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
+import dev.minidynamo.store.version.VersionSource;
 
 import org.jspecify.annotations.Nullable;
+
+import java.util.function.Consumer;
 
 /**
  * A write of one key (Dynamo §4.5), in two or three steps:
@@ -20,133 +25,206 @@ import org.jspecify.annotations.Nullable;
  *       hint that a fallback keeps for an owner can be one of them, see {@link WriteRound}.
  * </ol>
  *
- * <p>{@link SiblingPut} adds what shopping carts need. The promises, such as P5, are in {@code
+ * <p>{@link SiblingPut} adds what keys with siblings need. The promises, such as P5, are in {@code
  * docs/promises.md}.
  */
-sealed class Put extends KeyOperation<WriteOutcome> permits SiblingPut {
+sealed class Put permits SiblingPut {
 
     private static final String TOO_FEW_REACHABLE = "too few of the key's replicas can be reached";
+
+    /** How often a write asks for a version again. It waits for a write to disk, or a heartbeat. */
+    private static final long VERSION_RETRY_MILLIS = 10;
+
+    final Key key;
 
     /** The value to write, or null for a delete. */
     final @Nullable ValueToWrite value;
 
+    private final OperationOptions options;
+    final VersionSource versionSource;
+    final DotChainCache chains;
+    final RoundRunner runner;
+    private final RequestDeadline deadline;
+    private final BytesInFlight.Share memory;
+    private final Consumer<WriteOutcome> done;
+
+    /** The replicas and quorums on the current ring. */
+    ReplicaSelector replicas;
+
+    RequiredQuorums quorums;
+
+    /** The value with its version; null until step 2. */
     @Nullable Cell cell;
-    @Nullable ReadRound read;
-    private @Nullable WriteRound store;
+
+    @Nullable ReadRound readRound;
+    private @Nullable WriteRound writeRound;
 
     /** Whether replicas may have stored the write before the ring changed. */
     private boolean mayBeStored;
 
-    Put(QuorumCoordinator coordinator, @Nullable ValueToWrite value, Call<WriteOutcome> call) {
-        super(coordinator, call);
+    Put(
+            Key key,
+            @Nullable ValueToWrite value,
+            OperationOptions options,
+            ReplicaSelector replicas,
+            VersionSource versionSource,
+            DotChainCache chains,
+            RoundRunner runner,
+            RequestDeadline deadline,
+            BytesInFlight.Share memory,
+            Consumer<WriteOutcome> done) {
+        this.key = key;
         this.value = value;
+        this.options = options;
+        this.replicas = replicas;
+        this.quorums =
+                RequiredQuorums.ofWrite(options, replicas.config(), replicas.keepsSiblings());
+        this.versionSource = versionSource;
+        this.chains = chains;
+        this.runner = runner;
+        this.deadline = deadline;
+        this.memory = memory;
+        this.done = done;
+    }
+
+    final void start() {
+        if (memory.isNodeFull()) {
+            reject(BytesInFlight.OVERLOADED);
+        } else {
+            memory.add(key.bytes().length + (value == null ? 0 : value.bytes().length));
+            learnNewestVersion();
+        }
     }
 
     /**
-     * Starts the first round, also after a change of the ring. A write that already has a version
-     * keeps it, so that the write takes effect only once (P6).
+     * Starts again after a change of the ring. A write that already has a version keeps it, so that
+     * the write takes effect only once (P6).
      */
-    @Override
-    final void run() {
-        mayBeStored |= store != null;
-        read = null;
-        store = null;
-        prepare();
+    final void restart(ReplicaSelector newReplicas) {
+        replicas = newReplicas;
+        quorums = RequiredQuorums.ofWrite(options, replicas.config(), replicas.keepsSiblings());
+        mayBeStored |= writeRound != null;
+        readRound = null;
+        writeRound = null;
+        learnNewestVersion();
     }
 
     // ---- 1. learn the newest version
 
-    void prepare() {
+    void learnNewestVersion() {
         if (quorums.strict()) {
-            read = new ReadRound(this, quorums.r(), quorums.r());
-            begin(read, this::assignVersion);
+            ReadRound round = ReadRound.ofVersions(key, replicas, quorums.r());
+            readRound = round;
+            runner.run(round, this::assignVersion, () -> reject(whyReadFailed(round)));
         } else {
             assignVersion();
         }
     }
 
-    /** Returns a replica's copy without its value, because a write needs only the version. */
-    @Override
-    Cell keep(Cell found) {
-        return new Cell.Tombstone(found.version());
-    }
-
     // ---- 2. assign a version
 
     final void assignVersion() {
-        if (replicas.live() < quorums.w()) {
-            refuse(TOO_FEW_REACHABLE);
+        if (replicas.reachableCopies() < quorums.w()) {
+            reject(TOO_FEW_REACHABLE);
         } else if (cell != null) {
-            store(cell);
+            sendToReplicas(cell);
         } else {
-            stamp((version, now) -> store(newCell(version, now)));
+            awaitVersion();
         }
     }
 
+    /** Waits until this node may assign a version; see {@link VersionSource}. */
+    private void awaitVersion() {
+        String refusal = versionSource.refusal();
+        if (refusal != null) {
+            reject(refusal);
+        } else if (deadline.hasPassed()) {
+            reject(
+                    "this node does not yet know the other nodes' clocks, or has yet to store a"
+                            + " bound for its timestamps; both take a few seconds after a start");
+        } else if (versionSource.next() instanceof Version version) {
+            sendToReplicas(newCell(version, versionSource.nowMillis()));
+        } else {
+            runner.retryAfter(VERSION_RETRY_MILLIS, this::awaitVersion);
+        }
+    }
+
+    /** Returns the cell to store; the time to live of its value begins at {@code nowMillis}. */
     Cell newCell(Version version, long nowMillis) {
         return value == null ? new Cell.Tombstone(version) : value.cell(version, nowMillis);
     }
 
     // ---- 3. store the cell
 
-    private void store(Cell stamped) {
-        cell = stamped;
+    private void sendToReplicas(Cell versioned) {
+        cell = versioned;
+        WriteRound round = newWriteRound(versioned);
+        writeRound = round;
+        runner.run(
+                round,
+                () -> answer(new WriteOutcome.Written(versioned.version(), report())),
+                () -> answer(failureOf(round)));
+    }
+
+    private WriteRound newWriteRound(Cell versioned) {
         // A change of the ring can turn any key into one that keeps siblings.
-        store =
-                quorums.siblings()
-                        ? new SiblingWriteRound(this, stamped)
-                        : new WriteRound(
-                                this, stamped, Cause.CLIENT, quorums.strict() ? read : null);
-        begin(store, () -> answer(new WriteOutcome.Written(stamped.version(), rounds())));
+        return quorums.siblings()
+                ? new SiblingWriteRound(key, versioned, replicas, quorums.w(), chains)
+                : new WriteRound(
+                        new Request.Write(key, versioned, Cause.CLIENT, null),
+                        replicas,
+                        quorums.w(),
+                        quorums.strict() ? readRound : null);
+    }
+
+    final void answer(WriteOutcome outcome) {
+        runner.onClientAnswered();
+        done.accept(outcome);
+        memory.release();
     }
 
     // ---- errors
 
-    @Override
-    final void onFailure(RequestRound failed) {
-        if (store == null) {
-            onReadFailure(failed);
-        } else if (store.isRefusedByAll() && !mayBeStored) {
-            answer(store.refusedByAll(rounds()));
-        } else if (store.metFullDisks()) {
-            answer(new WriteOutcome.DiskFull(store.filled(), quorums.w(), repeatWith(), rounds()));
-        } else {
-            answer(indeterminate(store.filled()));
+    private WriteOutcome failureOf(WriteRound round) {
+        if (round.isRefusedByAll() && !mayBeStored) {
+            return round.withdraw(report());
         }
+        return round.metFullDisks()
+                ? new WriteOutcome.DiskFull(
+                        round.filled(), quorums.w(), contextForRetry(), report())
+                : indeterminate(round.filled());
     }
 
-    void onReadFailure(RequestRound failed) {
-        boolean refused = failed.participants.stream().anyMatch(one -> one.answer == Kind.REFUSED);
-        boolean late =
-                failed.isExpired()
-                        || failed.participants.stream()
-                                .anyMatch(one -> one.failure == Reply.Failure.TIMEOUT);
-        if (refused) {
-            refuse("too few of the key's replicas may answer yet");
-        } else {
-            refuse(late ? "too few of the key's replicas answered in time" : TOO_FEW_REACHABLE);
+    private static String whyReadFailed(ReadRound round) {
+        if (round.participants.stream().anyMatch(node -> node.answer == Kind.REFUSED)) {
+            return "too few of the key's replicas may answer yet";
         }
+        boolean timedOut =
+                round.isExpired()
+                        || round.participants.stream()
+                                .anyMatch(node -> node.failure == Reply.Failure.TIMEOUT);
+        return timedOut ? "too few of the key's replicas answered in time" : TOO_FEW_REACHABLE;
     }
 
     /** Ends a write that was not sent to the replicas of the current ring. */
-    @Override
-    final void refuse(String why) {
+    private void reject(String reason) {
         answer(
                 mayBeStored
                         ? indeterminate(0)
-                        : new WriteOutcome.Rejected(why, replicas.live(), quorums.w(), rounds()));
+                        : new WriteOutcome.Rejected(
+                                reason, replicas.reachableCopies(), quorums.w(), report()));
     }
 
     private WriteOutcome indeterminate(int acks) {
-        return new WriteOutcome.Indeterminate(acks, quorums.w(), repeatWith(), rounds());
+        return new WriteOutcome.Indeterminate(acks, quorums.w(), contextForRetry(), report());
     }
 
     /** Returns the context that a client needs to repeat the write, or null if it needs none. */
-    @Nullable Siblings repeatWith() {
+    @Nullable Siblings contextForRetry() {
         return null;
     }
 
-    final ReplicaAnswersReport rounds() {
-        return report(read, store);
+    final ReplicaAnswersReport report() {
+        return ReplicaAnswersReport.of(quorums.strict(), replicas, readRound, writeRound);
     }
 }

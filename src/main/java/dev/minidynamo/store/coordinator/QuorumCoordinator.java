@@ -6,20 +6,22 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.protocol.Transport.Priority;
 import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.version.VersionSource;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.ObjLongConsumer;
-import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 
 /**
  * The coordinator of a node. It carries out the puts, gets and deletes of its clients on the
@@ -29,37 +31,72 @@ import java.util.function.Supplier;
  */
 public class QuorumCoordinator {
 
+    /** How often the percentiles of the status begin anew, so that they show the present. */
     private static final long LATENCY_WINDOW_MILLIS = 5_000;
-    private static final int MAX_BACKGROUND_REPAIRS = 1_024;
 
-    final NodeId self;
-    final Ring ring;
-    final CoordinatorPorts ports;
-    final CoordinatorOptions options;
-    final CoordinatorCounters counters = new CoordinatorCounters();
-    final BytesInFlight inFlight;
-    final DotChainCache chains;
+    private final NodeId self;
+    private final Ring ring;
+    private final Transport transport;
+    private final FailureDetector failureDetector;
+    private final VersionSource versionSource;
+    private final Clock clock;
+    private final Scheduler scheduler;
+    private final RandomGenerator random;
+    private final CoordinatorOptions limits;
+
+    private final CoordinatorCounters counters = new CoordinatorCounters();
+    private final BytesInFlight bytesInFlight;
+    private final DotChainCache chains;
+    private final ReadRepairer repairer;
+
     private Scheduler.Timer latencyTimer = () -> {};
-    boolean stopped;
+    private boolean stopped;
 
     public QuorumCoordinator(
-            NodeId self, Ring ring, CoordinatorPorts ports, CoordinatorOptions options) {
+            NodeId self,
+            Ring ring,
+            Transport transport,
+            FailureDetector failureDetector,
+            VersionSource versionSource,
+            Clock clock,
+            Scheduler scheduler,
+            RandomGenerator random,
+            CoordinatorOptions limits) {
         this.self = self;
         this.ring = ring;
-        this.ports = ports;
-        this.options = options;
-        this.inFlight = new BytesInFlight(options.maxInFlightBytes());
-        this.chains = new DotChainCache(ports.random(), options.siblingLimits());
+        this.transport = transport;
+        this.failureDetector = failureDetector;
+        this.versionSource = versionSource;
+        this.clock = clock;
+        this.scheduler = scheduler;
+        this.random = random;
+        this.limits = limits;
+        this.bytesInFlight = new BytesInFlight(limits.maxInFlightBytes());
+        this.chains = new DotChainCache(random, limits.siblingLimits());
+        this.repairer = new ReadRepairer(transport, clock, counters, limits.youngMillis());
+    }
+
+    /** Creates a new coordinator with the same dependencies as another one; for subclasses. */
+    protected QuorumCoordinator(QuorumCoordinator other) {
+        this(
+                other.self,
+                other.ring,
+                other.transport,
+                other.failureDetector,
+                other.versionSource,
+                other.clock,
+                other.scheduler,
+                other.random,
+                other.limits);
     }
 
     public void start() {
-        latencyTimer = ports.scheduler().every(LATENCY_WINDOW_MILLIS, counters::rollLatencies);
-        ports.failureDetector()
-                .onChange((peer, liveness) -> {
-                    if (liveness == FailureDetector.Liveness.UP) {
-                        chains.forgetHints(key -> ring.preferenceList(key).isPrimary(peer));
-                    }
-                });
+        latencyTimer = scheduler.every(LATENCY_WINDOW_MILLIS, counters::rollLatencies);
+        failureDetector.onChange((peer, liveness) -> {
+            if (liveness == FailureDetector.Liveness.UP) {
+                chains.forgetHints(key -> ring.isOwner(peer, key));
+            }
+        });
     }
 
     /** Stops the checks for silent replicas. Requests that are under way continue to their end. */
@@ -84,65 +121,99 @@ public class QuorumCoordinator {
             @Nullable ValueToWrite value,
             OperationOptions options,
             Consumer<WriteOutcome> done) {
-        Supplier<RequiredQuorums> quorums =
-                () ->
-                        RequiredQuorums.ofWrite(
-                                options, ring.members().config(), ring.keepsSiblings(key));
-        int bytes = key.bytes().length + (value == null ? 0 : value.bytes().length);
-        ObjLongConsumer<WriteOutcome> counted =
-                (outcome, nanos) -> {
-                    counters.wrote(options.mode(), outcome, nanos);
+        RequestDeadline deadline = newDeadline(options);
+        BytesInFlight.Share memory = bytesInFlight.newShare();
+        RoundRunner runner = newRunner(deadline, memory);
+        ReplicaSelector replicas = replicasOf(key, options);
+        Consumer<WriteOutcome> countAndAnswer =
+                outcome -> {
+                    counters.wrote(options.mode(), outcome, deadline.elapsedNanos());
                     done.accept(outcome);
                 };
-        KeyOperation.Call<WriteOutcome> call =
-                new KeyOperation.Call<>(key, options, quorums, counted);
         Put put =
-                ring.keepsSiblings(key)
-                        ? new SiblingPut(this, value, call)
-                        : new Put(this, value, call);
-        put.start(bytes);
+                replicas.keepsSiblings()
+                        ? new SiblingPut(
+                                key,
+                                value,
+                                options,
+                                replicas,
+                                versionSource,
+                                chains,
+                                runner,
+                                deadline,
+                                memory,
+                                countAndAnswer)
+                        : new Put(
+                                key,
+                                value,
+                                options,
+                                replicas,
+                                versionSource,
+                                chains,
+                                runner,
+                                deadline,
+                                memory,
+                                countAndAnswer);
+        runner.onRingChange(() -> put.restart(replicasOf(key, options)));
+        put.start();
     }
 
     public void get(Key key, OperationOptions options, Consumer<ReadOutcome> done) {
-        Supplier<RequiredQuorums> quorums =
-                () ->
-                        RequiredQuorums.ofRead(
-                                options, ring.members().config(), ring.keepsSiblings(key));
-        ObjLongConsumer<ReadOutcome> counted =
-                (outcome, nanos) -> {
-                    counters.read(options.mode(), outcome, nanos);
+        RequestDeadline deadline = newDeadline(options);
+        BytesInFlight.Share memory = bytesInFlight.newShare();
+        RoundRunner runner = newRunner(deadline, memory);
+        Consumer<ReadOutcome> countAndAnswer =
+                outcome -> {
+                    counters.read(options.mode(), outcome, deadline.elapsedNanos());
                     done.accept(outcome);
                 };
-        new Get(this, new KeyOperation.Call<>(key, options, quorums, counted)).start(0);
+        Get get =
+                new Get(
+                        key,
+                        options,
+                        replicasOf(key, options),
+                        versionSource,
+                        repairer,
+                        runner,
+                        deadline,
+                        memory,
+                        countAndAnswer);
+        runner.onRingChange(() -> get.restart(replicasOf(key, options)));
+        runner.onLateReply(get::repairIfComplete);
+        get.start();
     }
 
-    /**
-     * Sends the newest cell to a replica that lacks it, in the background. Does nothing if the
-     * version is very young, because its write may still be under way, or if too many repairs are
-     * under way.
-     */
-    void repair(NodeId stale, Request.Write newest, OperationOptions ofRead) {
-        long age = wallMillis() - newest.cell().version().wallMillis();
-        if (Math.abs(age) < options.youngMillis()) {
-            return;
-        }
-        if (counters.backgroundRepairs >= MAX_BACKGROUND_REPAIRS) {
-            counters.repairsSkipped++;
-            return;
-        }
-        counters.repairs++;
-        counters.backgroundRepairs++;
-        Consumer<Reply> onReply = _ -> counters.backgroundRepairs--;
-        ports.transport().send(stale, newest, Priority.CLIENT, ofRead.timeoutMillis(), onReply);
+    private RequestDeadline newDeadline(OperationOptions options) {
+        return new RequestDeadline(clock, options.timeoutMillis(), limits.maxOperationMillis());
     }
 
-    ReplicaSelector replicas(Key key, OperationOptions options) {
+    private RoundRunner newRunner(RequestDeadline deadline, BytesInFlight.Share memory) {
+        return new RoundRunner(
+                ring,
+                transport,
+                scheduler,
+                clock,
+                versionSource,
+                deadline,
+                memory,
+                counters,
+                () -> stopped);
+    }
+
+    private ReplicaSelector replicasOf(Key key, OperationOptions options) {
         return new ReplicaSelector(
                 self,
-                ring.preferenceList(key),
-                ring.members().leaving(),
-                options.mode() == QuorumMode.STRICT,
-                ports.failureDetector());
+                ring,
+                key,
+                options.mode(),
+                failureDetector::liveness,
+                limits.fallbackAfterMillis());
+    }
+
+    public void list(Request.Scan page, OperationOptions options, Consumer<ListOutcome> done) {
+        new ListOperation(
+                        page, options, ring, transport, failureDetector, versionSource, clock, done)
+                .start();
     }
 
     /** Sends a request to several nodes; {@code done} gets all replies at once, sorted by node. */
@@ -151,48 +222,31 @@ public class QuorumCoordinator {
             Request request,
             long timeoutMillis,
             Consumer<Map<NodeId, Reply>> done) {
-        ports.transport().sendAll(nodes, _ -> request, Priority.CLIENT, timeoutMillis, done);
+        transport.sendAll(nodes, _ -> request, Priority.CLIENT, timeoutMillis, done);
     }
 
     /**
-     * Assigns the version of a cart's write for a coordinator of an older release, which then sends
-     * the returned siblings to all replicas.
+     * Assigns the version of a write with siblings for a coordinator of an older release, which
+     * then sends the returned siblings to all replicas.
      */
-    public Reply answer(Request.Update update) {
+    public Reply assignVersion(Request.Update update) {
         Siblings context = update.change().context();
-        if (ports.stamps().isTooFarAhead(context.version())) {
+        if (versionSource.isTooFarAhead(context.version())) {
             return new Reply.Refused(Reason.CONFLICT, SiblingPut.FOREIGN_CONTEXT);
         }
-        ports.stamps().observe(context.version());
-        Version stamp = ports.stamps().next();
-        if (stamp == null) {
+        versionSource.observe(context.version());
+        Version version = versionSource.next();
+        if (version == null) {
             return new Reply.Refused(Reason.CLOCK_AHEAD, "this node may not assign versions now");
         }
-        Siblings named = chains.add(update.key(), context, stamp);
-        for (Cell.Live sent : update.change().values()) {
-            named = named.adding(sent.withVersion(named.version()));
+        Siblings versioned = chains.add(update.key(), context, version);
+        for (Cell.Live value : update.change().values()) {
+            versioned = versioned.adding(value.withVersion(versioned.version()));
         }
-        return new Reply.Found(named);
-    }
-
-    public void list(Request.Scan page, OperationOptions options, Consumer<ListOutcome> done) {
-        new ListOperation(this, page, options, done).start();
+        return new Reply.Found(versioned);
     }
 
     public CoordinatorStatus status() {
-        return counters.status(inFlight.total());
-    }
-
-    long nanos() {
-        return ports.clock().monotonicNanos();
-    }
-
-    long wallMillis() {
-        return ports.clock().wallMillis();
-    }
-
-    /** Returns the majority's time, which decides when values expire. */
-    long clusterMillis() {
-        return ports.stamps().nowMillis();
+        return counters.status(bytesInFlight.total());
     }
 }

@@ -2,6 +2,7 @@ package dev.minidynamo.store.coordinator;
 
 import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
 import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
@@ -11,6 +12,7 @@ import dev.minidynamo.store.version.CellMerge;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -34,81 +36,118 @@ import java.util.function.Predicate;
  */
 final class ReadRound extends RequestRound {
 
-    private final int neededForNothing;
+    private final Key key;
+    private final ReplicaSelector replicas;
+    private final int neededIfMissing;
+    private final boolean keepsValues;
+
+    /** The fallbacks that have not been chosen yet. */
     private final List<NodeId> fallbacks;
-    private @Nullable Cell own;
+
+    /** The copy of the coordinator, once it has answered. */
+    private @Nullable Cell localCopy;
+
     private @Nullable Cell newest;
 
     /**
-     * @param neededForNothing the number of replicas that must answer if none of them holds a copy
+     * Returns a round that reads whole copies.
+     *
+     * @param neededIfMissing the number of replicas that must answer if none of them holds a copy
      */
-    ReadRound(KeyOperation<?> operation, int needed, int neededForNothing) {
-        super(operation, needed);
-        this.neededForNothing = neededForNothing;
-        this.fallbacks = replicas.fallbacksToAsk();
+    static ReadRound ofValues(Key key, ReplicaSelector replicas, int needed, int neededIfMissing) {
+        return new ReadRound(key, replicas, needed, neededIfMissing, /* keepsValues= */ true);
+    }
+
+    /** Returns a round that keeps only the versions of the copies, which is all a write needs. */
+    static ReadRound ofVersions(Key key, ReplicaSelector replicas, int needed) {
+        return new ReadRound(key, replicas, needed, needed, /* keepsValues= */ false);
+    }
+
+    private ReadRound(
+            Key key,
+            ReplicaSelector replicas,
+            int needed,
+            int neededIfMissing,
+            boolean keepsValues) {
+        super(replicas.participants(), needed);
+        this.key = key;
+        this.replicas = replicas;
+        this.neededIfMissing = neededIfMissing;
+        this.keepsValues = keepsValues;
+        this.fallbacks = replicas.fallbacksForRead();
         List.copyOf(participants).stream()
                 .filter(RoundParticipant::hasFailed)
-                .forEach(this::replace);
+                .forEach(this::addFallbackFor);
     }
 
     @Override
-    void start() {
-        RoundParticipant self = of(replicas.self());
+    List<RoundAction> start(long nowNanos) {
+        RoundParticipant self = participant(replicas.self());
         if (self == null || !self.isOpen()) {
-            askOthers();
-        } else if (quorum() != VoteCount.State.IMPOSSIBLE) {
-            read(self);
-            // The own replica answers in the next task, unless it has to copy the key first.
-            operation.after(0, this::askOthers);
+            return askRemaining(nowNanos);
         }
-    }
-
-    private void askOthers() {
-        if (!isExpired()) {
-            participants.stream().filter(one -> one.answer == Kind.UNASKED).forEach(this::read);
+        if (quorum() == VoteCount.State.IMPOSSIBLE) {
+            return List.of();
         }
-    }
-
-    private void read(RoundParticipant node) {
-        Version known = own == null || own instanceof Siblings ? null : own.version();
-        ask(node, new Request.Read(operation.key, known, !replicas.ownersOnly()));
+        // The local replica answers in the next task, unless it has to copy the key first.
+        return List.of(self.ask(request(), nowNanos), new RoundAction.SetTimer(0));
     }
 
     @Override
-    void on(RoundParticipant from, Reply reply) {
+    List<RoundAction> onTimer(long nowNanos) {
+        return askRemaining(nowNanos);
+    }
+
+    @Override
+    List<RoundAction> onReply(RoundParticipant from, Reply reply, long nowNanos) {
         switch (reply) {
-            case Reply.Found(Cell cell) -> tells(from, cell);
-            case Reply.Same() -> tells(from, own);
-            case Reply.Missing() -> tells(from, null);
-            default -> from.failed(reply);
+            case Reply.Found(Cell cell) -> recordCopy(from, cell);
+            case Reply.Same() -> recordCopy(from, localCopy);
+            case Reply.Missing() -> recordCopy(from, null);
+            default -> from.recordFailure(reply);
         }
-        if (from.hasFailed() && !operation.isAnswered() && quorum() == VoteCount.State.IMPOSSIBLE) {
-            replace(from);
+        if (from.hasFailed() && !isClientAnswered() && quorum() == VoteCount.State.IMPOSSIBLE) {
+            addFallbackFor(from);
         }
         if (from.node.equals(replicas.self())) {
-            own = from.cell;
+            localCopy = from.cell;
         }
-        askOthers();
+        return askRemaining(nowNanos);
     }
 
-    private void tells(RoundParticipant from, @Nullable Cell cell) {
-        from.tells(cell);
+    @Override
+    Cell neededPartOf(Cell found) {
+        return keepsValues ? found : new Cell.Tombstone(found.version());
+    }
+
+    private List<RoundAction> askRemaining(long nowNanos) {
+        List<RoundAction> actions = new ArrayList<>();
+        for (RoundParticipant node : participants) {
+            if (node.answer == Kind.UNASKED && !isExpired()) {
+                actions.add(node.ask(request(), nowNanos));
+            }
+        }
+        return actions;
+    }
+
+    private Request request() {
+        Version known =
+                localCopy == null || localCopy instanceof Siblings ? null : localCopy.version();
+        return new Request.Read(key, known, replicas.usesFallbacks());
+    }
+
+    private void recordCopy(RoundParticipant from, @Nullable Cell cell) {
+        from.recordCopy(cell);
         if (cell != null) {
             newest = newest == null ? cell : CellMerge.join(newest, cell);
         }
     }
 
-    private void replace(RoundParticipant failed) {
-        RoundParticipant next = replicas.standIn(failed.owner, fallbacks);
-        if (next != null) {
-            participants.add(next);
+    private void addFallbackFor(RoundParticipant failed) {
+        RoundParticipant fallback = replicas.takeFallback(failed.owner, fallbacks);
+        if (fallback != null) {
+            participants.add(fallback);
         }
-    }
-
-    /** Ends the round. Only called for a read that a write can do without; see {@link Put}. */
-    @Override
-    void onSilence() {
-        expire();
     }
 
     // ---- which answers count
@@ -118,7 +157,7 @@ final class ReadRound extends RequestRound {
         int counted = answered();
         int open = isOver() ? 0 : mayCount() - counted;
         VoteCount.State state =
-                new VoteCount(counted, open, newest == null ? neededForNothing : needed).state();
+                new VoteCount(counted, open, newest == null ? neededIfMissing : needed).state();
         return state == VoteCount.State.REACHED && !foundValue() && hintMayCome()
                 ? VoteCount.State.PENDING
                 : state;
@@ -126,7 +165,7 @@ final class ReadRound extends RequestRound {
 
     /** Returns the number of answers that count so far. */
     int answered() {
-        return count(one -> one.hasTold() && (one.isOwner() || counts(one)));
+        return count(one -> one.hasReportedCopy() && (one.isOwner() || counts(one)));
     }
 
     private boolean counts(RoundParticipant fallback) {
@@ -147,7 +186,7 @@ final class ReadRound extends RequestRound {
 
     private boolean fallbacksCount() {
         return isExpired()
-                || participants.stream().anyMatch(one -> one.isOwner() && one.hasTold())
+                || participants.stream().anyMatch(one -> one.isOwner() && one.hasReportedCopy())
                 || participants.stream().noneMatch(one -> one.isOwner() && one.isOpen());
     }
 
@@ -160,7 +199,7 @@ final class ReadRound extends RequestRound {
                 && participants.stream().anyMatch(one -> one.isOpen() && !one.isOwner());
     }
 
-    boolean isAwaited() {
+    boolean awaitsReplies() {
         return participants.stream().anyMatch(one -> one.answer == Kind.PENDING);
     }
 
@@ -179,13 +218,13 @@ final class ReadRound extends RequestRound {
     }
 
     /** Releases all values to free memory. Replicas are not repaired after that. */
-    void forget() {
-        own = null;
+    void releaseValues() {
+        localCopy = null;
         newest = null;
         participants.forEach(one -> one.cell = null);
     }
 
-    @Nullable RoundParticipant of(NodeId node) {
+    @Nullable RoundParticipant participant(NodeId node) {
         for (RoundParticipant one : participants) {
             if (one.node.equals(node)) {
                 return one;
@@ -195,7 +234,7 @@ final class ReadRound extends RequestRound {
     }
 
     /** Returns the owners that have answered and lack the newest cell. */
-    List<RoundParticipant> stale() {
+    List<RoundParticipant> staleOwners() {
         return participants.stream()
                 .filter(one -> one.isOwner() && answerOf(one) == Kind.STALE)
                 .toList();
@@ -203,7 +242,7 @@ final class ReadRound extends RequestRound {
 
     @Override
     Kind answerOf(RoundParticipant one) {
-        if (!one.hasTold() || (newest != null && one.holds(newest))) {
+        if (!one.hasReportedCopy() || (newest != null && one.holds(newest))) {
             return one.answer;
         }
         boolean behind = newest != null && (one.isOwner() || one.cell != null);

@@ -1,86 +1,117 @@
 package dev.minidynamo.store.coordinator;
 
 import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
-import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
+import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ring.PreferenceList;
+import dev.minidynamo.store.ring.Ring;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The owners of a key on the current ring, and the fallbacks that may stand in for an owner that
- * cannot be reached (Dynamo §4.6).
- *
- * @param leaving a member that is leaving the ring and hands over its data, or null
- * @param ownersOnly whether fallbacks are left out, as in a strict request
+ * Chooses the nodes for one request on one ring: the owners of the key, and the fallbacks that
+ * stand in for an owner that cannot be reached (Dynamo §4.6).
  */
-record ReplicaSelector(
-        NodeId self,
-        PreferenceList nodes,
-        @Nullable NodeId leaving,
-        boolean ownersOnly,
-        FailureDetector failureDetector) {
+final class ReplicaSelector {
 
-    List<NodeId> primaries() {
-        return nodes.primaries();
+    private final NodeId self;
+    private final PreferenceList preferenceList;
+    private final Membership members;
+    private final boolean keepsSiblings;
+    private final QuorumMode mode;
+    private final Function<NodeId, Liveness> liveness;
+    private final long fallbackAfterMillis;
+
+    /** Looks the key up on the ring as it is now. */
+    ReplicaSelector(
+            NodeId self,
+            Ring ring,
+            Key key,
+            QuorumMode mode,
+            Function<NodeId, Liveness> liveness,
+            long fallbackAfterMillis) {
+        this.self = self;
+        this.preferenceList = ring.preferenceList(key);
+        this.members = ring.members();
+        this.keepsSiblings = ring.keepsSiblings(key);
+        this.mode = mode;
+        this.liveness = liveness;
+        this.fallbackAfterMillis = fallbackAfterMillis;
     }
 
-    /** Returns the owners as participants of a new round. None of them has been asked yet. */
+    /** Returns the coordinator, which need not be an owner. */
+    NodeId self() {
+        return self;
+    }
+
+    ClusterConfig config() {
+        return members.config();
+    }
+
+    boolean keepsSiblings() {
+        return keepsSiblings;
+    }
+
+    /** Whether fallbacks and their hints take part, as in a sloppy request. */
+    boolean usesFallbacks() {
+        return mode != QuorumMode.STRICT;
+    }
+
+    /** Returns the time within which a healthy node answers. */
+    long fallbackAfterMillis() {
+        return fallbackAfterMillis;
+    }
+
+    List<NodeId> owners() {
+        return preferenceList.primaries();
+    }
+
+    /** Returns the owners as participants of a new round. Those that are down will not be asked. */
     List<RoundParticipant> participants() {
-        List<RoundParticipant> owners = new ArrayList<>();
-        for (NodeId owner : primaries()) {
-            RoundParticipant one = new RoundParticipant(owner, owner);
-            one.answer = isDown(owner) ? Kind.DOWN : Kind.UNASKED;
-            owners.add(one);
+        List<RoundParticipant> participants = new ArrayList<>();
+        for (NodeId owner : owners()) {
+            RoundParticipant participant = new RoundParticipant(owner, owner);
+            participant.answer = isDown(owner) ? Kind.DOWN : Kind.UNASKED;
+            participants.add(participant);
         }
-        return owners;
-    }
-
-    /** Returns the report of a request for which no replica was asked. */
-    ReplicaAnswersReport.Round unasked() {
-        return new ReplicaAnswersReport.Round(
-                0, participants().stream().map(one -> one.report(one.answer)).toList());
-    }
-
-    boolean isDown(NodeId node) {
-        return !failureDetector.isUp(node);
-    }
-
-    private boolean isOverdue(NodeId node) {
-        return failureDetector.liveness(node) != Liveness.UP;
+        return participants;
     }
 
     /** Returns how many of the key's N copies can be stored now; see {@link WriteQuorumRule}. */
-    int live() {
+    int reachableCopies() {
         return (int)
-                Stream.concat(primaries().stream(), fallbacks().stream())
+                Stream.concat(owners().stream(), fallbacksForWrite().stream())
                         .filter(node -> !isDown(node))
-                        .limit(primaries().size())
+                        .limit(owners().size())
                         .count();
     }
 
-    /** Returns the nodes that may store a hint, as a new list for {@link #standIn}. */
-    List<NodeId> fallbacks() {
-        return ownersOnly ? new ArrayList<>() : new ArrayList<>(nodes.fallbacks());
+    /** Returns the nodes that may store a hint, as a new list for {@link #takeFallback}. */
+    List<NodeId> fallbacksForWrite() {
+        return usesFallbacks() ? new ArrayList<>(preferenceList.fallbacks()) : new ArrayList<>();
     }
 
     /**
      * Returns the nodes that may answer a read instead of an owner. A node that is leaving the ring
      * comes first, because it still has the data that it owned.
      */
-    List<NodeId> fallbacksToAsk() {
-        List<NodeId> nodes = fallbacks();
-        if (leaving != null && !ownersOnly) {
-            nodes.remove(leaving);
-            nodes.addFirst(leaving);
+    List<NodeId> fallbacksForRead() {
+        List<NodeId> fallbacks = fallbacksForWrite();
+        NodeId leaving = members.leaving();
+        if (leaving != null && usesFallbacks()) {
+            fallbacks.remove(leaving);
+            fallbacks.addFirst(leaving);
         }
-        return nodes;
+        return fallbacks;
     }
 
     /**
@@ -88,9 +119,17 @@ record ReplicaSelector(
      * owner. Skips fallbacks that are down, and prefers those that are not suspected. Returns null
      * if none is left.
      */
-    @Nullable RoundParticipant standIn(NodeId owner, List<NodeId> fallbacks) {
+    @Nullable RoundParticipant takeFallback(NodeId owner, List<NodeId> fallbacks) {
         fallbacks.removeIf(this::isDown);
-        fallbacks.sort(Comparator.comparing(this::isOverdue));
+        fallbacks.sort(Comparator.comparing(this::isSuspected));
         return fallbacks.isEmpty() ? null : new RoundParticipant(fallbacks.removeFirst(), owner);
+    }
+
+    private boolean isDown(NodeId node) {
+        return liveness.apply(node) == Liveness.DOWN;
+    }
+
+    private boolean isSuspected(NodeId node) {
+        return liveness.apply(node) != Liveness.UP;
     }
 }

@@ -1,50 +1,61 @@
 package dev.minidynamo.store.coordinator;
 
 import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
+import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.protocol.Reply;
-import dev.minidynamo.store.protocol.Request;
 
 import java.util.List;
 
 /**
- * One step of a {@link KeyOperation}: a request to the replicas of a key, and the replies so far.
+ * One request to the replicas of a key, and their replies so far.
+ *
+ * <p>A round sends nothing and reads no clock. It is given each event with its time, returns what
+ * to do next, and says in {@link #state} whether it has its quorum. {@link RoundRunner} does the
+ * rest.
  */
-abstract class RequestRound {
+abstract sealed class RequestRound permits ReadRound, WriteRound {
 
-    final KeyOperation<?> operation;
-    final ReplicaSelector replicas;
+    /** The owners, followed by the fallbacks that have been chosen so far. */
     final List<RoundParticipant> participants;
 
     /** The number of answers that the round needs. */
     final int needed;
 
     private boolean expired;
+    private boolean clientAnswered;
 
-    RequestRound(KeyOperation<?> operation, int needed) {
-        this.operation = operation;
-        this.replicas = operation.replicas;
-        this.participants = replicas.participants();
+    RequestRound(List<RoundParticipant> owners, int needed) {
+        this.participants = owners;
         this.needed = needed;
     }
 
-    /** Sends the first requests. */
-    abstract void start();
+    /** Returns the first requests. */
+    abstract List<RoundAction> start(long nowNanos);
 
-    /** Handles the reply of a node, even if it arrives after the end of the round. */
-    abstract void on(RoundParticipant from, Reply reply);
+    /** Records the reply of a node, even if the round is already decided. */
+    abstract List<RoundAction> onReply(RoundParticipant from, Reply reply, long nowNanos);
 
+    /** Continues after a {@link RoundAction.SetTimer}. */
+    abstract List<RoundAction> onTimer(long nowNanos);
+
+    /** Counts the replies so far. */
     abstract VoteCount.State quorum();
 
-    /** Called when a healthy node would have answered, so that others can be asked. */
-    void onSilence() {}
+    /** Returns the answer of a node as it is reported to the client. */
+    abstract Kind answerOf(RoundParticipant participant);
 
-    /** Returns the state of the round, which fails when the client's request times out. */
-    final VoteCount.State state() {
-        VoteCount.State now = quorum();
-        return now == VoteCount.State.PENDING && expired ? VoteCount.State.IMPOSSIBLE : now;
+    /** Returns the part of a received cell that has to stay in memory. */
+    Cell neededPartOf(Cell found) {
+        return found;
     }
 
-    /** Records that the client's request has timed out. */
+    /** Returns whether the round has its quorum, may still get it, or has failed. */
+    final VoteCount.State state() {
+        VoteCount.State state = quorum();
+        return state == VoteCount.State.PENDING && expired ? VoteCount.State.IMPOSSIBLE : state;
+    }
+
+    /** Records that there is no time to wait for more replies. */
     final void expire() {
         expired = true;
     }
@@ -53,9 +64,13 @@ abstract class RequestRound {
         return expired;
     }
 
-    final void ask(RoundParticipant node, Request request) {
-        node.answer = Kind.PENDING;
-        operation.send(this, node, request);
+    /** Records that the client has its answer, so that the round stops looking for a quorum. */
+    final void onClientAnswered() {
+        clientAnswered = true;
+    }
+
+    final boolean isClientAnswered() {
+        return clientAnswered;
     }
 
     /** Whether no node can still answer, because each has answered or failed. */
@@ -63,11 +78,8 @@ abstract class RequestRound {
         return participants.stream().noneMatch(RoundParticipant::isOpen);
     }
 
-    /** Returns the answer of a node as it is reported to the client. */
-    abstract Kind answerOf(RoundParticipant one);
-
     final ReplicaAnswersReport.Round report() {
         return new ReplicaAnswersReport.Round(
-                needed, participants.stream().map(one -> one.report(answerOf(one))).toList());
+                needed, participants.stream().map(node -> node.report(answerOf(node))).toList());
     }
 }

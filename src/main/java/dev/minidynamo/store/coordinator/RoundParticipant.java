@@ -4,8 +4,10 @@ import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
+import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.version.CellMerge;
 
 import org.jspecify.annotations.Nullable;
@@ -29,8 +31,8 @@ final class RoundParticipant {
     @Nullable Reason refusal;
     Reply.@Nullable Failure failure;
     String detail = "";
-    long sentNanos;
-    long elapsedNanos;
+    private long sentNanos;
+    private long elapsedNanos;
 
     /** Whether the coordinator has already looked for another node to store the write. */
     boolean replaced;
@@ -39,7 +41,7 @@ final class RoundParticipant {
      * Whether the coordinator or another owner keeps a hint for this owner that does not count
      * toward W; see {@link WriteRound}.
      */
-    boolean hinted;
+    boolean hasUncountedHint;
 
     RoundParticipant(NodeId node, NodeId owner) {
         this.node = node;
@@ -48,6 +50,23 @@ final class RoundParticipant {
 
     boolean isOwner() {
         return node.equals(owner);
+    }
+
+    /** Returns the action that sends a request to the node, and waits for its reply from now on. */
+    RoundAction ask(Request request, long nowNanos) {
+        answer = Kind.PENDING;
+        sentNanos = nowNanos;
+        return new RoundAction.Send(this, request, null);
+    }
+
+    /** Whether the node was asked at least so long ago, and has not answered. */
+    boolean isSilent(long millis, long nowNanos) {
+        return answer == Kind.PENDING && nowNanos - sentNanos >= millis * Clock.NANOS_PER_MILLI;
+    }
+
+    /** Records how long the node took to answer. */
+    void stopTiming(long nowNanos) {
+        elapsedNanos = nowNanos - sentNanos;
     }
 
     /** Whether the node may still answer. */
@@ -65,7 +84,7 @@ final class RoundParticipant {
     }
 
     /** Whether the node has returned its copy, or has reported that it holds none. */
-    boolean hasTold() {
+    boolean hasReportedCopy() {
         return answer == Kind.NEWEST;
     }
 
@@ -79,13 +98,13 @@ final class RoundParticipant {
         return cell != null && CellMerge.includes(cell, other);
     }
 
-    void tells(@Nullable Cell held) {
+    void recordCopy(@Nullable Cell held) {
         answer = Kind.NEWEST;
         cell = held;
         version = held == null ? null : held.version();
     }
 
-    void failed(Reply reply) {
+    void recordFailure(Reply reply) {
         answer = Kind.FAILED;
         switch (reply) {
             case Reply.Refused(Reason reason, String why) -> {
@@ -102,8 +121,9 @@ final class RoundParticipant {
         }
     }
 
-    ReplicaAnswer report(Kind as) {
+    ReplicaAnswer report(Kind reported) {
         NodeId standsInFor = isOwner() ? null : owner;
-        return new ReplicaAnswer(node, standsInFor, as, version, elapsedNanos / 1_000, detail);
+        return new ReplicaAnswer(
+                node, standsInFor, reported, version, elapsedNanos / 1_000, detail);
     }
 }

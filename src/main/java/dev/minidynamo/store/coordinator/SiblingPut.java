@@ -1,11 +1,14 @@
 package dev.minidynamo.store.coordinator;
 
 import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.version.VersionSource;
 
 import org.jspecify.annotations.Nullable;
+
+import java.util.function.Consumer;
 
 /**
  * A write of a key that keeps {@link Siblings}, such as a shopping cart (Dynamo §4.4). It replaces
@@ -22,56 +25,53 @@ final class SiblingPut extends Put {
     private final Siblings context;
 
     SiblingPut(
-            QuorumCoordinator coordinator, @Nullable ValueToWrite value, Call<WriteOutcome> call) {
-        super(coordinator, value, call);
+            Key key,
+            @Nullable ValueToWrite value,
+            OperationOptions options,
+            ReplicaSelector replicas,
+            VersionSource versionSource,
+            DotChainCache chains,
+            RoundRunner runner,
+            RequestDeadline deadline,
+            BytesInFlight.Share memory,
+            Consumer<WriteOutcome> done) {
+        super(key, value, options, replicas, versionSource, chains, runner, deadline, memory, done);
         this.context = options.context() == null ? Siblings.NONE : options.context();
     }
 
     @Override
-    void prepare() {
-        VersionSource versionSource = coordinator.ports.stamps();
-        if (!quorums.siblings() || cell != null) {
-            super.prepare();
+    void learnNewestVersion() {
+        if (!quorums.siblings()) {
+            super.learnNewestVersion();
+        } else if (cell != null) {
+            assignVersion();
         } else if (versionSource.isTooFarAhead(context.version())) {
-            answer(new WriteOutcome.Conflict(FOREIGN_CONTEXT, rounds()));
+            answer(new WriteOutcome.Conflict(FOREIGN_CONTEXT, report()));
         } else {
             versionSource.observe(context.version());
             findChain();
         }
     }
 
-    /** Reads the key first if {@link DotChains} need to know which writes have been replaced. */
+    /**
+     * Reads the key first if {@link DotChains} need to know which writes have been replaced. If
+     * this read fails or is slow, the write begins a new chain.
+     */
     private void findChain() {
-        if (!coordinator.chains.of(key).areTooMany(context, coordinator.options.siblingLimits())) {
+        if (!chains.of(key).areTooMany(context, chains.limits())) {
             assignVersion();
             return;
         }
-        int w = coordinator.ring.members().config().w(); // This write may need fewer copies.
-        ReadRound copies = new ReadRound(this, w, w);
-        read = copies;
-        watchForSilence(copies);
-        begin(
-                copies,
+        int w = replicas.config().w(); // This write may need fewer copies.
+        ReadRound round = ReadRound.ofValues(key, replicas, w, w);
+        readRound = round;
+        Runnable onQuorum =
                 () -> {
-                    coordinator.chains.update(
-                            key, known -> known.learn(copies.copiesOfOwners(), w));
+                    chains.update(key, known -> known.learn(round.copiesOfOwners(), w));
                     assignVersion();
-                });
-    }
-
-    /** Returns the whole copy, because {@link DotChains} need to know which values are left. */
-    @Override
-    Cell keep(Cell found) {
-        return found;
-    }
-
-    @Override
-    void onReadFailure(RequestRound failed) {
-        if (quorums.siblings()) {
-            assignVersion(); // The write begins a new chain.
-        } else {
-            super.onReadFailure(failed);
-        }
+                };
+        runner.expireAfter(replicas.fallbackAfterMillis(), round);
+        runner.run(round, onQuorum, this::assignVersion);
     }
 
     @Override
@@ -79,13 +79,13 @@ final class SiblingPut extends Put {
         if (!quorums.siblings()) {
             return super.newCell(version, nowMillis);
         }
-        Siblings seen = coordinator.chains.add(key, context, version);
+        Siblings seen = chains.add(key, context, version);
         return value == null ? seen : seen.adding(value.cell(seen.version(), nowMillis));
     }
 
     /** Returns the context with which a repeated write replaces this one. */
     @Override
-    @Nullable Siblings repeatWith() {
+    @Nullable Siblings contextForRetry() {
         Siblings seen = cell == null ? context : Siblings.of(cell).context();
         return quorums.siblings() ? seen : null;
     }

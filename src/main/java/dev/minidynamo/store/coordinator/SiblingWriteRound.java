@@ -2,13 +2,16 @@ package dev.minidynamo.store.coordinator;
 
 import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
 import dev.minidynamo.store.model.Cell;
-import dev.minidynamo.store.model.SiblingLimits;
+import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
+import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
 
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /**
  * Sends a client's write of a key that keeps {@link Siblings} to the replicas.
@@ -36,9 +39,13 @@ final class SiblingWriteRound extends WriteRound {
     /** What the client must do before the owners accept its write; null if none has refused it. */
     private @Nullable String conflict;
 
-    SiblingWriteRound(Put put, Cell cell) {
-        super(put, replacingOnlyWhatWasRead(cell), Cause.CLIENT, null);
-        this.chains = put.coordinator.chains;
+    SiblingWriteRound(Key key, Cell cell, ReplicaSelector replicas, int w, DotChainCache chains) {
+        super(
+                new Request.Write(key, replacingOnlyWhatWasRead(cell), Cause.CLIENT, null),
+                replicas,
+                w,
+                null);
+        this.chains = chains;
     }
 
     /**
@@ -54,12 +61,12 @@ final class SiblingWriteRound extends WriteRound {
     }
 
     @Override
-    void on(RoundParticipant from, Reply reply) {
+    List<RoundAction> onReply(RoundParticipant from, Reply reply, long nowNanos) {
         if (reply instanceof Reply.Refused(Reason reason, String why)
                 && reason == Reason.CONFLICT) {
             conflict = why;
         }
-        super.on(from, reply);
+        return super.onReply(from, reply, nowNanos);
     }
 
     @Override
@@ -68,9 +75,9 @@ final class SiblingWriteRound extends WriteRound {
             if (participants.stream().anyMatch(RoundParticipant::hasStored)) {
                 hints = Hints.ALLOWED;
                 chains.update(
-                        operation.key, known -> known.hasHints() ? known.withoutHints() : known);
+                        write.key(), known -> known.hasHints() ? known.withoutHints() : known);
             } else if (conflict == null
-                    && participants.stream().allMatch(SiblingWriteRound::isOut)) {
+                    && participants.stream().allMatch(SiblingWriteRound::cannotTakeWrite)) {
                 hints = decideAlone();
             }
         }
@@ -78,17 +85,16 @@ final class SiblingWriteRound extends WriteRound {
     }
 
     /** Whether an owner cannot take the write. One that has timed out may only be slow. */
-    private static boolean isOut(RoundParticipant owner) {
+    private static boolean cannotTakeWrite(RoundParticipant owner) {
         return owner.hasFailed() && owner.failure != Reply.Failure.TIMEOUT;
     }
 
     private Hints decideAlone() {
-        Siblings write = Siblings.of(cell());
-        SiblingLimits limits = operation.coordinator.options.siblingLimits();
-        if (!chains.of(operation.key).hasRoomForHint(write, limits)) {
+        Siblings added = Siblings.of(write.cell());
+        if (!chains.of(write.key()).hasRoomForHint(added, chains.limits())) {
             return Hints.OVER_LIMIT;
         }
-        chains.update(operation.key, known -> known.hinted(write));
+        chains.update(write.key(), known -> known.hinted(added));
         return Hints.ALLOWED;
     }
 
@@ -99,8 +105,8 @@ final class SiblingWriteRound extends WriteRound {
     }
 
     @Override
-    WriteOutcome refusedByAll(ReplicaAnswersReport rounds) {
-        chains.update(operation.key, known -> known.withdraw(cell().version()));
+    WriteOutcome withdraw(ReplicaAnswersReport rounds) {
+        chains.update(write.key(), known -> known.withdraw(write.cell().version()));
         if (hints == Hints.OVER_LIMIT) {
             String why =
                     "no owner of the key can be reached, and the values that wait for them would"
@@ -108,7 +114,7 @@ final class SiblingWriteRound extends WriteRound {
             return new WriteOutcome.Rejected(why, 0, needed, rounds);
         }
         return conflict == null
-                ? super.refusedByAll(rounds)
+                ? super.withdraw(rounds)
                 : new WriteOutcome.Conflict(conflict, rounds);
     }
 }

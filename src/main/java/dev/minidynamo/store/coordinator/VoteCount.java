@@ -4,7 +4,7 @@ package dev.minidynamo.store.coordinator;
  * A count of answers: how many have come, how many may still come, and how many are needed.
  *
  * <p>For example, a write with W=2 to three replicas, of which one has stored it and one has
- * failed, is {@code new Quorum(1, 1, 2)} and still pending.
+ * failed, is {@code new VoteCount(1, 1, 2)} and still pending.
  */
 record VoteCount(int filled, int open, int needed) {
 

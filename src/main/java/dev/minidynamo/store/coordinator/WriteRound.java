@@ -1,7 +1,6 @@
 package dev.minidynamo.store.coordinator;
 
 import dev.minidynamo.store.coordinator.ReplicaAnswer.Kind;
-import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
@@ -39,46 +38,58 @@ import java.util.function.Predicate;
  */
 sealed class WriteRound extends RequestRound permits SiblingWriteRound {
 
-    private static final long HINT_MILLIS = 500;
+    /** How long the answer to the client waits for a hint that does not count toward W. */
+    private static final long UNCOUNTED_HINT_MILLIS = 500;
 
-    private final Request.Write write;
-    private final @Nullable ReadRound before;
+    final Request.Write write;
+    private final ReplicaSelector replicas;
+    private final @Nullable ReadRound precedingRead;
+
+    /** The fallbacks that have not been asked yet. */
     private final List<NodeId> fallbacks;
-    private final List<RoundParticipant> hintsBesideCopies = new ArrayList<>();
+
+    /** The nodes that are storing a hint which fills no place. */
+    private final List<RoundParticipant> uncountedHints = new ArrayList<>();
 
     /**
-     * @param before the round in which the replicas returned their copies; null if the request is
-     *     not strict
+     * @param precedingRead the round in which the replicas returned their copies; null if the
+     *     request is not strict
      */
-    WriteRound(KeyOperation<?> operation, Cell cell, Cause cause, @Nullable ReadRound before) {
-        super(operation, operation.quorums.w());
-        this.write = new Request.Write(operation.key, cell, cause, null);
-        this.before = before;
-        this.fallbacks = replicas.fallbacks();
+    WriteRound(
+            Request.Write write,
+            ReplicaSelector replicas,
+            int w,
+            @Nullable ReadRound precedingRead) {
+        super(replicas.participants(), w);
+        this.write = write;
+        this.replicas = replicas;
+        this.precedingRead = precedingRead;
+        this.fallbacks = replicas.fallbacksForWrite();
     }
 
-    Cell cell() {
-        return write.cell();
-    }
-
+    /** Sends the cell to each owner that is up, and a hint for each owner that is down. */
     @Override
-    void start() {
+    List<RoundAction> start(long nowNanos) {
+        List<RoundAction> actions = new ArrayList<>();
         for (RoundParticipant owner : participants) {
             if (owner.isOpen() && fillsPlace(owner)) {
                 owner.answer = Kind.NEWEST; // The owner already holds the cell.
             } else if (owner.isOpen()) {
-                ask(owner, write);
+                actions.add(owner.ask(write, nowNanos));
             }
         }
-        replaceFailed();
-        watch();
+        actions.addAll(hintsFor(this::needsHint, nowNanos));
+        actions.addAll(silenceTimer());
+        return actions;
     }
 
+    /** Records that a node has stored the cell or has failed. For a failure, sends a hint. */
     @Override
-    void on(RoundParticipant from, Reply reply) {
-        if (hintsBesideCopies.remove(from)) {
-            participants.get(placeOf(from)).hinted |= reply instanceof Reply.Written;
-            return;
+    List<RoundAction> onReply(RoundParticipant from, Reply reply, long nowNanos) {
+        if (uncountedHints.remove(from)) {
+            RoundParticipant owner = participants.get(replicas.owners().indexOf(from.owner));
+            owner.hasUncountedHint |= reply instanceof Reply.Written;
+            return List.of();
         }
         switch (reply) {
             case Reply.Written() -> from.answer = Kind.ACK;
@@ -86,17 +97,27 @@ sealed class WriteRound extends RequestRound permits SiblingWriteRound {
                 from.answer = Kind.SUPERSEDED;
                 from.version = newer;
             }
-
-            default -> from.failed(reply);
+            default -> from.recordFailure(reply);
         }
-        replaceFailed();
+        return hintsFor(this::needsHint, nowNanos);
+    }
+
+    /** Sends a hint for each node that has been silent for longer than a healthy one. */
+    @Override
+    List<RoundAction> onTimer(long nowNanos) {
+        List<RoundAction> actions =
+                hintsFor(node -> node.isSilent(replicas.fallbackAfterMillis(), nowNanos), nowNanos);
+        if (!isClientAnswered()) {
+            actions.addAll(silenceTimer());
+        }
+        return actions;
     }
 
     // ---- which places are filled
 
     @Override
     VoteCount.State quorum() {
-        if (!hintsBesideCopies.isEmpty() && !isExpired()) {
+        if (!uncountedHints.isEmpty() && !isExpired()) {
             // Waits for these hints, because the answer to the client reports them.
             return VoteCount.State.PENDING;
         }
@@ -113,21 +134,21 @@ sealed class WriteRound extends RequestRound permits SiblingWriteRound {
         return WriteQuorumRule.filled(participants, this::fillsPlace);
     }
 
-    private int placeOf(RoundParticipant one) {
-        return replicas.primaries().indexOf(one.owner);
+    private boolean fillsPlace(RoundParticipant node) {
+        RoundParticipant inRead = inPrecedingRead(node);
+        return inRead == null
+                ? node.hasStored()
+                : inRead.hasReportedCopy() && (node.hasStored() || inRead.holds(write.cell()));
     }
 
-    private boolean fillsPlace(RoundParticipant one) {
-        RoundParticipant earlier = before == null ? null : before.of(one.node);
-        return earlier == null
-                ? one.hasStored()
-                : earlier.hasTold() && (one.hasStored() || earlier.holds(cell()));
+    private boolean mayFillPlace(RoundParticipant node) {
+        RoundParticipant inRead = inPrecedingRead(node);
+        boolean open = !node.hasFailed() || mayBeReplaced(node);
+        return open && (inRead == null || !inRead.hasFailed());
     }
 
-    private boolean mayFillPlace(RoundParticipant one) {
-        RoundParticipant earlier = before == null ? null : before.of(one.node);
-        boolean open = !one.hasFailed() || mayBeReplaced(one);
-        return open && (earlier == null || !earlier.hasFailed());
+    private @Nullable RoundParticipant inPrecedingRead(RoundParticipant node) {
+        return precedingRead == null ? null : precedingRead.participant(node.node);
     }
 
     /**
@@ -139,29 +160,21 @@ sealed class WriteRound extends RequestRound permits SiblingWriteRound {
 
     // ---- hints for owners that did not store the write
 
-    private void watch() {
-        if (!fallbacks.isEmpty()) {
-            operation.watchForSilence(this);
-        }
+    /** Without a fallback, nothing can be done about a silent node until it times out. */
+    private List<RoundAction> silenceTimer() {
+        return fallbacks.isEmpty()
+                ? List.of()
+                : List.of(new RoundAction.SetTimer(replicas.fallbackAfterMillis()));
     }
 
-    @Override
-    void onSilence() {
-        replaceAll(one -> one.answer == Kind.PENDING && operation.isSilent(one));
-        if (!operation.isAnswered()) {
-            watch();
-        }
-    }
-
-    private void replaceFailed() {
-        replaceAll(one ->
-                one.hasFailed()
-                        && one.refusal != Reason.CONFLICT
-                        && (one.refusal != Reason.CLOCK_AHEAD || (isOver() && !isRefusedByAll())));
-    }
-
-    private void replaceAll(Predicate<RoundParticipant> which) {
-        participants.stream().filter(which).toList().forEach(this::replace);
+    /**
+     * Whether a node has failed and should get the write later. If it has refused the timestamp as
+     * too far ahead, that depends on the other owners: if all refuse it, nothing is left behind.
+     */
+    private boolean needsHint(RoundParticipant node) {
+        return node.hasFailed()
+                && node.refusal != Reason.CONFLICT
+                && (node.refusal != Reason.CLOCK_AHEAD || (isOver() && !isRefusedByAll()));
     }
 
     /** Decides whether hints may be sent now. It is asked again after each reply. */
@@ -169,28 +182,42 @@ sealed class WriteRound extends RequestRound permits SiblingWriteRound {
         return write.cause() == Cause.CLIENT;
     }
 
-    private void replace(RoundParticipant failed) {
-        if (failed.replaced || !admitHints()) {
-            return;
-        }
-        failed.replaced = true;
-        NodeId owner = failed.owner;
-        Request hint = new Request.Write(write.key(), write.cell(), write.cause(), owner);
-        RoundParticipant fallback = replicas.standIn(owner, fallbacks);
-        if (fallback != null) {
-            participants.add(fallback);
-            ask(fallback, hint);
-            if (failed.hasFailed() && !operation.isAnswered()) {
-                watch(); // The next check for silence may come too early for this request.
+    /** Sends one hint for each of these participants, unless that has been done. */
+    private List<RoundAction> hintsFor(Predicate<RoundParticipant> selected, long nowNanos) {
+        List<RoundAction> actions = new ArrayList<>();
+        for (RoundParticipant missing : participants.stream().filter(selected).toList()) {
+            if (!missing.replaced && admitHints()) {
+                missing.replaced = true;
+                actions.addAll(hintFor(missing, nowNanos));
             }
-            return;
         }
-        NodeId keeper = owner.equals(replicas.self()) ? anotherOwner() : replicas.self();
-        if (keeper != null) {
-            RoundParticipant besideCopy = new RoundParticipant(keeper, owner);
-            hintsBesideCopies.add(besideCopy);
-            operation.send(this, besideCopy, hint, HINT_MILLIS);
+        return actions;
+    }
+
+    private List<RoundAction> hintFor(RoundParticipant missing, long nowNanos) {
+        NodeId owner = missing.owner;
+        Request hint = new Request.Write(write.key(), write.cell(), write.cause(), owner);
+        RoundParticipant fallback = replicas.takeFallback(owner, fallbacks);
+        if (fallback == null) {
+            return uncountedHint(owner, hint);
         }
+        participants.add(fallback);
+        List<RoundAction> actions = new ArrayList<>(List.of(fallback.ask(hint, nowNanos)));
+        if (missing.hasFailed() && !isClientAnswered()) {
+            // The timer that is running may end too early to find this fallback silent.
+            actions.addAll(silenceTimer());
+        }
+        return actions;
+    }
+
+    private List<RoundAction> uncountedHint(NodeId owner, Request hint) {
+        NodeId holder = owner.equals(replicas.self()) ? anotherOwner() : replicas.self();
+        if (holder == null) {
+            return List.of();
+        }
+        RoundParticipant participant = new RoundParticipant(holder, owner);
+        uncountedHints.add(participant);
+        return List.of(new RoundAction.Send(participant, hint, UNCOUNTED_HINT_MILLIS));
     }
 
     /**
@@ -227,9 +254,9 @@ sealed class WriteRound extends RequestRound permits SiblingWriteRound {
     }
 
     /** Ends a write that all replicas have declined, and returns the outcome for its client. */
-    WriteOutcome refusedByAll(ReplicaAnswersReport rounds) {
+    WriteOutcome withdraw(ReplicaAnswersReport rounds) {
         String why = "every replica refused the write's timestamp as too far ahead";
-        return new WriteOutcome.Rejected(why, replicas.live(), needed, rounds);
+        return new WriteOutcome.Rejected(why, replicas.reachableCopies(), needed, rounds);
     }
 
     boolean metFullDisks() {
@@ -238,6 +265,6 @@ sealed class WriteRound extends RequestRound permits SiblingWriteRound {
 
     @Override
     Kind answerOf(RoundParticipant one) {
-        return one.hinted && !one.hasStored() ? Kind.HINTED : one.answer;
+        return one.hasUncountedHint && !one.hasStored() ? Kind.HINTED : one.answer;
     }
 }

@@ -1,15 +1,18 @@
 package dev.minidynamo.store.hints;
 
+import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.hints.HintManager.Loss;
 import dev.minidynamo.store.hints.TargetHintQueue.Disposal;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.protocol.Transport.Priority;
 import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.store.storage.IndexEntryPage;
@@ -19,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -35,10 +39,14 @@ final class HintDelivery {
 
     private static final long TIMEOUT_MILLIS = 2_000;
 
-    final HintRateLimiter window = new HintRateLimiter();
+    private final HintRateLimiter window = new HintRateLimiter();
     private final TargetHintQueue hints;
-    private final HintManager manager;
-    private final HintPorts node;
+    private final LocalReplica replica;
+    private final Transport transport;
+    private final FailureDetector failureDetector;
+    private final Scheduler scheduler;
+    private final Clock clock;
+    private final BooleanSupplier paused;
 
     /**
      * The hints that the target has refused because it cannot read them, as keys and versions. They
@@ -55,15 +63,30 @@ final class HintDelivery {
     private boolean turnedAway;
     private long sentNanos;
 
-    HintDelivery(TargetHintQueue hints, HintManager manager) {
+    HintDelivery(
+            TargetHintQueue hints,
+            LocalReplica replica,
+            Transport transport,
+            FailureDetector failureDetector,
+            Scheduler scheduler,
+            Clock clock,
+            BooleanSupplier paused) {
         this.hints = hints;
-        this.manager = manager;
-        this.node = manager.node;
+        this.replica = replica;
+        this.transport = transport;
+        this.failureDetector = failureDetector;
+        this.scheduler = scheduler;
+        this.clock = clock;
+        this.paused = paused;
     }
 
     void close() {
         closed = true;
         endPause();
+    }
+
+    int windowSize() {
+        return window.size();
     }
 
     void targetUp() {
@@ -93,7 +116,7 @@ final class HintDelivery {
             return;
         }
         boolean up =
-                !manager.paused && node.failureDetector().liveness(hints.target) == Liveness.UP;
+                !paused.getAsBoolean() && failureDetector.liveness(hints.target) == Liveness.UP;
         IndexEntryPage page = hints.page(up, leaf, window.size());
         boolean more = page.nextLeaf() != IndexEntryPage.END;
         leaf = more ? page.nextLeaf() : 0;
@@ -106,7 +129,7 @@ final class HintDelivery {
             outstanding = 1;
             hints.cells.read(due, read -> send(read, due.size()));
         } else if (more && page.entries().isEmpty()) {
-            node.scheduler().execute(this::proceed);
+            scheduler.execute(this::proceed);
         }
     }
 
@@ -114,9 +137,9 @@ final class HintDelivery {
         return switch (hints.endingOf(hint.key(), hint.version())) {
             case DELIVERED ->
                     up
-                            && !node.mayBeReaped(hint.version())
+                            && !replica.mayBeReaped(hint.version())
                             && !hint.version().equals(aside.get(hint.key()));
-            case ADOPTED -> node.mayAnswer();
+            case ADOPTED -> replica.mayAnswer();
             case DROPPED -> true;
         };
     }
@@ -124,33 +147,32 @@ final class HintDelivery {
     private void send(List<KeyCell> cells, int due) {
         taken = 0;
         turnedAway = cells.size() < due;
-        sentNanos = node.clock().monotonicNanos();
+        sentNanos = clock.monotonicNanos();
         outstanding += cells.size();
         for (KeyCell hint : cells) {
             Disposal disposal = hints.endingOf(hint.key(), hint.cell().version());
             switch (disposal) {
                 case DELIVERED -> deliver(hint);
-                case ADOPTED ->
-                        node.take(hint.key(), hint.cell(), held -> endIf(held, hint, disposal));
-                case DROPPED -> endIf(true, hint, disposal);
+                case ADOPTED -> adopt(hint);
+                case DROPPED -> delete(hint, disposal);
             }
         }
-        oneLess(false);
+        finishAttempt();
     }
 
     private void deliver(KeyCell hint) {
-        if (manager.paused) { // paused while the hint was read
-            oneLess(true);
+        if (paused.getAsBoolean()) { // paused while the hint was read
+            retryLater();
             return;
         }
         Request write = new Request.Write(hint.key(), hint.cell(), Request.Cause.HINT, null);
         Consumer<Reply> heard = reply -> answered(hint, reply);
-        node.transport().send(hints.target, write, Priority.HINTS, TIMEOUT_MILLIS, heard);
+        transport.send(hints.target, write, Priority.HINTS, TIMEOUT_MILLIS, heard);
     }
 
     private void answered(KeyCell hint, Reply reply) {
         switch (reply) {
-            case Reply.Written _, Reply.Superseded _ -> endIf(true, hint, Disposal.DELIVERED);
+            case Reply.Written _, Reply.Superseded _ -> delete(hint, Disposal.DELIVERED);
             case Reply.Refused refusal -> {
                 hints.refused(refusal);
                 boolean unreadable =
@@ -158,54 +180,70 @@ final class HintDelivery {
                 if (unreadable) {
                     aside.put(hint.key(), hint.cell().version());
                     hints.lost(hint.key(), Loss.SET_ASIDE);
+                    finishAttempt();
+                } else {
+                    retryLater();
                 }
-                oneLess(!unreadable);
             }
             default -> {
                 hints.failed(reply);
-                oneLess(true);
+                retryLater();
             }
         }
     }
 
+    private void adopt(KeyCell hint) {
+        replica.adopt(
+                hint.key(),
+                hint.cell(),
+                durable -> {
+                    if (durable) {
+                        delete(hint, Disposal.ADOPTED);
+                    } else {
+                        retryLater();
+                    }
+                });
+    }
+
     /**
-     * Deletes a hint if {@code may} is true; otherwise it is tried again later. Until the deletion
-     * is on disk, a crash can bring the hint back. So the hint stays in the index until then, which
-     * prevents the removal of newer tombstones of its key (P7).
+     * Deletes a hint. Until the deletion is on disk, a crash can bring the hint back. So the hint
+     * stays in the index until then, which prevents the removal of newer tombstones of its key
+     * (P7).
      */
-    private void endIf(boolean may, KeyCell hint, Disposal disposal) {
-        if (may) {
-            hints.cells.giveUp(hint, gone -> ended(gone, hint.key(), disposal));
-        } else {
-            oneLess(true);
-        }
+    private void delete(KeyCell hint, Disposal disposal) {
+        hints.cells.giveUp(
+                hint,
+                deleted -> {
+                    aside.remove(hint.key());
+                    if (deleted) {
+                        hints.ended(hint.key(), disposal);
+                        taken++;
+                        finishAttempt();
+                    } else {
+                        retryLater();
+                    }
+                });
     }
 
-    private void ended(boolean gone, Key key, Disposal disposal) {
-        if (gone) {
-            hints.ended(key, disposal);
-            taken++;
-        }
-        aside.remove(key);
-        oneLess(!gone);
+    /** Ends the attempt for a hint that has to be tried again. */
+    private void retryLater() {
+        turnedAway = true;
+        finishAttempt();
     }
 
     /**
-     * Notes that one hint of the current window is no longer under way. After the last one, the
+     * Records that one hint of the current window is no longer under way. After the last one, the
      * next window begins, if necessary after a pause.
-     *
-     * @param again whether the hint has to be tried again
      */
-    private void oneLess(boolean again) {
-        turnedAway |= again;
+    private void finishAttempt() {
         outstanding--;
         if (outstanding > 0 || closed) {
             return;
         }
-        long elapsed = (node.clock().monotonicNanos() - sentNanos) / 1_000_000;
-        long millis = window.answered(taken, turnedAway, elapsed);
-        if (millis > 0) {
-            pause = node.scheduler().after(millis, this::resume);
+        long elapsedMillis = (clock.monotonicNanos() - sentNanos) / Clock.NANOS_PER_MILLI;
+        long pauseMillis = window.answered(taken, turnedAway, elapsedMillis);
+        if (pauseMillis > 0) {
+            pause = scheduler.after(pauseMillis, this::resume);
         } else {
             proceed();
         }

@@ -1,16 +1,22 @@
 package dev.minidynamo.store.hints;
 
+import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.SiblingLimits;
 import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.DiskFullException;
 import dev.minidynamo.store.ports.DiskWorker;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
+import dev.minidynamo.store.protocol.Transport;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.IndexEntry;
 import dev.minidynamo.store.storage.IndexedCellLog;
 import dev.minidynamo.store.version.CellMerge;
@@ -42,16 +48,21 @@ public final class HintManager {
     private static final String DIRECTORY = "hints";
     private static final long HOUSEKEEPING_MILLIS = 250;
 
-    final HintPorts node;
-    final HintOptions options;
+    private final Ring ring;
+    private final LocalReplica replica;
+    private final Transport transport;
+    private final FailureDetector failureDetector;
+    private final NodeEnvironment environment;
+    private final HintOptions options;
+    private final SiblingLimits siblingLimits;
 
-    boolean paused;
+    private boolean paused;
 
     /** The number of hints moved to this node's store, because their target left the ring. */
-    long adopted;
+    private long adopted;
 
     private final DiskWorker worker;
-    private final Map<NodeId, TargetHintQueue> targets = new TreeMap<>();
+    private final Map<NodeId, Target> targets = new TreeMap<>();
 
     /** The hints for targets whose log is being opened or deleted. They are stored afterwards. */
     private final Map<NodeId, List<Waiting>> waiting = new TreeMap<>();
@@ -83,37 +94,102 @@ public final class HintManager {
 
     private record Waiting(Key key, Cell cell, Consumer<Reply> done) {}
 
-    private HintManager(HintPorts node, HintOptions options) {
-        this.node = node;
+    /** The hints for one target, and their delivery. */
+    private final class Target implements TargetHintQueue.Listener {
+
+        final TargetHintQueue queue;
+        final HintDelivery delivery;
+        private final NodeId id;
+
+        Target(NodeId id, IndexedCellLog log) {
+            this.id = id;
+            Clock clock = environment.clock();
+            queue =
+                    new TargetHintQueue(
+                            id,
+                            log,
+                            ring,
+                            replica,
+                            failureDetector,
+                            clock,
+                            options,
+                            siblingLimits,
+                            this);
+            delivery =
+                    new HintDelivery(
+                            queue,
+                            replica,
+                            transport,
+                            failureDetector,
+                            environment.scheduler(),
+                            clock,
+                            () -> paused);
+        }
+
+        @Override
+        public void onStored() {
+            delivery.proceed();
+        }
+
+        @Override
+        public void onAdopted() {
+            adopted++;
+        }
+
+        @Override
+        public void onLost(Key key, Loss loss) {
+            lost(id, key, loss);
+        }
+
+        HintStatus.Target status() {
+            return queue.status(delivery.windowSize());
+        }
+
+        void close(Runnable closed) {
+            delivery.close();
+            queue.close(closed);
+        }
+    }
+
+    /** Creates a manager, which has to be {@linkplain #open opened} before its first use. */
+    public HintManager(
+            Ring ring,
+            LocalReplica replica,
+            Transport transport,
+            FailureDetector failureDetector,
+            NodeEnvironment environment,
+            HintOptions options,
+            SiblingLimits siblingLimits) {
+        this.ring = ring;
+        this.replica = replica;
+        this.transport = transport;
+        this.failureDetector = failureDetector;
+        this.environment = environment;
         this.options = options;
-        this.worker = node.ports().hintWorker();
+        this.siblingLimits = siblingLimits;
+        this.worker = environment.hintWorker();
     }
 
     static String directory(NodeId target) {
         return DIRECTORY + "/" + target;
     }
 
-    /**
-     * Reads the hints from disk, even if some are damaged, and starts to deliver them.
-     *
-     * @param opened gets the manager before it delivers anything
-     */
-    public static void open(
-            HintPorts node,
-            HintOptions options,
-            Consumer<HintManager> opened,
-            Consumer<IOException> failed) {
-        HintManager manager = new HintManager(node, options);
-        manager.worker.submit(
-                manager::readAll,
-                found -> {
-                    found.forEach(manager::add);
-                    manager.begin();
-                    // The rest of the node decides about mayAnswer(), so it is built first.
-                    opened.accept(manager);
-                    manager.targets.values().forEach(hints -> hints.delivery.proceed());
+    /** Reads the hints from disk, even if some are damaged. */
+    public void open(Runnable opened, Consumer<IOException> failed) {
+        worker.submit(
+                this::readAll,
+                logs -> {
+                    logs.forEach(this::add);
+                    failureDetector.onChange(this::onLivenessChange);
+                    opened.run();
                 },
                 failed);
+    }
+
+    /** Starts to deliver the hints. */
+    public void start() {
+        timer = environment.scheduler().every("hints", HOUSEKEEPING_MILLIS, this::keepHouse);
+        targets.values().forEach(target -> target.delivery.proceed());
     }
 
     /**
@@ -121,7 +197,7 @@ public final class HintManager {
      * empty log that cannot be created because the disk is full.
      */
     private Map<NodeId, IndexedCellLog> readAll() throws IOException {
-        Disk disk = node.ports().disk();
+        Disk disk = environment.disk();
         Map<NodeId, IndexedCellLog> found = new TreeMap<>();
         for (String name : disk.list(DIRECTORY)) {
             NodeId target = parse(name);
@@ -129,7 +205,7 @@ public final class HintManager {
                 continue;
             }
             try {
-                found.put(target, TargetHintQueue.read(target, node, options));
+                found.put(target, TargetHintQueue.read(target, replica, options));
             } catch (DiskFullException full) {
                 if (!disk.list(directory(target)).isEmpty()) {
                     throw full;
@@ -147,44 +223,46 @@ public final class HintManager {
         }
     }
 
-    private TargetHintQueue add(NodeId target, IndexedCellLog found) {
-        TargetHintQueue hints = new TargetHintQueue(target, this, found);
-        targets.put(target, hints);
-        return hints;
+    private TargetHintQueue add(NodeId id, IndexedCellLog log) {
+        Target target = new Target(id, log);
+        targets.put(id, target);
+        return target.queue;
     }
 
-    private void begin() {
-        node.failureDetector()
-                .onChange((peer, liveness) -> {
-                    TargetHintQueue hints = targets.get(peer);
-                    if (hints != null && liveness == Liveness.UP && !closed) {
-                        hints.delivery.targetUp();
-                    }
-                });
-        timer = node.scheduler().every("hints", HOUSEKEEPING_MILLIS, this::keepHouse);
+    private List<TargetHintQueue> queues() {
+        return targets.values().stream().map(target -> target.queue).toList();
     }
 
+    private void onLivenessChange(NodeId peer, Liveness liveness) {
+        Target target = targets.get(peer);
+        if (target != null && liveness == Liveness.UP && !closed) {
+            target.delivery.targetUp();
+        }
+    }
+
+    /** Frees disk space, and handles the hints that are due, such as those that are now too old. */
     private void keepHouse() {
-        for (TargetHintQueue hints : List.copyOf(targets.values())) {
-            hints.keepHouse();
-            if (hints.isDoneWith()) {
-                targets.remove(hints.target);
+        for (Target target : List.copyOf(targets.values())) {
+            target.queue.compactIfNeeded();
+            target.delivery.proceed();
+            if (target.queue.isDoneWith()) {
+                targets.remove(target.id);
                 // A new log for the target would have the same directory.
-                waiting.put(hints.target, new ArrayList<>());
-                hints.close(() -> deleteLog(hints.target));
+                waiting.put(target.id, new ArrayList<>());
+                target.close(() -> deleteLog(target.id));
             }
         }
     }
 
     private void deleteLog(NodeId target) {
-        Disk disk = node.ports().disk();
+        Disk disk = environment.disk();
         String directory = directory(target);
         Runnable done =
                 () -> {
                     if (List.of().equals(waiting.get(target))) {
                         waiting.remove(target);
                     } else {
-                        open(target);
+                        openLog(target);
                     }
                 };
         worker.submit(
@@ -200,7 +278,7 @@ public final class HintManager {
                 failure -> done.run());
     }
 
-    void lost(NodeId target, @Nullable Key key, Loss loss) {
+    private void lost(NodeId target, @Nullable Key key, Loss loss) {
         listeners.forEach(listener -> listener.lost(target, key, loss));
     }
 
@@ -210,7 +288,7 @@ public final class HintManager {
      */
     public void onLoss(LossListener listener) {
         listeners.add(listener);
-        targets.values().stream()
+        queues().stream()
                 .filter(hints -> hints.count(Loss.DAMAGED) > 0)
                 .forEach(hints -> listener.lost(hints.target, null, Loss.DAMAGED));
     }
@@ -221,12 +299,12 @@ public final class HintManager {
      * the disk has failed.
      */
     public void store(NodeId target, Key key, Cell cell, Consumer<Reply> done) {
-        TargetHintQueue hints = targets.get(target);
+        Target existing = targets.get(target);
         if (closed) {
             return;
         }
-        if (hints != null) {
-            hints.store(key, cell, done);
+        if (existing != null) {
+            existing.queue.store(key, cell, done);
             return;
         }
         if (waitingBytes >= TargetHintQueue.MAX_PENDING_BYTES) { // P12
@@ -235,15 +313,15 @@ public final class HintManager {
             return;
         }
         if (!waiting.containsKey(target)) {
-            open(target);
+            openLog(target);
         }
         waitingBytes += TargetHintQueue.bytesOf(key, cell);
         waiting.computeIfAbsent(target, _ -> new ArrayList<>()).add(new Waiting(key, cell, done));
     }
 
-    private void open(NodeId target) {
+    private void openLog(NodeId target) {
         worker.submit(
-                () -> TargetHintQueue.read(target, node, options),
+                () -> TargetHintQueue.read(target, replica, options),
                 found -> {
                     TargetHintQueue opened = add(target, found);
                     takeWaiting(target)
@@ -256,7 +334,7 @@ public final class HintManager {
                         hints.forEach(hint -> hint.done.accept(full));
                     } else {
                         String why = "the hint log for " + target + " cannot be made: ";
-                        node.ports().fatal().accept(why + failure.getMessage());
+                        environment.fatal().accept(why + failure.getMessage());
                     }
                 });
     }
@@ -273,9 +351,9 @@ public final class HintManager {
      */
     public @Nullable Cell find(Key key) {
         Cell found = null;
-        for (TargetHintQueue hints : targets.values()) {
-            Cell cell = hints.cells.read(key);
-            if (cell != null && !node.mayBeReaped(cell.version())) {
+        for (Target target : targets.values()) {
+            Cell cell = target.queue.cells.read(key);
+            if (cell != null && !replica.mayBeReaped(cell.version())) {
                 found = found == null ? cell : CellMerge.join(found, cell);
             }
         }
@@ -285,18 +363,18 @@ public final class HintManager {
     /** Returns the log of each target. Callers only read from them. */
     public Map<NodeId, IndexedCellLog> logs() {
         Map<NodeId, IndexedCellLog> logs = new TreeMap<>();
-        targets.forEach((target, hints) -> logs.put(target, hints.cells));
+        queues().forEach(hints -> logs.put(hints.target, hints.cells));
         return logs;
     }
 
     public List<DroppableCells> all() {
-        return List.copyOf(targets.values());
+        return List.copyOf(queues());
     }
 
     /** Returns the durable hints for a key, in the order of their targets. */
     public List<Reply.HeldHint> heldFor(Key key) {
         List<Reply.HeldHint> held = new ArrayList<>();
-        for (TargetHintQueue hints : targets.values()) {
+        for (TargetHintQueue hints : queues()) {
             IndexEntry hint = hints.cells.meta(key);
             if (hint != null) {
                 long age = hints.ageOf(hint.version().wallMillis());
@@ -308,7 +386,7 @@ public final class HintManager {
 
     /** Whether a hint may still deliver a value that is older than a delete (P7). */
     public boolean holdsOlderThan(Key key, Version delete) {
-        return targets.values().stream().anyMatch(hints -> hints.cells.holdsOlderThan(key, delete));
+        return queues().stream().anyMatch(hints -> hints.cells.holdsOlderThan(key, delete));
     }
 
     /** Pauses or resumes delivery; for tests and scenarios. */
@@ -316,16 +394,16 @@ public final class HintManager {
         paused = now;
     }
 
-    public void dropAll(NodeId target) {
-        TargetHintQueue hints = targets.get(target);
-        if (hints != null) {
-            hints.dropAll();
+    public void dropAll(NodeId id) {
+        Target target = targets.get(id);
+        if (target != null) {
+            target.queue.dropAll();
+            target.delivery.proceed();
         }
     }
 
     public HintStatus status() {
-        List<HintStatus.Target> list =
-                targets.values().stream().map(TargetHintQueue::status).toList();
+        List<HintStatus.Target> list = targets.values().stream().map(Target::status).toList();
         return new HintStatus(
                 list.stream().mapToLong(HintStatus.Target::count).sum(),
                 list.stream().mapToLong(HintStatus.Target::bytes).sum(),
@@ -340,7 +418,7 @@ public final class HintManager {
         closed = true;
         timer.cancel();
         Runnable one = Scheduler.countdown(targets.size() + 1, done);
-        targets.values().forEach(hints -> hints.close(one));
-        node.scheduler().execute(one);
+        targets.values().forEach(target -> target.close(one));
+        environment.scheduler().execute(one);
     }
 }

@@ -18,11 +18,23 @@ public record HintOptions(
         SyncMode sync,
         int segmentBytes) {
 
+    /** Bounds the disk space that one dead node can take on each of the others. */
+    private static final long MAX_BYTES_PER_TARGET = 256L << 20;
+
+    /** Bounds the memory for one dead node to about 16 MB. */
+    private static final int MAX_HINTS_PER_TARGET = 200_000;
+
+    /** Three hours, as in Cassandra. After a longer outage, anti-entropy repairs the target. */
+    private static final long MAX_AGE_MILLIS = 3 * 3_600_000L;
+
+    /** Smaller than a segment of the store, so that delivered hints soon free their disk space. */
+    private static final int SEGMENT_BYTES = 4 << 20;
+
     /**
-     * Returns the default limits: 256 MiB, 200,000 hints, and three hours. If {@code kept} is
-     * false, no hint is stored, but each is counted.
+     * Returns the default limits. If hints are not enabled, none is stored, but each is counted.
      */
-    public static HintOptions of(boolean kept, SyncMode sync) {
-        return new HintOptions(kept ? 256L << 20 : 0, 200_000, 3 * 3_600_000L, sync, 4 << 20);
+    public static HintOptions of(boolean enabled, SyncMode sync) {
+        long maxBytes = enabled ? MAX_BYTES_PER_TARGET : 0;
+        return new HintOptions(maxBytes, MAX_HINTS_PER_TARGET, MAX_AGE_MILLIS, sync, SEGMENT_BYTES);
     }
 }

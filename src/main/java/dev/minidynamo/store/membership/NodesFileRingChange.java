@@ -25,7 +25,7 @@ import java.util.function.Predicate;
  */
 public record NodesFileRingChange(ClusterConfig file, long fingerprint) {
 
-    NodesFileRingChange(ClusterConfig file) {
+    public NodesFileRingChange(ClusterConfig file) {
         this(file, Ring.fingerprintOf(Membership.of(file)));
     }
 
@@ -109,7 +109,7 @@ public record NodesFileRingChange(ClusterConfig file, long fingerprint) {
      * Returns a sentence for the operator if the file describes a different ring than the cluster
      * has, and all nodes together could change to it. Otherwise returns an empty string.
      */
-    public String difference(Membership now) {
+    String difference(Membership now) {
         if (next(now) == null) {
             return "";
         }

@@ -1,5 +1,7 @@
 package dev.minidynamo.store.membership;
 
+import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
+import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Scheduler;
@@ -7,6 +9,7 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.ChangeRing.Part;
+import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.protocol.Transport.Priority;
 import dev.minidynamo.store.ring.Ring;
 
@@ -43,7 +46,15 @@ public final class RingChangeCoordinator {
     private static final String GONE_TOO = "; if it is gone for good too, take them out together";
 
     private final NodeId self;
+    private final Ring ring;
+    private final NodesFileRingChange nodesFile;
     private final RingGossip gossip;
+    private final RingChangeVoter voter;
+    private final AntiEntropyScheduler antiEntropy;
+    private final Transport transport;
+    private final FailureDetector failureDetector;
+    private final Scheduler scheduler;
+
     private Scheduler.Timer timer = () -> {};
     private boolean ordering;
 
@@ -54,21 +65,55 @@ public final class RingChangeCoordinator {
      */
     private long possible = -1;
 
-    private final RingChangeVoter agreement;
-
-    RingChangeCoordinator(NodeId self, RingGossip gossip) {
+    public RingChangeCoordinator(
+            NodeId self,
+            Ring ring,
+            NodesFileRingChange nodesFile,
+            RingGossip gossip,
+            RingChangeVoter voter,
+            AntiEntropyScheduler antiEntropy,
+            Transport transport,
+            FailureDetector failureDetector,
+            Scheduler scheduler) {
         this.self = self;
+        this.ring = ring;
+        this.nodesFile = nodesFile;
         this.gossip = gossip;
-        this.agreement = new RingChangeVoter(self, gossip);
+        this.voter = voter;
+        this.antiEntropy = antiEntropy;
+        this.transport = transport;
+        this.failureDetector = failureDetector;
+        this.scheduler = scheduler;
     }
 
-    public RingChangeVoter agreement() {
-        return agreement;
+    /** Sets how long a leaving node at least stays a member, so that clients can move away. */
+    public void setFarewellMillis(long millis) {
+        voter.farewell(millis);
+    }
+
+    /** Returns what a leader has to know about this node before it changes the ring. */
+    public Reply prepared() {
+        return voter.prepared();
+    }
+
+    /**
+     * Returns the reason why the ring does not follow this node's {@code nodes.json}, or an empty
+     * string.
+     */
+    public String fileRefusal() {
+        return nodesFile.refusal(members(), antiEntropy.formerMembers(), failureDetector::isUp);
+    }
+
+    /**
+     * Returns a sentence if {@code nodes.json} differs from the ring; otherwise an empty string.
+     */
+    public String fileDifference() {
+        return nodesFile.difference(members());
     }
 
     public void start() {
         gossip.keepQuorums();
-        timer = gossip.own.ports().scheduler().every(TICK_MILLIS, this::tick);
+        timer = scheduler.every(TICK_MILLIS, this::tick);
     }
 
     public void stop() {
@@ -76,7 +121,7 @@ public final class RingChangeCoordinator {
     }
 
     private void tick() {
-        agreement.noteLeaving();
+        voter.noteLeaving();
         gossip.agree();
         Membership now = members();
         Membership next = ownChange(now);
@@ -91,24 +136,23 @@ public final class RingChangeCoordinator {
     }
 
     private Membership members() {
-        return gossip.ring.members();
+        return ring.members();
     }
 
     public void handle(NodeId from, Request.ChangeRing change, Consumer<Reply> onReply) {
         switch (change.part()) {
             case ORDER -> order(change.next(), false, onReply);
             case ORDER_REMOVAL -> order(change.next(), true, onReply);
-            case AGREE -> onReply.accept(answer(agreement.objection(from, change.next(), false)));
+            case AGREE -> onReply.accept(answer(voter.objection(from, change.next(), false)));
             case AGREE_TO_REMOVAL ->
-                    onReply.accept(answer(agreement.objection(from, change.next(), true)));
+                    onReply.accept(answer(voter.objection(from, change.next(), true)));
             case JOIN -> agreeToJoin(from, change.next(), onReply);
         }
     }
 
     /** Gets the leader's ring first, because a newcomer copies from the owners on that ring. */
     private void agreeToJoin(NodeId leader, Membership next, Consumer<Reply> onReply) {
-        gossip.exchange(
-                leader, () -> onReply.accept(answer(agreement.objectionToJoin(leader, next))));
+        gossip.exchange(leader, () -> onReply.accept(answer(voter.objectionToJoin(leader, next))));
     }
 
     private static Reply answer(String objection) {
@@ -128,7 +172,7 @@ public final class RingChangeCoordinator {
         Part part = lacksAMember(next) ? Part.ORDER_REMOVAL : Part.ORDER;
         Request order = new Request.ChangeRing(next, part);
         Consumer<Reply> answered = reply -> done.accept(objection(leader, reply));
-        gossip.own.transport().send(leader, order, Priority.CLIENT, ORDER_MILLIS, answered);
+        transport.send(leader, order, Priority.CLIENT, ORDER_MILLIS, answered);
     }
 
     /** Whether a member is removed at once, without handing over its data. */
@@ -186,7 +230,7 @@ public final class RingChangeCoordinator {
                     done.accept(replies);
                 };
         Request prepare = new Request.PrepareChange();
-        gossip.own.transport().sendAll(asked, _ -> prepare, Priority.CLIENT, ANSWER_MILLIS, heard);
+        transport.sendAll(asked, _ -> prepare, Priority.CLIENT, ANSWER_MILLIS, heard);
     }
 
     /** Returns a sentence for each reply that objects, with {@code advice} after a failure. */
@@ -219,7 +263,7 @@ public final class RingChangeCoordinator {
                                 next,
                                 objections(replies, objects, removal ? GONE_TOO : ""),
                                 onReply);
-        gossip.own.transport().sendAll(asked, ask, Priority.CLIENT, ANSWER_MILLIS, heard);
+        transport.sendAll(asked, ask, Priority.CLIENT, ANSWER_MILLIS, heard);
     }
 
     private void decide(Membership next, Set<String> objections, Consumer<Reply> onReply) {
@@ -277,7 +321,7 @@ public final class RingChangeCoordinator {
         if (left != null) {
             return now.without(left).ofFiles(now.ofFiles());
         }
-        boolean allUp = now.config().ids().stream().allMatch(gossip.own.failureDetector()::isUp);
+        boolean allUp = now.config().ids().stream().allMatch(failureDetector::isUp);
         return gossip.quorumsDiffer() && now.epoch() >= 0 && allUp
                 ? new Membership(now.changes() + 1, now.config(), null, now.ofFiles())
                 : null;
@@ -293,26 +337,24 @@ public final class RingChangeCoordinator {
      * are then removed first.
      */
     private void followFiles(Membership now) {
-        NodesFileRingChange file = gossip.nodesFile;
-        Membership next = file.next(now);
+
+        Membership next = nodesFile.next(now);
         List<NodeId> listed =
-                now.staying().stream().filter(file.file().ids()::contains).sorted().toList();
-        if (next == null
-                || ordering
-                || listed.indexOf(self) != 0
-                || !gossip.fileRefusal().isEmpty()) {
+                now.staying().stream().filter(nodesFile.file().ids()::contains).sorted().toList();
+        if (next == null || ordering || listed.indexOf(self) != 0 || !fileRefusal().isEmpty()) {
             return;
         }
         Predicate<Reply> sameFile =
-                reply -> reply instanceof Reply.Prepared is && file.agreesWith(is.ofFile(), now);
+                reply ->
+                        reply instanceof Reply.Prepared is
+                                && nodesFile.agreesWith(is.ofFile(), now);
         prepare(
                 listed,
                 replies -> {
                     if (replies.values().stream().allMatch(sameFile) && members().equals(now)) {
                         boolean unfinished =
-                                gossip.isChanging()
-                                        || !listed.stream()
-                                                .allMatch(gossip.own.failureDetector()::mayAnswer);
+                                antiEntropy.isRingChanging()
+                                        || !listed.stream().allMatch(failureDetector::mayAnswer);
                         Membership step =
                                 unfinished ? NodesFileRingChange.removalFirst(now, next) : next;
                         change(step, _ -> {});

@@ -26,14 +26,31 @@ public record AntiEntropyOptions(
         long graceMillis,
         long reapPeriodMillis) {
 
-    private static final long DAY_MILLIS = 86_400_000;
+    /** Keeps a long repair from taking the disk and the event loop away from clients. */
+    private static final int MAX_KEYS_PER_SECOND = 20_000;
 
-    /**
-     * Returns options with these values, and with the defaults for all other settings. Tombstones
-     * are kept for ten days, as in Cassandra.
-     */
-    public static AntiEntropyOptions of(boolean on, long everyMillis, int maxKeys) {
+    /** A write to healthy replicas is complete long before this. */
+    private static final long YOUNG_MILLIS = 1_000;
+
+    /** These requests wait behind those of clients, so a busy peer gets some time. */
+    private static final long REQUEST_TIMEOUT_MILLIS = 2_000;
+
+    /** Ten days, as in Cassandra: a node can be down for a week and still keep its folder. */
+    private static final long GRACE_MILLIS = 10 * 86_400_000L;
+
+    /** Each pass goes through the whole index, and the grace makes haste pointless. */
+    private static final long REAP_PERIOD_MILLIS = 60_000;
+
+    /** Returns options with the values that operators can set, and the defaults for the others. */
+    public static AntiEntropyOptions of(boolean enabled, long intervalMillis, int maxKeysPerRound) {
         return new AntiEntropyOptions(
-                on, everyMillis, maxKeys, 20_000, 1_000, 2_000, 10 * DAY_MILLIS, 60_000);
+                enabled,
+                intervalMillis,
+                maxKeysPerRound,
+                MAX_KEYS_PER_SECOND,
+                YOUNG_MILLIS,
+                REQUEST_TIMEOUT_MILLIS,
+                GRACE_MILLIS,
+                REAP_PERIOD_MILLIS);
     }
 }

@@ -1,5 +1,8 @@
 package dev.minidynamo.store.merkle;
 
+import dev.minidynamo.store.ports.Clock;
+import dev.minidynamo.store.ports.Scheduler;
+
 /**
  * Spreads many reads of the disk over tasks of the event loop. A task ends after a short time, so
  * that a slow disk does not delay heartbeats (P12). A fast disk gets many reads done in one task,
@@ -10,27 +13,29 @@ public final class DiskReadPacer {
     private static final int MAX_READS_PER_TASK = 64;
     private static final long MAX_NANOS_PER_TASK = 1_000_000;
 
-    private final RepairStoreAndPeerAccess node;
+    private final Scheduler scheduler;
+    private final Clock clock;
+
     private long startedNanos;
     private int reads;
 
-    public DiskReadPacer(RepairStoreAndPeerAccess node) {
-        this.node = node;
-        this.startedNanos = node.clock().monotonicNanos();
+    public DiskReadPacer(Scheduler scheduler, Clock clock) {
+        this.scheduler = scheduler;
+        this.clock = clock;
+        this.startedNanos = clock.monotonicNanos();
     }
 
     /** Runs the next read now, or in a new task if this one has had its share. */
     public void next(Runnable read) {
         if (++reads < MAX_READS_PER_TASK
-                && node.clock().monotonicNanos() - startedNanos < MAX_NANOS_PER_TASK) {
+                && clock.monotonicNanos() - startedNanos < MAX_NANOS_PER_TASK) {
             read.run();
             return;
         }
-        node.scheduler()
-                .execute(() -> {
-                    reads = 0;
-                    startedNanos = node.clock().monotonicNanos();
-                    read.run();
-                });
+        scheduler.execute(() -> {
+            reads = 0;
+            startedNanos = clock.monotonicNanos();
+            read.run();
+        });
     }
 }

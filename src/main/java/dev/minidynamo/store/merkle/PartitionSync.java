@@ -16,10 +16,8 @@ public final class PartitionSync {
     public final List<MerkleSync> rounds = new ArrayList<>();
 
     /** Prepares one round with each peer, about the given partitions. */
-    public PartitionSync(
-            RepairStoreAndPeerAccess node, MerkleTree tree, Map<NodeId, BitSet> partitions) {
-        partitions.forEach(
-                (peer, these) -> rounds.add(MerkleSync.ofAllEntries(node, tree, peer, these)));
+    public PartitionSync(MerkleSyncFactory syncs, Map<NodeId, BitSet> partitions) {
+        partitions.forEach((peer, these) -> rounds.add(syncs.ofAllEntries(peer, these)));
     }
 
     /** Starts the first round; {@code done} runs after the last one, unless they are cancelled. */

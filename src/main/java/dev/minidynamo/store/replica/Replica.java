@@ -30,13 +30,7 @@ import java.util.function.Supplier;
  * <p>A write is refused if its timestamp is too far ahead of the clocks of most nodes. Otherwise,
  * it would win over every later write of its key (promise P8).
  */
-public record Replica(
-        WalStore store,
-        HintManager hints,
-        Supplier<ReadEligibility> mayList,
-        Function<Key, ReadEligibility> mayAnswer,
-        VersionSource stamps,
-        SiblingLimits siblingLimits) {
+public final class Replica {
 
     /**
      * The reply instead of a value that may have been deleted; see {@link PurgeHorizon#isOutdated}.
@@ -50,13 +44,39 @@ public record Replica(
     static final Reply MAY_NOT_ANSWER =
             new Reply.Refused(Reason.NOT_SYNCHRONISED, "this replica has not caught up yet");
 
+    private final WalStore store;
+    private final HintManager hints;
+    private final Supplier<ReadEligibility> mayList;
+    private final Function<Key, ReadEligibility> mayAnswer;
+    private final VersionSource versionSource;
+    private final SiblingLimits siblingLimits;
+
+    /**
+     * @param mayList whether this node may list its keys
+     * @param mayAnswer whether this node may answer reads of a key
+     */
+    public Replica(
+            WalStore store,
+            HintManager hints,
+            Supplier<ReadEligibility> mayList,
+            Function<Key, ReadEligibility> mayAnswer,
+            VersionSource versionSource,
+            SiblingLimits siblingLimits) {
+        this.store = store;
+        this.hints = hints;
+        this.mayList = mayList;
+        this.mayAnswer = mayAnswer;
+        this.versionSource = versionSource;
+        this.siblingLimits = siblingLimits;
+    }
+
     /** Stores a cell, or a hint; replies once it is durable. */
     public void write(NodeId from, Request.Write write, Consumer<Reply> onReply) {
         if (store.horizon().isOutdated(from, write.cell())) {
             onReply.accept(OUTDATED);
         } else if (wouldMixWithOutdatedCells(write.cell())) {
             onReply.accept(MAY_NOT_ANSWER);
-        } else if (stamps.isTooFarAhead(write.cell().version())) {
+        } else if (versionSource.isTooFarAhead(write.cell().version())) {
             onReply.accept(
                     new Reply.Refused(
                             Reason.CLOCK_AHEAD, "the timestamp is ahead of the majority's clocks"));
@@ -98,8 +118,8 @@ public record Replica(
         Reply stored = store.readNewest(write.key());
         Siblings held =
                 stored instanceof Reply.Found(Cell cell) ? Siblings.of(cell) : Siblings.NONE;
-        if (stamps.knowsMajority()) { // Otherwise, this node's clock may be far ahead.
-            held = held.withoutExpired(stamps.nowMillis());
+        if (versionSource.knowsMajority()) { // Otherwise, this node's clock may be far ahead.
+            held = held.withoutExpired(versionSource.nowMillis());
         }
         Siblings merged = siblingLimits.makeRoom(Siblings.of(CellMerge.join(held, sent)));
         String refusal = siblingLimits.refusal(held, merged);

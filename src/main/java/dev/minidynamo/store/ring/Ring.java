@@ -63,6 +63,15 @@ public final class Ring {
         return now.nodes;
     }
 
+    public boolean contains(NodeId node) {
+        return nodes().contains(node);
+    }
+
+    /** Returns all nodes except one. */
+    public List<NodeId> peersOf(NodeId self) {
+        return nodes().stream().filter(node -> !node.equals(self)).toList();
+    }
+
     /** Returns all tokens, clockwise from zero. */
     public List<Vnode> vnodes() {
         return now.vnodes;
@@ -79,6 +88,19 @@ public final class Ring {
 
     public PreferenceList preferenceList(Key key) {
         return preferenceList(partitionOf(key.token()));
+    }
+
+    /** Returns the N nodes that store the keys of a partition. */
+    public List<NodeId> owners(int partition) {
+        return preferenceList(partition).primaries();
+    }
+
+    public List<NodeId> owners(Key key) {
+        return preferenceList(key).primaries();
+    }
+
+    public boolean isOwner(NodeId node, Key key) {
+        return preferenceList(key).isPrimary(node);
     }
 
     /** Returns all preference lists, without repetitions. */

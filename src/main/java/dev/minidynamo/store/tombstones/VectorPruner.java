@@ -1,7 +1,8 @@
 package dev.minidynamo.store.tombstones;
 
+import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.merkle.BackgroundRequests;
 import dev.minidynamo.store.merkle.KeyCopySearch;
-import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
@@ -10,7 +11,9 @@ import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.IndexEntry;
+import dev.minidynamo.store.storage.WalStore;
 import dev.minidynamo.store.version.CellMerge;
 
 import java.util.List;
@@ -22,19 +25,42 @@ import java.util.List;
  * <p>The first owner of a key merges the copies and hints of all nodes. The result has seen every
  * write that is too old to be still under way. So one version, the floor, can replace the entries
  * of all these writes.
- *
- * @param beforeMillis the time before which entries are replaced
  */
-record VectorPruner(RepairStoreAndPeerAccess node, long beforeMillis) {
+final class VectorPruner {
 
     /** Longer than a write can be under way, and than clocks can differ. */
     static final long MIN_AGE_MILLIS = 600_000;
 
+    private final NodeId self;
+    private final Ring ring;
+    private final WalStore store;
+    private final BackgroundRequests requests;
+    private final FailureDetector failureDetector;
+    private final long beforeMillis;
+
+    /**
+     * @param beforeMillis the time before which entries are replaced
+     */
+    VectorPruner(
+            NodeId self,
+            Ring ring,
+            WalStore store,
+            BackgroundRequests requests,
+            FailureDetector failureDetector,
+            long beforeMillis) {
+        this.self = self;
+        this.ring = ring;
+        this.store = store;
+        this.requests = requests;
+        this.failureDetector = failureDetector;
+        this.beforeMillis = beforeMillis;
+    }
+
     /** Shortens the version vector of a key, if it has old entries and all nodes answer. */
     void prune(IndexEntry meta, Runnable done) {
         Key key = meta.key();
-        if (!node.owners(key).getFirst().equals(node.self())
-                || !(node.store().read(key) instanceof Reply.Found(Siblings held))) {
+        if (!ring.owners(key).getFirst().equals(self)
+                || !(store.read(key) instanceof Reply.Found(Siblings held))) {
             done.run();
             return;
         }
@@ -47,11 +73,7 @@ record VectorPruner(RepairStoreAndPeerAccess node, long beforeMillis) {
             done.run();
             return;
         }
-        new KeyCopySearch(
-                        node,
-                        node.ring().nodes(),
-                        new Request.Read(key, null, true),
-                        this::tellsAll)
+        new KeyCopySearch(ring, requests, new Request.Read(key, null, true), this::tellsAll)
                 .run((replies, complete) -> {
                     if (complete) {
                         store(key, merged(held, replies).prunedUpTo(floor), done);
@@ -64,7 +86,7 @@ record VectorPruner(RepairStoreAndPeerAccess node, long beforeMillis) {
     /** A node that has to catch up may answer with only a part of what it holds. */
     private boolean tellsAll(NodeId member, Reply reply) {
         return (reply instanceof Reply.Found || reply instanceof Reply.Missing)
-                && node.failureDetector().mayAnswer(member);
+                && failureDetector.mayAnswer(member);
     }
 
     private static Siblings merged(Cell held, List<Reply> replies) {
@@ -77,9 +99,9 @@ record VectorPruner(RepairStoreAndPeerAccess node, long beforeMillis) {
 
     /** Writes to all owners, because anti-entropy leaves out a key that was just written. */
     private void store(Key key, Siblings pruned, Runnable done) {
-        node.askAll(
-                node.owners(key),
-                _ -> RepairStoreAndPeerAccess.write(new KeyCell(key, pruned)),
+        requests.askAll(
+                ring.owners(key),
+                _ -> BackgroundRequests.writeOf(new KeyCell(key, pruned)),
                 _ -> done.run());
     }
 }

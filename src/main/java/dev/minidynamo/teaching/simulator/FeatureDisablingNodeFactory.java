@@ -3,8 +3,8 @@ package dev.minidynamo.teaching.simulator;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
+import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.HintManager;
-import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
@@ -16,6 +16,7 @@ import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.protocol.Transport;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.WalStore;
 
 import org.jspecify.annotations.Nullable;
@@ -123,17 +124,29 @@ public record FeatureDisablingNodeFactory(Set<OptionalStoreFeature> parts, boole
         }
 
         @Override
-        protected AntiEntropyScheduler antiEntropy(
-                RepairStoreAndPeerAccess own, HintManager hints) {
+        public AntiEntropyScheduler antiEntropyScheduler(
+                Ring ring,
+                WalStore store,
+                HintManager hints,
+                Transport transport,
+                FailureDetector failureDetector) {
             if (usesHorizon) {
-                return super.antiEntropy(own, hints);
+                return super.antiEntropyScheduler(ring, store, hints, transport, failureDetector);
             }
-            return new AntiEntropyScheduler(own, hints::all) {
+            return new AntiEntropyScheduler(
+                    self,
+                    ring,
+                    store,
+                    hints::all,
+                    transport,
+                    failureDetector,
+                    environment,
+                    options.antiEntropy()) {
                 @Override
                 public void observeHorizon(NodeId member, @Nullable Horizon theirs) {
                     long consented =
                             Math.max(
-                                    own.store().horizon().own().consented(),
+                                    store.horizon().own().consented(),
                                     theirs == null ? 0 : theirs.consented());
                     super.observeHorizon(member, new Horizon(consented, 0));
                 }
@@ -141,7 +154,8 @@ public record FeatureDisablingNodeFactory(Set<OptionalStoreFeature> parts, boole
         }
 
         @Override
-        protected RequestHandler handler(RequestHandler real, WalStore store, HintManager hints) {
+        protected RequestHandler handler(
+                RequestHandler real, Ring ring, WalStore store, HintManager hints) {
             return (from, request, onReply) -> {
                 Reply instead = instead(request);
                 if (instead == null) {

@@ -236,8 +236,8 @@ public final class SimNode {
         startedWith = config;
         admission = cluster.nodeFactory.admission(assembled, config);
         cluster.observer().opened(this, assembled);
-        assembled.rings().onChange(members -> ring());
-        assembled.rings().onLeft(() -> cluster.after(0, this::goAway));
+        assembled.gossip().onChange(members -> ring());
+        assembled.gossip().onLeft(() -> cluster.after(0, this::goAway));
         assembled.start();
         ready = true;
         everReady = true;

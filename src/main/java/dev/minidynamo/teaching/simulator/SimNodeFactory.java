@@ -15,8 +15,8 @@ import dev.minidynamo.store.ring.Ring;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds simulated nodes. {@link #PRODUCTION} builds them as in production. Other blueprints
- * disable some parts or contain planted bugs.
+ * Builds simulated nodes. {@link #PRODUCTION} builds them as in production. Other factories disable
+ * some parts or contain planted bugs.
  */
 public interface SimNodeFactory {
 
@@ -51,7 +51,7 @@ public interface SimNodeFactory {
         }
 
         @Override
-        protected Ring ring(Membership members) {
+        protected Ring ringOf(Membership members) {
             return SimCluster.ring(members);
         }
     }

@@ -39,7 +39,13 @@ public final class SimNodeOptions {
     /** The number of bytes in unfinished requests at which a coordinator refuses new requests. */
     public static final int MAX_IN_FLIGHT_BYTES = 64 << 10;
 
-    private static final SiblingLimits TIGHT_LIMITS = new SiblingLimits(6, 8 << 10, 60, 240, 6);
+    private static final SiblingLimits TIGHT_LIMITS =
+            new SiblingLimits(
+                    /* maxValues= */ 6,
+                    /* maxBytes= */ 8 << 10,
+                    /* maxVectorEntries= */ 60,
+                    /* maxContextChars= */ 240,
+                    /* maxCachedChains= */ 6);
 
     private SimNodeOptions() {}
 
@@ -51,18 +57,18 @@ public final class SimNodeOptions {
     /**
      * Returns the factor by which hints and tombstones live longer if replicas are never compared.
      */
-    private static long patience(Comparison comparison) {
+    private static long retentionFactor(Comparison comparison) {
         return comparison == Comparison.NEVER ? 5 : 1;
     }
 
     /** Returns the grace period of tombstones. */
     public static long graceMillis(Comparison comparison) {
-        return patience(comparison) * GRACE_MILLIS;
+        return retentionFactor(comparison) * GRACE_MILLIS;
     }
 
     /** Returns the maximum size of the hints for one target. */
     public static long mostHintBytes(Comparison comparison) {
-        return patience(comparison) * (64 << 10);
+        return retentionFactor(comparison) * (64 << 10);
     }
 
     /**
@@ -75,7 +81,7 @@ public final class SimNodeOptions {
             NodeId self, ClusterConfig config, Comparison comparison, SimClusterSpec spec) {
         SyncMode sync = spec.sync();
         boolean tight = spec.sizes() == SimClusterSpec.Sizes.TIGHT;
-        long timeout = patience(comparison);
+        long factor = retentionFactor(comparison);
         LogOptions log =
                 LogOptions.defaults("kv", 1)
                         .withSync(sync)
@@ -85,17 +91,22 @@ public final class SimNodeOptions {
         StoreOptions store =
                 StoreOptions.defaults(config.cluster(), self)
                         .withLog(log)
-                        .withUpkeep(new Maintenance(6 << 10, Long.MAX_VALUE, 12 << 10, 1_500));
+                        .withUpkeep(
+                                new Maintenance(
+                                        /* snapshotBytes= */ 6 << 10,
+                                        /* snapshotMillis= */ Long.MAX_VALUE,
+                                        /* compactBytes= */ 12 << 10,
+                                        /* everyMillis= */ 1_500));
         AntiEntropyOptions antiEntropy =
                 new AntiEntropyOptions(
                         comparison.isOn(),
-                        comparison == Comparison.SELDOM ? 3_000 : 500,
-                        tight ? 2 : 64,
-                        tight ? 4 : 2_000,
+                        /* intervalMillis= */ comparison == Comparison.SELDOM ? 3_000 : 500,
+                        /* maxKeysPerRound= */ tight ? 2 : 64,
+                        /* maxKeysPerSecond= */ tight ? 4 : 2_000,
                         YOUNG_MILLIS,
-                        800,
+                        /* requestTimeoutMillis= */ 800,
                         graceMillis(comparison),
-                        3_000);
+                        /* reapPeriodMillis= */ 3_000);
         return new NodeOptions(
                 self,
                 config,
@@ -103,11 +114,11 @@ public final class SimNodeOptions {
                 new HintOptions(
                         mostHintBytes(comparison),
                         HintOptions.of(true, sync).maxHintsPerTarget(),
-                        timeout * HINT_AGE_MILLIS,
+                        factor * HINT_AGE_MILLIS,
                         sync,
                         SEGMENT_BYTES),
                 antiEntropy,
-                coordinator(timeout * HINT_AGE_MILLIS, siblingLimits(spec)));
+                coordinator(factor * HINT_AGE_MILLIS, siblingLimits(spec)));
     }
 
     private static CoordinatorOptions coordinator(long maxOperationMillis, SiblingLimits limits) {

@@ -54,7 +54,7 @@ public final class SimOperator {
         cluster.after(RETRY_MILLIS, this::look);
         for (SimNode node : cluster.nodes) {
             Node running = node.paused() ? null : node.node();
-            if (running != null && running.rings().isMember() && isWished(node)) {
+            if (running != null && running.gossip().isMember() && isWished(node)) {
                 ask(node, running);
                 return;
             }
@@ -71,7 +71,7 @@ public final class SimOperator {
             cluster.loop.at(
                     cluster.loop.nowNanos(),
                     node.process(),
-                    () -> running.rings().changes().change(next, this::hear));
+                    () -> running.ringChanges().change(next, this::hear));
         }
     }
 

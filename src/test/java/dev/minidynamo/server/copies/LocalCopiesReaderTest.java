@@ -65,7 +65,7 @@ class LocalCopiesReaderTest {
 
     private Cell cell(String value) {
         script.run(1);
-        long now = Version.timestampOf(node().ports().clock().wallMillis());
+        long now = Version.timestampOf(node().environment().clock().wallMillis());
         byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
         return new Cell.Live(new Version(now, N2, 1), bytes, "text/plain", Cell.NEVER);
     }

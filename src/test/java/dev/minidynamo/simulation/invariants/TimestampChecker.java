@@ -62,10 +62,12 @@ final class TimestampChecker {
         for (SimNode node : cluster.nodes) {
             Node running = node.opened();
             if (running != null
-                    && running.hlc().last() > limit
+                    && running.header().timestamp() > limit
                     && running.failureDetector().knownClocks() <= 0.5) {
                 trustedUpToMillis =
-                        Math.max(trustedUpToMillis, running.hlc().last() >>> Version.COUNTER_BITS);
+                        Math.max(
+                                trustedUpToMillis,
+                                running.header().timestamp() >>> Version.COUNTER_BITS);
             }
         }
     }

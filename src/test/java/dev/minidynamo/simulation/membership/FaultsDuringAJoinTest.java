@@ -161,8 +161,7 @@ class FaultsDuringAJoinTest {
         script.call(
                 0,
                 _ ->
-                        leader.rings()
-                                .changes()
+                        leader.ringChanges()
                                 .change(
                                         leader.ring().members().with(SimClusterSpec.member(3)),
                                         _ -> {}));

@@ -128,8 +128,7 @@ class JoinsTest {
                     script.cluster.loop.nowNanos(),
                     script.node(0).process(),
                     () ->
-                            asked.rings()
-                                    .changes()
+                            asked.ringChanges()
                                     .change(
                                             asked.ring()
                                                     .members()

@@ -3,8 +3,10 @@ package dev.minidynamo.simulation.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.simulation.support.SimScript;
+import dev.minidynamo.store.Node;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.SiblingLimits;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.replica.ReadEligibility;
@@ -30,15 +32,15 @@ class NewOwnerTest {
         script.run(3_000);
         script.put(order.getFirst(), key, 2, QuorumMode.SLOPPY);
         script.run(1_000);
-        Replica real = script.node(order.get(3)).node().replica();
+        Node real = script.node(order.get(3)).node();
         Replica replica =
                 new Replica(
                         real.store(),
                         real.hints(),
-                        real.mayList(),
+                        real.antiEntropy()::mayAnswer,
                         _ -> may,
-                        real.stamps(),
-                        real.siblingLimits());
+                        real.timestampGuard(),
+                        SiblingLimits.DEFAULT);
         Reply[] reply = {null};
         replica.read(new Request.Read(key, null, true), r -> reply[0] = r);
         assertThat(script.runUntil(() -> reply[0] != null, 1_000)).isTrue();

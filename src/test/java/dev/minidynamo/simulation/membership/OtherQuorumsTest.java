@@ -83,7 +83,7 @@ class OtherQuorumsTest {
         script.run(5_000);
 
         Node last = script.node(0).node();
-        assertThat(last.rings().sloppyConfig())
+        assertThat(last.gossip().sloppyConfig())
                 .extracting(ClusterConfig::r, ClusterConfig::w)
                 .containsExactly(1, 1);
         assertThat(last.ring().members().config())
@@ -107,7 +107,7 @@ class OtherQuorumsTest {
 
         Node joined = four.node(3).node();
         assertThat(four.runUntil(() -> joined.ring().members().config().w() == 3, 30_000)).isTrue();
-        assertThat(joined.rings().sloppyConfig().w()).isEqualTo(3);
+        assertThat(joined.gossip().sloppyConfig().w()).isEqualTo(3);
     }
 
     /** Whether all nodes have agreed on a ring with this {@code r} and {@code w}. */

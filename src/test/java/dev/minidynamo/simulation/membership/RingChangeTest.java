@@ -97,7 +97,7 @@ class RingChangeTest {
         writeAll();
         join();
         boolean[] left = {false};
-        script.node(0).node().rings().onLeft(() -> left[0] = true);
+        script.node(0).node().gossip().onLeft(() -> left[0] = true);
         assertThat(script.change(2, now -> now.leaving(SimClusterSpec.id(0)))).isEmpty();
         assertThat(script.runUntil(() -> left[0], 20_000)).isTrue();
         assertThat(script.node(0).node().store().isEmpty()).isTrue();
@@ -118,7 +118,7 @@ class RingChangeTest {
         assertThat(script.runUntil(() -> script.isSettled(1, 2, 3), 20_000)).isTrue();
         readAll(1, 2, 3);
         script.run(12_000);
-        assertThat(script.node(0).node().rings().isMember()).isFalse();
+        assertThat(script.node(0).node().gossip().isMember()).isFalse();
         assertThat(script.put(0, SimClusterSpec.key(0), 2, QuorumMode.STRICT))
                 .isNotInstanceOf(WriteOutcome.Written.class);
         readAll(1, 2, 3);
@@ -257,8 +257,7 @@ class RingChangeTest {
                 script.cluster.loop.nowNanos(),
                 script.node(2).process(),
                 () ->
-                        asked.rings()
-                                .changes()
+                        asked.ringChanges()
                                 .change(
                                         asked.ring().members().with(SimClusterSpec.member(3)),
                                         a -> {}));
@@ -286,8 +285,7 @@ class RingChangeTest {
                     script.cluster.loop.nowNanos(),
                     script.node(at).process(),
                     () ->
-                            asked.rings()
-                                    .changes()
+                            asked.ringChanges()
                                     .change(
                                             asked.ring().members().leaving(SimClusterSpec.id(at)),
                                             answers::add));
@@ -329,7 +327,7 @@ class RingChangeTest {
                 now -> now.with(SimClusterSpec.member(3)),
                 () -> script.isSettled(0, 1, 2, 3));
         boolean[] left = {false};
-        script.node(3).node().rings().onLeft(() -> left[0] = true);
+        script.node(3).node().gossip().onLeft(() -> left[0] = true);
         serveDuring(mode, now -> now.leaving(SimClusterSpec.id(3)), () -> left[0]);
     }
 
@@ -347,8 +345,7 @@ class RingChangeTest {
                         script.cluster.loop.nowNanos(),
                         script.node(1).process(),
                         () ->
-                                asked.rings()
-                                        .changes()
+                                asked.ringChanges()
                                         .change(change.apply(asked.ring().members()), a -> {}));
             }
             puts.add(script.beginPut(i % 3, SimClusterSpec.key(i % KEYS), 2, mode, new byte[20]));

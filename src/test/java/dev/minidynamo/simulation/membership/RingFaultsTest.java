@@ -49,7 +49,7 @@ class RingFaultsTest {
         script.cluster.loop.at(
                 script.cluster.loop.nowNanos(),
                 script.node(at).process(),
-                () -> asked.rings().changes().change(next, answers::add));
+                () -> asked.ringChanges().change(next, answers::add));
         return answers;
     }
 
@@ -89,7 +89,7 @@ class RingFaultsTest {
         assertThat(ring(1).epoch()).isZero();
         assertThat(script.change(1, now -> now.without(SimClusterSpec.id(0)))).isEmpty();
         script.run(20_000);
-        assertThat(script.node(0).node().rings().isMember()).isFalse();
+        assertThat(script.node(0).node().gossip().isMember()).isFalse();
         assertThat(ring(1).contains(SimClusterSpec.id(0))).isFalse();
         assertThat(script.isSettled(1, 2, 3)).isTrue();
     }
@@ -107,7 +107,7 @@ class RingFaultsTest {
         script.run(5_000);
         assertThat(script.change(1, now -> now.without(SimClusterSpec.id(0)))).isEmpty();
         script.run(30_000);
-        assertThat(script.node(0).node().rings().isMember()).isFalse();
+        assertThat(script.node(0).node().gossip().isMember()).isFalse();
         assertThat(ring(1).config().ids()).hasSize(4).doesNotContain(SimClusterSpec.id(0));
         assertThat(script.isSettled(1, 2, 3, 4)).isTrue();
     }

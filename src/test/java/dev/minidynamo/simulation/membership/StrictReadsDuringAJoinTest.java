@@ -55,8 +55,7 @@ class StrictReadsDuringAJoinTest {
                 script.cluster.loop.nowNanos(),
                 script.node(0).process(),
                 () ->
-                        leader.rings()
-                                .changes()
+                        leader.ringChanges()
                                 .change(
                                         leader.ring().members().with(SimClusterSpec.member(3)),
                                         _ -> {}));

@@ -1,7 +1,6 @@
 package dev.minidynamo.simulation.mutants;
 
 import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.coordinator.CoordinatorPorts;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.ValueToWrite;
@@ -9,6 +8,7 @@ import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.version.VersionSource;
 
 import java.util.function.Consumer;
 
@@ -19,10 +19,11 @@ class ForwardingCoordinator extends QuorumCoordinator {
     final Parts parts;
 
     /** What it needs to send by itself. */
-    record Parts(NodeOptions options, NodeEnvironment ports, Ring ring, CoordinatorPorts world) {}
+    record Parts(
+            NodeOptions options, NodeEnvironment ports, Ring ring, VersionSource versionSource) {}
 
     ForwardingCoordinator(QuorumCoordinator real, Parts parts) {
-        super(parts.options.self(), parts.ring, parts.world, parts.options.coordinator());
+        super(real);
         this.real = real;
         this.parts = parts;
     }

@@ -11,8 +11,8 @@ import static dev.minidynamo.simulation.mutants.MutantSeams.withDisk;
 import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
+import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.HintManager;
-import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.ForwardingDisk;
@@ -20,7 +20,9 @@ import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Request.Cause;
+import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.storage.WalStore;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
@@ -156,9 +158,21 @@ final class HintMutants {
         }
 
         @Override
-        protected AntiEntropyScheduler antiEntropy(
-                RepairStoreAndPeerAccess own, HintManager hints) {
-            return new AntiEntropyScheduler(own, List::of);
+        public AntiEntropyScheduler antiEntropyScheduler(
+                Ring ring,
+                WalStore store,
+                HintManager hints,
+                Transport transport,
+                FailureDetector failureDetector) {
+            return new AntiEntropyScheduler(
+                    self,
+                    ring,
+                    store,
+                    List::of,
+                    transport,
+                    failureDetector,
+                    environment,
+                    options.antiEntropy());
         }
     }
 

@@ -36,7 +36,7 @@ final class LeakyCoordinator extends ForwardingCoordinator {
     }
 
     private void send(Key key, ValueToWrite value) {
-        Version version = parts.world().stamps().next();
+        Version version = parts.versionSource().next();
         if (version == null) {
             return;
         }

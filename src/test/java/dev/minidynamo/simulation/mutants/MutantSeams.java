@@ -3,8 +3,8 @@ package dev.minidynamo.simulation.mutants;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
-import dev.minidynamo.store.coordinator.CoordinatorPorts;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.merkle.AntiEntropyOptions;
 import dev.minidynamo.store.model.NodeId;
@@ -20,6 +20,7 @@ import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.StoreOptions;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.version.VersionSource;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
 
@@ -157,17 +158,17 @@ final class MutantSeams {
 
     private static final class TamperedReplica extends SimNodeFactory.Production {
 
-        private final NodeOptions options;
         private final Replicating change;
 
         TamperedReplica(NodeOptions options, NodeEnvironment ports, Replicating change) {
             super(options, ports);
-            this.options = options;
+
             this.change = change;
         }
 
         @Override
-        protected RequestHandler handler(RequestHandler real, WalStore store, HintManager hints) {
+        protected RequestHandler handler(
+                RequestHandler real, Ring ring, WalStore store, HintManager hints) {
             Parts parts =
                     new Parts(
                             real::handle,
@@ -203,12 +204,19 @@ final class MutantSeams {
         return (options, ports) ->
                 new SimNodeFactory.Production(options, ports) {
                     @Override
-                    protected QuorumCoordinator coordinator(
-                            QuorumCoordinator real, CoordinatorPorts world) {
+                    public QuorumCoordinator quorumCoordinator(
+                            Ring ring,
+                            Transport transport,
+                            FailureDetector failureDetector,
+                            VersionSource versionSource) {
                         return change.wrap(
-                                real,
+                                super.quorumCoordinator(
+                                        ring, transport, failureDetector, versionSource),
                                 new ForwardingCoordinator.Parts(
-                                        options, ports, SimCluster.ring(options.cluster()), world));
+                                        options,
+                                        ports,
+                                        SimCluster.ring(options.cluster()),
+                                        versionSource));
                     }
                 };
     }

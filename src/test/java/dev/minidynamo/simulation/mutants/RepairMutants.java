@@ -11,9 +11,9 @@ import dev.minidynamo.simulation.mutants.MutantCatalog.Mutant;
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
+import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.merkle.AntiEntropyOptions;
-import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
@@ -25,6 +25,7 @@ import dev.minidynamo.store.protocol.Request.Cause;
 import dev.minidynamo.store.protocol.RequestHandler;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.replica.ReadEligibility;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.WalStore;
 import dev.minidynamo.teaching.simulator.SimCluster;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
@@ -200,38 +201,28 @@ final class RepairMutants {
 
     private static final class EveryoneOwnsAll extends SimNodeFactory.Production {
 
-        private final NodeOptions options;
-
         EveryoneOwnsAll(NodeOptions options, NodeEnvironment ports) {
             super(options, ports);
-            this.options = options;
         }
 
         @Override
-        protected AntiEntropyScheduler antiEntropy(
-                RepairStoreAndPeerAccess own, HintManager hints) {
+        public AntiEntropyScheduler antiEntropyScheduler(
+                Ring ring,
+                WalStore store,
+                HintManager hints,
+                Transport transport,
+                FailureDetector failureDetector) {
             ClusterConfig c = options.cluster();
             ClusterConfig all =
                     new ClusterConfig(
                             c.cluster(), c.nodes(), c.vnodes(), c.nodes().size(), c.r(), c.w());
-            return super.antiEntropy(
-                    new RepairStoreAndPeerAccess(
-                            own.self(),
-                            SimCluster.ring(all),
-                            own.store(),
-                            own.ports(),
-                            own.transport(),
-                            own.failureDetector(),
-                            own.options(),
-                            own.siblingLimits()),
-                    hints);
+            return super.antiEntropyScheduler(
+                    SimCluster.ring(all), store, hints, transport, failureDetector);
         }
     }
 
     /** Nor do its peers tell it that it once had more. */
     private static final class AlwaysSynchronised extends SimNodeFactory.Production {
-
-        private final NodeEnvironment ports;
 
         AlwaysSynchronised(NodeOptions options, NodeEnvironment ports) {
             super(
@@ -249,15 +240,18 @@ final class RepairMutants {
                                                             onReply.accept(
                                                                     MutantSeams.withoutMark(
                                                                             request, reply)))));
-            this.ports = ports;
         }
 
         @Override
-        protected AntiEntropyScheduler antiEntropy(
-                RepairStoreAndPeerAccess own, HintManager hints) {
-            own.store().setSynchronised(true, () -> {});
-            ports.scheduler().execute(() -> {});
-            return super.antiEntropy(own, hints);
+        public AntiEntropyScheduler antiEntropyScheduler(
+                Ring ring,
+                WalStore store,
+                HintManager hints,
+                Transport transport,
+                FailureDetector failureDetector) {
+            store.setSynchronised(true, () -> {});
+            environment.scheduler().execute(() -> {});
+            return super.antiEntropyScheduler(ring, store, hints, transport, failureDetector);
         }
     }
 
@@ -290,7 +284,7 @@ final class RepairMutants {
             return new SimNodeFactory.Production(options, SimNodeFactory.withRemote(ports, wrong)) {
                 @Override
                 protected RequestHandler handler(
-                        RequestHandler answering, WalStore store, HintManager hints) {
+                        RequestHandler answering, Ring ring, WalStore store, HintManager hints) {
                     own[0] = answering;
                     return answering;
                 }

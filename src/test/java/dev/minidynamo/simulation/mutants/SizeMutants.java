@@ -5,10 +5,9 @@ import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.coordinator.CoordinatorOptions;
-import dev.minidynamo.store.coordinator.CoordinatorPorts;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.HintManager;
-import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.SiblingLimits;
@@ -18,6 +17,9 @@ import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.protocol.Transport.Priority;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.version.VersionSource;
 import dev.minidynamo.teaching.simulator.PlanQueries;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
 import dev.minidynamo.teaching.simulator.SimNodeOptions;
@@ -103,9 +105,21 @@ public final class SizeMutants {
         }
 
         @Override
-        protected AntiEntropyScheduler antiEntropy(
-                RepairStoreAndPeerAccess own, HintManager hints) {
-            return new AntiEntropyScheduler(own, hints::all) {
+        public AntiEntropyScheduler antiEntropyScheduler(
+                Ring ring,
+                WalStore store,
+                HintManager hints,
+                Transport transport,
+                FailureDetector failureDetector) {
+            return new AntiEntropyScheduler(
+                    self,
+                    ring,
+                    store,
+                    hints::all,
+                    transport,
+                    failureDetector,
+                    environment,
+                    options.antiEntropy()) {
                 @Override
                 public boolean isRingChanging() {
                     return false;
@@ -118,7 +132,7 @@ public final class SizeMutants {
     private static final class HintingAtOnce extends SimNodeFactory.Production {
 
         private final CoordinatorOptions unlimited;
-        private RepairStoreAndPeerAccess own;
+        private Transport real;
 
         HintingAtOnce(NodeOptions options, NodeEnvironment ports) {
             super(options, ports);
@@ -128,23 +142,22 @@ public final class SizeMutants {
         }
 
         @Override
-        protected AntiEntropyScheduler antiEntropy(
-                RepairStoreAndPeerAccess node, HintManager hints) {
-            own = node;
-            return super.antiEntropy(node, hints);
-        }
-
-        @Override
-        protected QuorumCoordinator coordinator(QuorumCoordinator real, CoordinatorPorts p) {
-            CoordinatorPorts impatient =
-                    new CoordinatorPorts(
-                            p.clock(),
-                            p.scheduler(),
-                            this::send,
-                            p.failureDetector(),
-                            p.stamps(),
-                            p.random());
-            return new QuorumCoordinator(own.self(), own.ring(), impatient, unlimited);
+        public QuorumCoordinator quorumCoordinator(
+                Ring ring,
+                Transport transport,
+                FailureDetector failureDetector,
+                VersionSource versionSource) {
+            real = transport;
+            return new QuorumCoordinator(
+                    self,
+                    ring,
+                    this::send,
+                    failureDetector,
+                    versionSource,
+                    environment.clock(),
+                    environment.scheduler(),
+                    environment.random(),
+                    unlimited);
         }
 
         private void send(
@@ -155,17 +168,14 @@ public final class SizeMutants {
                 Consumer<Reply> onReply) {
             boolean toOwner = MutantCatalog.isClientWrite(request);
             Reply dead = new Reply.Failed(Reply.Failure.UNREACHABLE, "");
-            own.transport()
-                    .send(
-                            to,
-                            request,
-                            priority,
-                            toOwner ? Math.min(timeout, unlimited.fallbackAfterMillis()) : timeout,
-                            reply ->
-                                    onReply.accept(
-                                            toOwner && reply instanceof Reply.Failed
-                                                    ? dead
-                                                    : reply));
+            real.send(
+                    to,
+                    request,
+                    priority,
+                    toOwner ? Math.min(timeout, unlimited.fallbackAfterMillis()) : timeout,
+                    reply ->
+                            onReply.accept(
+                                    toOwner && reply instanceof Reply.Failed ? dead : reply));
         }
     }
 }

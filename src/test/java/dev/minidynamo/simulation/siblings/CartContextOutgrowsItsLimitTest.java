@@ -47,7 +47,7 @@ class CartContextOutgrowsItsLimitTest {
         for (int write = 1; write <= 1_300; write++) {
             assertThat(script.write(0, cart, "v" + write, context))
                     .isInstanceOf(WriteOutcome.Written.class);
-            script.call(0, coordinator -> others.forEach(coordinator::answer));
+            script.call(0, coordinator -> others.forEach(coordinator::assignVersion));
             script.run(PERIOD_MILLIS);
             Siblings held =
                     ((ReadOutcome.Several) script.get(0, cart, 2, QuorumMode.SLOPPY)).held();

@@ -204,8 +204,7 @@ class CartFaultsTest {
         script.call(
                 0,
                 _ ->
-                        leader.rings()
-                                .changes()
+                        leader.ringChanges()
                                 .change(
                                         leader.ring().members().with(SimClusterSpec.member(4)),
                                         a -> {}));

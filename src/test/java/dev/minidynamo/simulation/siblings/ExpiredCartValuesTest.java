@@ -3,9 +3,11 @@ package dev.minidynamo.simulation.siblings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.minidynamo.simulation.support.SimScript;
+import dev.minidynamo.store.Node;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.SiblingLimits;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.Clock;
@@ -31,18 +33,18 @@ class ExpiredCartValuesTest {
     void aNodeThatIsCutOffDoesNotTrustItsOwnClock(boolean knowsMajority, int left) {
         SimScript script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.NEVER);
         script.cluster.observe(new SimClusterListener() {});
-        Replica real = script.node(0).node().replica();
+        Node real = script.node(0).node();
         long now = script.cluster.loop.nowMillis();
         Replica ahead =
                 new Replica(
                         real.store(),
                         real.hints(),
-                        real.mayList(),
-                        real.mayAnswer(),
-                        inADay(real.stamps(), knowsMajority),
-                        real.siblingLimits());
+                        real.antiEntropy()::mayAnswer,
+                        real.antiEntropy()::mayAnswer,
+                        inADay(real.timestampGuard(), knowsMajority),
+                        SiblingLimits.DEFAULT);
         Key cart = Key.utf8(SimClusterSpec.SIBLINGS + "ann");
-        long expiresAtMillis = real.stamps().nowMillis() + 3_600_000;
+        long expiresAtMillis = real.timestampGuard().nowMillis() + 3_600_000;
         for (int chain = 0; chain < 2; chain++) {
             Version write = new Version(Version.timestampOf(now) + chain, WRITER, chain);
             long expiry = chain == 0 ? expiresAtMillis : Cell.NEVER;

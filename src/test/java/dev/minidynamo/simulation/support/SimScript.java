@@ -237,8 +237,7 @@ public final class SimScript {
                 cluster.loop.nowNanos(),
                 node(at).process(),
                 () ->
-                        running.rings()
-                                .changes()
+                        running.ringChanges()
                                 .change(
                                         change.apply(running.ring().members()),
                                         a -> answer[0] = a));

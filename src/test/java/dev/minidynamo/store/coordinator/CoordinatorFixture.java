@@ -68,13 +68,12 @@ final class CoordinatorFixture implements Transport {
                 new QuorumCoordinator(
                         order.getLast(),
                         ring,
-                        new CoordinatorPorts(
-                                clock,
-                                scheduler(),
-                                this,
-                                failureDetector(clock),
-                                stamps(new ExactVersionSource(order.getLast(), clock)),
-                                new SplittableRandom(1)),
+                        this,
+                        failureDetector(clock),
+                        stamps(new ExactVersionSource(order.getLast(), clock)),
+                        clock,
+                        scheduler(),
+                        new SplittableRandom(1),
                         CoordinatorOptions.of(64 << 20));
     }
 

@@ -19,8 +19,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-import java.util.List;
-
 @DisplayName("Hints are delivered without harm (P4, P7, P12)")
 @Execution(ExecutionMode.CONCURRENT)
 class HintDeliveryTest {
@@ -184,9 +182,9 @@ class HintDeliveryTest {
         HintFixture fixture = HintFixture.started();
         fixture.storeMany(N2, 0, 10);
         fixture.own.full = true;
-        fixture.ring = List.of(HintFixture.SELF, N3);
+        fixture.setMembers(HintFixture.SELF, N3);
         fixture.loop.runFor(10_000);
-        fixture.ring = List.of(HintFixture.SELF, N2, N3);
+        fixture.setMembers(HintFixture.SELF, N2, N3);
         fixture.target(N2).alive = true;
         assertThat(fixture.drained(20_000)).isTrue();
         assertThat(fixture.target(N2).held).hasSize(10);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.HintManager.Loss;
 import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.SiblingLimits;
@@ -16,6 +17,7 @@ import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.Failure;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.IndexMemoryBudget;
 import dev.minidynamo.store.storage.IndexedCellLog;
 import dev.minidynamo.store.storage.wal.DiskSpaceReserve;
@@ -36,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** One node that holds hints, and the targets they are for, in virtual time. */
 final class HintFixture implements Clock, Transport {
@@ -92,8 +95,20 @@ final class HintFixture implements Clock, Transport {
         });
     }
 
-    /** The members. */
-    List<NodeId> ring = List.of(SELF, N2, N3);
+    private final Ring ring = ringOf(SELF, N2, N3);
+
+    /** Changes the members of the ring. */
+    void setMembers(NodeId... members) {
+        ring.become(ringOf(members));
+    }
+
+    private static Ring ringOf(NodeId... ids) {
+        List<ClusterConfig.Member> members =
+                Stream.of(ids)
+                        .map(id -> new ClusterConfig.Member(id, id + ":1", "", null))
+                        .toList();
+        return new Ring(new ClusterConfig("test", members, 1, 1, 1, 1));
+    }
 
     /** Whether the node is a replica of every key, or of none. */
     boolean isReplica = true;
@@ -105,12 +120,7 @@ final class HintFixture implements Clock, Transport {
     final OwnStore own = new OwnStore();
 
     /** The store of the node that holds the hints. */
-    final class OwnStore implements HintPorts {
-
-        @Override
-        public SiblingLimits siblingLimits() {
-            return SiblingLimits.DEFAULT;
-        }
+    final class OwnStore implements LocalReplica {
 
         final Map<Key, Cell> held = new TreeMap<>();
         boolean full;
@@ -119,29 +129,9 @@ final class HintFixture implements Clock, Transport {
         int takes;
 
         @Override
-        public NodeEnvironment ports() {
-            return ports;
-        }
-
-        @Override
-        public Transport transport() {
-            return HintFixture.this;
-        }
-
-        @Override
-        public FailureDetector failureDetector() {
-            return failureDetector;
-        }
-
-        @Override
         public IndexedCellLog.Ports logPorts() {
             return new IndexedCellLog.Ports(
                     ports, ports.hintWorker(), ports.hintWorker(), memory, space);
-        }
-
-        @Override
-        public boolean isMember(NodeId node) {
-            return ring.contains(node);
         }
 
         @Override
@@ -165,7 +155,7 @@ final class HintFixture implements Clock, Transport {
         }
 
         @Override
-        public void take(Key key, Cell cell, Consumer<Boolean> taken) {
+        public void adopt(Key key, Cell cell, Consumer<Boolean> taken) {
             takes++;
             if (atOnce) {
                 taken.accept(true);
@@ -216,7 +206,8 @@ final class HintFixture implements Clock, Transport {
         process = new SimProcess();
         manager = null;
         refusedToStart = null;
-        failureDetector = new FailureDetector(SELF, ring, this, loop.scheduler(process), this);
+        failureDetector =
+                new FailureDetector(SELF, ring.nodes(), this, loop.scheduler(process), this);
         ports =
                 SimPorts.of(
                         loop, process, disk, this, new SimRandom(1), fatal::add, progress -> {});
@@ -228,8 +219,16 @@ final class HintFixture implements Clock, Transport {
                 () -> {
                     space.begin();
                     failureDetector.start();
-                    HintManager.open(
-                            own, options, this::opened, failure -> refusedToStart = failure);
+                    HintManager hints =
+                            new HintManager(
+                                    ring,
+                                    own,
+                                    this,
+                                    failureDetector,
+                                    ports,
+                                    options,
+                                    SiblingLimits.DEFAULT);
+                    hints.open(() -> opened(hints), failure -> refusedToStart = failure);
                 });
         loop.runUntil(() -> manager != null || refusedToStart != null || process.ended(), 60_000);
         return manager != null;
@@ -239,6 +238,7 @@ final class HintFixture implements Clock, Transport {
         manager = opened;
         own.mayTake = !isBehind;
         opened.onLoss((target, key, loss) -> losses.add(target + " " + key + " " + loss));
+        opened.start();
     }
 
     long lost(Loss loss) {

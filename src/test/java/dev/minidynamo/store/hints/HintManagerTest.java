@@ -113,7 +113,7 @@ class HintManagerTest {
     @Test
     void aHintThatComesWhileTheLogOfItsTargetIsDeletedIsKept() {
         HintFixture fixture = HintFixture.started();
-        fixture.ring = List.of(HintFixture.SELF, N3);
+        fixture.setMembers(HintFixture.SELF, N3);
         fixture.disk.setSyncMillis(20);
         int[] stored = {0};
         for (int i = 0; i < 400; i++) {

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 
 /** Hints that were delivered, adopted, dropped or given up: none of them comes back. */
 @DisplayName("Hints that are gone do not come back (P1, P7)")
@@ -32,7 +31,7 @@ class HintRemovalTest {
         HintFixture fixture = HintFixture.started();
         fixture.storeMany(N2, 0, 5);
         fixture.storeMany(N3, 0, 7);
-        fixture.ring = List.of(HintFixture.SELF, N3);
+        fixture.setMembers(HintFixture.SELF, N3);
         fixture.own.full = true;
         fixture.loop.runFor(20_000);
         assertThat(fixture.hints().status().count()).isEqualTo(12);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.minidynamo.simulation.support.SimScript;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
 import dev.minidynamo.teaching.simulator.SimDisk;
 
@@ -19,12 +20,13 @@ class RingGossipTest {
     private static final int REQUESTS = 50;
 
     private final SimScript script = new SimScript(4, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
-    private final RingGossip rings = script.node(0).node().rings();
+    private final RingGossip gossip = script.node(0).node().gossip();
+    private final Ring ring = script.node(0).node().ring();
     private final AtomicInteger released = new AtomicInteger();
 
     /** The second node has a newer ring, and the first one meets it again and again. */
     private void meetANewerRing() {
-        Membership now = rings.ring.members();
+        Membership now = ring.members();
         Membership newer =
                 new Membership(now.epoch() + 1, now.config(), SimClusterSpec.id(3), false);
         script.node(0).process().pause();
@@ -35,7 +37,7 @@ class RingGossipTest {
         script.run(10);
         script.node(0).process().resume(script.cluster.loop);
         for (int i = 0; i < REQUESTS; i++) {
-            rings.exchange(SimClusterSpec.id(1), released::incrementAndGet);
+            gossip.exchange(SimClusterSpec.id(1), released::incrementAndGet);
             script.run(50);
         }
     }
@@ -47,7 +49,7 @@ class RingGossipTest {
         meetANewerRing();
         script.run(3_000);
         assertThat(released).hasValue(REQUESTS);
-        assertThat(rings.ring.members().leaving()).isNull();
+        assertThat(ring.members().leaving()).isNull();
     }
 
     @Test
@@ -58,6 +60,6 @@ class RingGossipTest {
         meetANewerRing();
         assertThat(released).hasValueGreaterThan(REQUESTS - 5);
         disk.setCapacityBytes(Long.MAX_VALUE);
-        assertThat(script.runUntil(() -> rings.ring.members().leaving() != null, 3_000)).isTrue();
+        assertThat(script.runUntil(() -> ring.members().leaving() != null, 3_000)).isTrue();
     }
 }

@@ -2,15 +2,15 @@ package dev.minidynamo.teaching.replay.capture;
 
 import dev.minidynamo.store.NodeAssembly;
 import dev.minidynamo.store.NodeOptions;
-import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
-import dev.minidynamo.store.coordinator.CoordinatorPorts;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.heartbeat.FailureDetector;
 import dev.minidynamo.store.hints.HintManager;
-import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.RequestHandler;
+import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.WalStore;
+import dev.minidynamo.store.version.VersionSource;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,10 +24,8 @@ import java.util.function.Supplier;
  */
 public final class NoteTakingAssembly extends NodeAssembly {
 
-    private static final long LOOK_MILLIS = 50;
+    private static final long POLL_MILLIS = 50;
 
-    private final NodeOptions options;
-    private final NodeEnvironment ports;
     private final ReplayNoteBuffer buffer;
     private final Supplier<List<Note.Fault>> faults;
 
@@ -35,10 +33,6 @@ public final class NoteTakingAssembly extends NodeAssembly {
     private @Nullable List<Note.Fault> lastFaults;
 
     private long lastRing;
-
-    /** Set when the node is built, before the methods that use it are called. */
-    @SuppressWarnings("NullAway.Init")
-    private RepairStoreAndPeerAccess own;
 
     /**
      * Creates the assembly of a node.
@@ -51,47 +45,50 @@ public final class NoteTakingAssembly extends NodeAssembly {
             ReplayNoteBuffer buffer,
             Supplier<List<Note.Fault>> faults) {
         super(options, ports.withRemote(new MessageNoteTaker(buffer).sending(ports.remote())));
-        this.options = options;
-        this.ports = ports;
+
         this.buffer = buffer;
         this.faults = faults;
     }
 
     @Override
-    protected AntiEntropyScheduler antiEntropy(RepairStoreAndPeerAccess node, HintManager hints) {
-        own = node;
-        node.failureDetector()
-                .onChange((peer, liveness) ->
-                        buffer.add(
-                                new Note.Believes(peer, liveness.name().toLowerCase(Locale.ROOT))));
-        return super.antiEntropy(node, hints);
+    public FailureDetector failureDetector(Ring ring, Transport transport) {
+        FailureDetector failureDetector = super.failureDetector(ring, transport);
+        failureDetector.onChange((peer, liveness) ->
+                buffer.add(new Note.Believes(peer, liveness.name().toLowerCase(Locale.ROOT))));
+        return failureDetector;
     }
 
     @Override
-    protected QuorumCoordinator coordinator(QuorumCoordinator real, CoordinatorPorts ports) {
-        return new NoteTakingCoordinator(
-                own, ports, options.coordinator(), buffer, this::lookAround);
+    public QuorumCoordinator quorumCoordinator(
+            Ring ring,
+            Transport transport,
+            FailureDetector failureDetector,
+            VersionSource versionSource) {
+        QuorumCoordinator plain =
+                super.quorumCoordinator(ring, transport, failureDetector, versionSource);
+        return new NoteTakingCoordinator(plain, buffer, () -> noteRingAndFaults(ring));
     }
 
     @Override
-    protected RequestHandler handler(RequestHandler real, WalStore store, HintManager hints) {
+    protected RequestHandler handler(
+            RequestHandler real, Ring ring, WalStore store, HintManager hints) {
         CopyNoteTaker copies = new CopyNoteTaker(buffer, store, hints);
         copies.lookAtHints();
-        lookAround();
-        ports.scheduler()
+        noteRingAndFaults(ring);
+        environment
+                .scheduler()
                 .every(
-                        LOOK_MILLIS,
+                        POLL_MILLIS,
                         () -> {
                             copies.lookAgain();
-                            lookAround();
+                            noteRingAndFaults(ring);
                             buffer.relax();
                         });
-        return new MessageNoteTaker(buffer).handling(options.self(), real, copies);
+        return new MessageNoteTaker(buffer).handling(self, real, copies);
     }
 
     /** Notes a changed ring and changed faults of links. */
-    private void lookAround() {
-        Ring ring = own.ring();
+    private void noteRingAndFaults(Ring ring) {
         if (ring.fingerprint() != lastRing) {
             lastRing = ring.fingerprint();
             buffer.add(new Note.Uses(ring.members()));

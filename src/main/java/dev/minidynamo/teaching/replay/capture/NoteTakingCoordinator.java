@@ -1,13 +1,10 @@
 package dev.minidynamo.teaching.replay.capture;
 
-import dev.minidynamo.store.coordinator.CoordinatorOptions;
-import dev.minidynamo.store.coordinator.CoordinatorPorts;
 import dev.minidynamo.store.coordinator.OperationOptions;
 import dev.minidynamo.store.coordinator.QuorumCoordinator;
 import dev.minidynamo.store.coordinator.ReadOutcome;
 import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.coordinator.WriteOutcome;
-import dev.minidynamo.store.merkle.RepairStoreAndPeerAccess;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.recording.RecordedClientResult;
@@ -23,17 +20,13 @@ final class NoteTakingCoordinator extends QuorumCoordinator {
     private final ReplayNoteBuffer buffer;
 
     /** Notes what has changed around the node, so that a fault precedes the requests it affects. */
-    private final Runnable lookAround;
+    private final Runnable noteRingAndFaults;
 
     NoteTakingCoordinator(
-            RepairStoreAndPeerAccess node,
-            CoordinatorPorts ports,
-            CoordinatorOptions options,
-            ReplayNoteBuffer buffer,
-            Runnable lookAround) {
-        super(node.self(), node.ring(), ports, options);
+            QuorumCoordinator plain, ReplayNoteBuffer buffer, Runnable noteRingAndFaults) {
+        super(plain);
         this.buffer = buffer;
-        this.lookAround = lookAround;
+        this.noteRingAndFaults = noteRingAndFaults;
     }
 
     @Override
@@ -92,7 +85,7 @@ final class NoteTakingCoordinator extends QuorumCoordinator {
             String value,
             Function<T, RecordedClientResult> answer,
             Consumer<T> done) {
-        lookAround.run();
+        noteRingAndFaults.run();
         long call = buffer.newCall();
         buffer.add(new Note.Asked(call, key, wish, value));
         return outcome -> {

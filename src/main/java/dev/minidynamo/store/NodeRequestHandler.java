@@ -1,0 +1,111 @@
+package dev.minidynamo.store;
+
+import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
+import dev.minidynamo.store.coordinator.QuorumCoordinator;
+import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.membership.RingChangeCoordinator;
+import dev.minidynamo.store.membership.RingGossip;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.Membership;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Clock;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.RequestHandler;
+import dev.minidynamo.store.replica.LargeReadLimit;
+import dev.minidynamo.store.replica.ReadEligibility;
+import dev.minidynamo.store.replica.Replica;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.tombstones.TombstoneReaper;
+
+import java.util.function.Consumer;
+
+/** Passes each request of a peer, or of this node itself, to the part that carries it out. */
+final class NodeRequestHandler implements RequestHandler {
+
+    private final Ring ring;
+    private final Replica replica;
+    private final LargeReadLimit largeReads;
+    private final QuorumCoordinator coordinator;
+    private final AntiEntropyScheduler antiEntropy;
+    private final TombstoneReaper reaper;
+    private final RingGossip gossip;
+    private final RingChangeCoordinator ringChanges;
+    private final FailureDetector failureDetector;
+    private final Clock clock;
+
+    NodeRequestHandler(
+            Ring ring,
+            Replica replica,
+            LargeReadLimit largeReads,
+            QuorumCoordinator coordinator,
+            AntiEntropyScheduler antiEntropy,
+            TombstoneReaper reaper,
+            RingGossip gossip,
+            RingChangeCoordinator ringChanges,
+            FailureDetector failureDetector,
+            Clock clock) {
+        this.ring = ring;
+        this.replica = replica;
+        this.largeReads = largeReads;
+        this.coordinator = coordinator;
+        this.antiEntropy = antiEntropy;
+        this.reaper = reaper;
+        this.gossip = gossip;
+        this.ringChanges = ringChanges;
+        this.failureDetector = failureDetector;
+        this.clock = clock;
+    }
+
+    /**
+     * Carries out a request of a peer or of this node itself. Refuses it if the ring changes before
+     * the request is done, although the request may have been carried out by then.
+     *
+     * <p>Example with N=3 and R=W=2: n4 takes the place of n3. n3 accepts a write on the old ring,
+     * and n4 copies the key before n3 has stored the write. If n3 acknowledged the write on the new
+     * ring, a strict read from n2 and n4 could miss it (P5).
+     */
+    @Override
+    public void handle(NodeId from, Request request, Consumer<Reply> onReply) {
+        long before = ring.fingerprint();
+        Consumer<Reply> onTheSameRing =
+                reply ->
+                        onReply.accept(
+                                ring.fingerprint() == before
+                                        ? reply
+                                        : LocalOrRemoteTransport.RING_CHANGED);
+        carryOut(from, request, request.isAboutTheRing() ? onReply : onTheSameRing);
+    }
+
+    private void carryOut(NodeId from, Request request, Consumer<Reply> onReply) {
+        switch (request) {
+            case Request.Write write -> replica.write(from, write, onReply);
+            case Request.Update update -> onReply.accept(coordinator.assignVersion(update));
+            case Request.Read read ->
+                    antiEntropy.onceReadable(
+                            read.key(),
+                            () ->
+                                    replica.read(
+                                            read,
+                                            reply -> onReply.accept(largeReads.admit(reply))));
+            case Request.Scan scan -> replica.scan(scan, onReply);
+            case Request.Inspect(Key key) -> onReply.accept(replica.inspect(key));
+            case Request.Ping _ ->
+                    onReply.accept(
+                            new Reply.Pong(
+                                    clock.wallMillis(),
+                                    antiEntropy.mayAnswer() == ReadEligibility.YES,
+                                    antiEntropy.blankMillisAgo(),
+                                    failureDetector.peer(from).mark()));
+            case Request.TreeHashes hashes ->
+                    onReply.accept(antiEntropy.answers().treeHashes(from, hashes));
+            case Request.LeafList leaves -> onReply.accept(antiEntropy.answers().leafList(leaves));
+            case Request.Fetch fetch -> antiEntropy.answers().fetch(from, fetch, onReply);
+            case Request.ConfirmTombstones confirm -> reaper.confirm(from, confirm, onReply);
+            case Request.ReapTombstones reap -> reaper.reap(reap, onReply);
+            case Request.ShareRing(Membership theirs) -> gossip.share(theirs, onReply);
+            case Request.PrepareChange() -> onReply.accept(ringChanges.prepared());
+            case Request.ChangeRing change -> ringChanges.handle(from, change, onReply);
+        }
+    }
+}

@@ -1,0 +1,234 @@
+package dev.minidynamo.store.coordinator;
+
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.ports.Clock;
+import dev.minidynamo.store.ports.Scheduler;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.protocol.Transport;
+import dev.minidynamo.store.protocol.Transport.Priority;
+import dev.minidynamo.store.replica.LargeReadLimit;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.version.VersionSource;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Runs the {@link RequestRound}s of one request of a client, one after the other. It sends their
+ * messages, sets their timers, and ends a round when the client's request times out.
+ *
+ * <p>If the ring has changed when a reply arrives, other nodes may own the key. The reply is then
+ * dropped, and the request starts again with its first round. Once the client has its answer, a
+ * change of the ring does not restart the request.
+ */
+final class RoundRunner {
+
+    private static final Reply TOO_OLD =
+            new Reply.Failed(Reply.Failure.NOT_SENT, "this node stood still");
+
+    /** A round that is not decided yet, and what follows it. */
+    private record PendingRound(RequestRound round, Runnable onQuorum, Runnable onFailure) {}
+
+    private final Ring ring;
+    private final Transport transport;
+    private final Scheduler scheduler;
+    private final Clock clock;
+    private final VersionSource versionSource;
+    private final RequestDeadline deadline;
+    private final BytesInFlight.Share memory;
+    private final CoordinatorCounters counters;
+    private final BooleanSupplier nodeStopped;
+
+    /** All rounds so far. Those that are decided still get their late replies. */
+    private final List<RequestRound> rounds = new ArrayList<>(2);
+
+    private @Nullable PendingRound pending;
+
+    /** The ring on which the request has started, or started again. */
+    private long ringFingerprint;
+
+    private Runnable restart = () -> {};
+    private Runnable afterLateReply = () -> {};
+    private boolean clientAnswered;
+
+    RoundRunner(
+            Ring ring,
+            Transport transport,
+            Scheduler scheduler,
+            Clock clock,
+            VersionSource versionSource,
+            RequestDeadline deadline,
+            BytesInFlight.Share memory,
+            CoordinatorCounters counters,
+            BooleanSupplier nodeStopped) {
+        this.ring = ring;
+        this.transport = transport;
+        this.scheduler = scheduler;
+        this.clock = clock;
+        this.versionSource = versionSource;
+        this.deadline = deadline;
+        this.memory = memory;
+        this.counters = counters;
+        this.nodeStopped = nodeStopped;
+        this.ringFingerprint = ring.fingerprint();
+    }
+
+    /** Sets the step that starts the request again on a new ring. */
+    void onRingChange(Runnable step) {
+        restart = step;
+    }
+
+    /** Sets the step that follows each reply once the client has its answer. */
+    void onLateReply(Runnable step) {
+        afterLateReply = step;
+    }
+
+    /** Starts a round. One of the two steps follows it, unless the ring changes first. */
+    void run(RequestRound round, Runnable onQuorum, Runnable onFailure) {
+        rounds.add(round);
+        pending = new PendingRound(round, onQuorum, onFailure);
+        perform(round, round.start(clock.monotonicNanos()));
+        continueIfDecided();
+    }
+
+    /**
+     * Records that the client has its answer. Replies that arrive later still reach their rounds.
+     */
+    void onClientAnswered() {
+        clientAnswered = true;
+        rounds.forEach(RequestRound::onClientAnswered);
+    }
+
+    private void perform(RequestRound round, List<RoundAction> actions) {
+        for (RoundAction action : actions) {
+            switch (action) {
+                case RoundAction.Send send -> send(round, send);
+                case RoundAction.SetTimer(long delayMillis) ->
+                        setTimer(
+                                delayMillis,
+                                () -> perform(round, round.onTimer(clock.monotonicNanos())));
+            }
+        }
+    }
+
+    private void continueIfDecided() {
+        PendingRound current = pending;
+        if (clientAnswered || current == null) {
+            return;
+        }
+        if (deadline.hasPassed()) {
+            current.round.expire();
+        }
+        VoteCount.State state = current.round.state();
+        if (state != VoteCount.State.PENDING) {
+            pending = null;
+            (state == VoteCount.State.REACHED ? current.onQuorum : current.onFailure).run();
+        }
+    }
+
+    // ---- requests and replies
+
+    private void send(RequestRound round, RoundAction.Send send) {
+        Request request = send.request();
+        if (request instanceof Request.Write write && write.cause() == Request.Cause.READ_REPAIR) {
+            counters.repairs++;
+        }
+        long sentOnRing = ringFingerprint;
+        Consumer<Reply> onReply = reply -> onReply(round, send.to(), reply, sentOnRing);
+        if (request instanceof Request.Write && deadline.isTooOldToWrite()) {
+            scheduler.after(0, () -> onReply.accept(TOO_OLD));
+        } else {
+            transport.send(send.to().node, request, Priority.CLIENT, timeoutMillis(send), onReply);
+        }
+    }
+
+    /** A request that follows the answer to the client, such as a hint, gets a whole timeout. */
+    private long timeoutMillis(RoundAction.Send send) {
+        long available = clientAnswered ? deadline.timeoutMillis() : deadline.remainingMillis();
+        long wanted = send.maxMillis() == null ? available : send.maxMillis();
+        return Math.clamp(wanted, 1, deadline.timeoutMillis());
+    }
+
+    private void onReply(RequestRound round, RoundParticipant from, Reply reply, long sentOnRing) {
+        long nowNanos = clock.monotonicNanos();
+        from.stopTiming(nowNanos);
+        restartIfRingChanged();
+        if (sentOnRing == ringFingerprint) {
+            perform(round, round.onReply(from, admit(round, reply), nowNanos));
+            continueIfDecided();
+            if (clientAnswered) {
+                afterLateReply.run();
+            }
+        }
+    }
+
+    /** Advances this node's versions to those in a reply, and counts the memory of its value. */
+    private Reply admit(RequestRound round, Reply reply) {
+        if (reply instanceof Reply.Found(Cell cell)) {
+            versionSource.observe(cell.version());
+            Cell needed = round.neededPartOf(cell);
+            return clientAnswered || memory.tryAdd(needed)
+                    ? new Reply.Found(needed)
+                    : LargeReadLimit.NO_MEMORY;
+        }
+        if (reply instanceof Reply.Superseded(Version newer)) {
+            versionSource.observe(newer);
+        }
+        return reply;
+    }
+
+    private void restartIfRingChanged() {
+        if (!clientAnswered && ringFingerprint != ring.fingerprint()) {
+            ringFingerprint = ring.fingerprint();
+            pending = null;
+            restart.run();
+        }
+    }
+
+    // ---- timers
+
+    /** Lets a round fail if it is still pending after a delay. */
+    void expireAfter(long delayMillis, RequestRound round) {
+        setTimer(delayMillis, round::expire);
+    }
+
+    /** Runs a step between two rounds later, unless the request has ended or started again. */
+    void retryAfter(long delayMillis, Runnable step) {
+        long setOnRing = ringFingerprint;
+        scheduler.after(
+                delayMillis,
+                () -> {
+                    restartIfRingChanged();
+                    if (!clientAnswered && setOnRing == ring.fingerprint()) {
+                        step.run();
+                    }
+                });
+    }
+
+    /** Continues a round later, unless the ring changes or the node stops meanwhile. */
+    private void setTimer(long delayMillis, Runnable step) {
+        long setOnRing = ringFingerprint;
+        Runnable task =
+                () -> {
+                    if (nodeStopped.getAsBoolean()) {
+                        return;
+                    }
+                    restartIfRingChanged();
+                    if (setOnRing == ring.fingerprint()) {
+                        step.run();
+                        continueIfDecided();
+                    }
+                };
+        if (delayMillis == 0) {
+            scheduler.execute(task);
+        } else {
+            scheduler.after(delayMillis, task);
+        }
+    }
+}

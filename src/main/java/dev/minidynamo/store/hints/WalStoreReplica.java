@@ -1,0 +1,69 @@
+package dev.minidynamo.store.hints;
+
+import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.ports.DiskWorker;
+import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.storage.IndexedCellLog;
+import dev.minidynamo.store.storage.WalStore;
+
+import java.util.function.Consumer;
+
+/** The copies of this node in its {@link WalStore}. */
+public final class WalStoreReplica implements LocalReplica {
+
+    private final NodeId self;
+    private final Ring ring;
+    private final WalStore store;
+    private final FailureDetector failureDetector;
+    private final DiskWorker hintWorker;
+    private final long graceMillis;
+
+    public WalStoreReplica(
+            NodeId self,
+            Ring ring,
+            WalStore store,
+            FailureDetector failureDetector,
+            DiskWorker hintWorker,
+            long graceMillis) {
+        this.self = self;
+        this.ring = ring;
+        this.store = store;
+        this.failureDetector = failureDetector;
+        this.hintWorker = hintWorker;
+        this.graceMillis = graceMillis;
+    }
+
+    @Override
+    public IndexedCellLog.Ports logPorts() {
+        return store.portsFor(hintWorker);
+    }
+
+    @Override
+    public boolean isOwner(Key key) {
+        return ring.isOwner(self, key);
+    }
+
+    @Override
+    public boolean holds(Key key) {
+        return store.version(key) != null;
+    }
+
+    @Override
+    public boolean mayAnswer() {
+        return failureDetector.mayAnswer(self);
+    }
+
+    @Override
+    public boolean mayBeReaped(Version version) {
+        return !mayAnswer() && version.wallMillis() < failureDetector.clusterMillis() - graceMillis;
+    }
+
+    @Override
+    public void adopt(Key key, Cell cell, Consumer<Boolean> done) {
+        store.apply(key, cell, reply -> store.whenSynced(() -> done.accept(reply.isStored())));
+    }
+}

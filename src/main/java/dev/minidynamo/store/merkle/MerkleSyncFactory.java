@@ -1,0 +1,51 @@
+package dev.minidynamo.store.merkle;
+
+import dev.minidynamo.store.heartbeat.FailureDetector;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Clock;
+import dev.minidynamo.store.protocol.Reply.LeafEntry;
+import dev.minidynamo.store.storage.WalStore;
+
+import java.util.BitSet;
+import java.util.function.Predicate;
+
+/** Prepares the comparisons of this node's store with those of its peers. */
+public final class MerkleSyncFactory {
+
+    private final NodeId self;
+    private final MerkleTree tree;
+    private final WalStore store;
+    private final BackgroundRequests requests;
+    private final FailureDetector failureDetector;
+    private final Clock clock;
+    private final AntiEntropyOptions options;
+
+    public MerkleSyncFactory(
+            NodeId self,
+            MerkleTree tree,
+            WalStore store,
+            BackgroundRequests requests,
+            FailureDetector failureDetector,
+            Clock clock,
+            AntiEntropyOptions options) {
+        this.self = self;
+        this.tree = tree;
+        this.store = store;
+        this.requests = requests;
+        this.failureDetector = failureDetector;
+        this.clock = clock;
+        this.options = options;
+    }
+
+    /** Prepares a round that fetches everything that is newer on the peer, however young it is. */
+    public MerkleSync ofAllEntries(NodeId peer, BitSet partitions) {
+        return of(peer, partitions, _ -> true);
+    }
+
+    /** Prepares a round; {@code wanted} decides which of the peer's newer entries are fetched. */
+    public MerkleSync of(NodeId peer, BitSet partitions, Predicate<LeafEntry> wanted) {
+        MerkleWalk walk = new MerkleWalk(tree, peer, store::leaf, partitions);
+        return new MerkleSync(
+                self, peer, walk, wanted, store, requests, failureDetector, clock, options);
+    }
+}
