@@ -37,19 +37,19 @@ class BigScreenController {
     private final EventStreamHub hub;
     private final ConsoleService console;
     private final ConsoleHistory history;
-    private final SecurityHeadersFilter headers;
+    private final SecurityHeadersFilter securityHeaders;
 
     BigScreenController(
             ClusterPoller poller,
             EventStreamHub hub,
             ConsoleService console,
             ConsoleHistory history,
-            SecurityHeadersFilter headers) {
+            SecurityHeadersFilter securityHeaders) {
         this.poller = poller;
         this.hub = hub;
         this.console = console;
         this.history = history;
-        this.headers = headers;
+        this.securityHeaders = securityHeaders;
     }
 
     @GetMapping("/" + PAGE)
@@ -70,14 +70,14 @@ class BigScreenController {
                 .addAttribute("values", hub.values())
                 .addAttribute("config", snapshot.config())
                 .addAttribute("ring", RingGeometry.of(snapshot.shown(), snapshot.ring()))
-                .addAttribute("readOnly", headers.readOnly);
+                .addAttribute("readOnly", securityHeaders.readOnly);
         return PAGE;
     }
 
     /** Returns the key of the link or else of the last request, and makes the nodes report it. */
     private @Nullable Key follow(BigScreenForm form) {
-        EncodedKey named = form.encodedKey();
-        Key key = named.text().isEmpty() ? history.lastKey().orElse(null) : named.key();
+        EncodedKey linkedKey = form.encodedKey();
+        Key key = linkedKey.text().isEmpty() ? history.lastKey().orElse(null) : linkedKey.key();
         if (key != null) {
             poller.choose(key);
         }
@@ -93,7 +93,7 @@ class BigScreenController {
         }
         poller.choose(request.key().key());
         history.add(request, console.run(request), poller.snapshot());
-        poller.lookSoon();
+        poller.pollSoon();
         // The address is relative, because a proxy may serve the dashboard below another path.
         String page =
                 "%s?node=%s&mode=%s"

@@ -121,7 +121,7 @@ record ControlController(
             String ends = fault.a() + " and " + fault.b();
             return ask("With no link between " + ends, "cut " + ends, fields);
         }
-        return done(control.disturb(fault));
+        return done(control.injectLinkFault(fault));
     }
 
     /** Cuts all links between the first half of the nodes and the others. */

@@ -52,12 +52,12 @@ class DashboardConfiguration implements WebMvcConfigurer {
             ProcessSupervisor supervisor,
             NodeClient http,
             ControlAccessFilter access,
-            SecurityHeadersFilter security) {
+            SecurityHeadersFilter securityHeaders) {
         return new KeyProxyHandler(
                 () -> nodesToAsk(poller, supervisor),
                 http,
                 access,
-                security.readOnly,
+                securityHeaders.readOnly,
                 Duration.ofMillis(ApiOptions.Timeouts.DEFAULT.bodyMillis()));
     }
 
@@ -69,7 +69,7 @@ class DashboardConfiguration implements WebMvcConfigurer {
                         .filter(node -> node.state() == ProcessState.PAUSED)
                         .map(NodeProcessView::id)
                         .toList();
-        return poller.snapshot().toAsk().stream()
+        return poller.snapshot().nodesToAsk().stream()
                 .map(NodeSnapshot::view)
                 .filter(node -> !paused.contains(node.id()))
                 .toList();

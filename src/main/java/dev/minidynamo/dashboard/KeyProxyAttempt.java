@@ -49,15 +49,16 @@ final class KeyProxyAttempt extends Request.Wrapper {
     }
 
     /** Removes the headers that are meant for the dashboard. */
-    private static HttpFields forNode(HttpFields all) {
+    private static HttpFields forNode(HttpFields original) {
         HttpFields.Mutable headers =
                 HttpFields.build(
-                        all, EnumSet.of(HttpHeader.HOST, HttpHeader.COOKIE, HttpHeader.EXPECT));
-        String origin = all.get(HttpHeader.ORIGIN);
+                        original,
+                        EnumSet.of(HttpHeader.HOST, HttpHeader.COOKIE, HttpHeader.EXPECT));
+        String origin = original.get(HttpHeader.ORIGIN);
         // A node would take the dashboard's own origin for that of another site.
         if (origin != null
                 && HostAndOriginCheck.isSameOrigin(
-                        origin, all.get("Sec-Fetch-Site"), all.get(HttpHeader.HOST))) {
+                        origin, original.get("Sec-Fetch-Site"), original.get(HttpHeader.HOST))) {
             headers.remove(HttpHeader.ORIGIN);
         }
         return headers;
@@ -77,15 +78,16 @@ final class KeyProxyAttempt extends Request.Wrapper {
         String target = original.path() + (original.query() == null ? "" : "?" + original.query());
         return NOT_IN_URI
                 .matcher(target)
-                .replaceAll(odd -> UriUtils.encode(odd.group(), StandardCharsets.UTF_8));
+                .replaceAll(illegal -> UriUtils.encode(illegal.group(), StandardCharsets.UTF_8));
     }
 
     org.eclipse.jetty.client.Request.Content content() {
         byte[] body = original.body();
         ByteBuffer[] parts =
-                IntStream.iterate(0, at -> at < body.length, at -> at + PART_BYTES)
-                        .mapToObj(at ->
-                                ByteBuffer.wrap(body, at, Math.min(PART_BYTES, body.length - at)))
+                IntStream.iterate(0, offset -> offset < body.length, offset -> offset + PART_BYTES)
+                        .mapToObj(offset ->
+                                ByteBuffer.wrap(
+                                        body, offset, Math.min(PART_BYTES, body.length - offset)))
                         .toArray(ByteBuffer[]::new);
         return new ByteBufferRequestContent(headers.get(HttpHeader.CONTENT_TYPE), parts);
     }

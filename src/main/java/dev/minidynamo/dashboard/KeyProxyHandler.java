@@ -112,22 +112,23 @@ final class KeyProxyHandler extends ProxyHandler {
     /** Takes a request for {@code /kv} whose body the gate has read. */
     @Override
     public boolean handle(Request request, Response response, Callback callback) {
-        RawRequest sent = (RawRequest) request.getAttribute(RawRequest.ATTRIBUTE);
+        RawRequest original = (RawRequest) request.getAttribute(RawRequest.ATTRIBUTE);
         response.getHeaders().add(SECURITY_HEADERS);
         try {
-            if (readOnly && !ControlAccessFilter.isSafe(sent.method())) {
+            if (readOnly && !ControlAccessFilter.isSafe(original.method())) {
                 throw new ProblemException(
                                 403,
                                 "This dashboard was started with --read-only and cannot change"
                                         + " anything.")
                         .with("title", "Read-only");
             }
-            access.checkRequestForKeys(sent);
+            access.checkRequestForKeys(original);
             List<NodeProcessView> candidates = nodes.get();
             if (candidates.isEmpty()) {
                 throw unavailable(null);
             }
-            return super.handle(new KeyProxyAttempt(request, sent, candidates), response, callback);
+            return super.handle(
+                    new KeyProxyAttempt(request, original, candidates), response, callback);
         } catch (ProblemException problem) {
             problem.toResponse().send(response, callback);
             return true;
@@ -173,9 +174,9 @@ final class KeyProxyHandler extends ProxyHandler {
 
     @Override
     protected @Nullable HttpField filterServerToProxyResponseField(HttpField field) {
-        boolean own =
+        boolean setByDashboard =
                 field.getHeader() == HttpHeader.DATE || SECURITY_HEADERS.contains(field.getName());
-        return own ? null : field;
+        return setByDashboard ? null : field;
     }
 
     @Override

@@ -41,7 +41,7 @@ import java.util.Set;
  */
 @Controller
 record PageController(
-        ClusterPoller watch,
+        ClusterPoller poller,
         EventStreamHub hub,
         ConsoleService keys,
         ConsoleHistory history,
@@ -55,10 +55,10 @@ record PageController(
      */
     @ModelAttribute
     void everywhere(@RequestParam Map<String, String> parameters, Model model) {
-        ClusterSnapshot snapshot = watch.snapshot();
+        ClusterSnapshot snapshot = poller.snapshot();
         Map<String, String> typed = new HashMap<>(parameters);
         typed.keySet().retainAll(Set.of("key", "keyEncoded", "value"));
-        model.addAllAttributes(hub.snapshot())
+        model.addAllAttributes(hub.state())
                 .addAttribute("words", new DisplayFormat())
                 .addAttribute("now", System.currentTimeMillis())
                 .addAttribute("config", snapshot.config())
@@ -79,8 +79,8 @@ record PageController(
         keys(parameters, model);
         hints(parameters, model);
         Key chosen = choose(parameters);
-        if (chosen != null && !watch.snapshot().copies().covers(chosen)) {
-            watch.look();
+        if (chosen != null && !poller.snapshot().copies().covers(chosen)) {
+            poller.look();
         }
         table(parameters, model);
         return "index";
@@ -90,7 +90,7 @@ record PageController(
     @GetMapping("/parts/live")
     String table(@RequestParam Map<String, String> request, Model model) {
         Key chosen = choose(request);
-        ClusterSnapshot snapshot = watch.snapshot();
+        ClusterSnapshot snapshot = poller.snapshot();
         model.addAttribute("table", KeyCopiesTable.of(snapshot, chosen))
                 .addAttribute("chosen", chosen == null ? null : EncodedKey.of(chosen))
                 .addAttribute("ring", RingGeometry.of(snapshot.shown(), snapshot.ring()));
@@ -101,7 +101,7 @@ record PageController(
     private @Nullable Key choose(Map<String, String> request) {
         try {
             Key key = EncodedKey.of(request).key();
-            watch.choose(key);
+            poller.choose(key);
             return key;
         } catch (IllegalArgumentException noKey) {
             return null;
@@ -127,7 +127,7 @@ record PageController(
         if (!keeper.isEmpty()) {
             model.addAttribute("keeper", keeper).addAttribute("target", target);
             try {
-                HintPage page = keys.hints(keeper, target, request.getOrDefault("from", "0"));
+                HintPage page = keys.listHints(keeper, target, request.getOrDefault("from", "0"));
                 model.addAttribute("hints", page.hints().stream().map(ListedHint::of).toList())
                         .addAttribute("nextHints", page.cursor());
             } catch (IOException e) {
@@ -143,10 +143,10 @@ record PageController(
             @RequestHeader(value = "X-Fragment", required = false) @Nullable String fragment,
             Model model) {
         try {
-            ConsoleForm form = ConsoleForm.of(given, watch.snapshot().config());
+            ConsoleForm form = ConsoleForm.of(given, poller.snapshot().config());
             ConsoleResult result = keys.run(form);
             if (choose(given) != null) {
-                history.add(form, result, watch.snapshot());
+                history.add(form, result, poller.snapshot());
             }
             model.addAttribute("form", form)
                     .addAttribute("result", result)
@@ -155,10 +155,10 @@ record PageController(
             model.addAttribute("result", ConsoleResult.refused(String.valueOf(e.getMessage()), ""));
         }
         if (fragment != null) {
-            watch.lookSoon();
+            poller.pollSoon();
             return "parts/console :: result";
         }
-        watch.look();
+        poller.look();
         table(given, model);
         lookup(given, model);
         keys(Map.of(), model);
@@ -200,7 +200,7 @@ record PageController(
         String cursor = parameters.getOrDefault("cursor", "");
         model.addAttribute("prefix", prefix).addAttribute("cursor", cursor);
         try {
-            model.addAttribute("keys", keys.browse(prefix, cursor));
+            model.addAttribute("keys", keys.listKeys(prefix, cursor));
         } catch (IOException e) {
             model.addAttribute("keysProblem", e.getMessage());
         }

@@ -42,7 +42,8 @@ public final class SecurityHeadersFilter extends OncePerRequestFilter {
                     + " blob:; worker-src blob:; frame-ancestors 'self'";
 
     private static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS");
-    private static final Set<String> CONSOLES = Set.of("/console", "/" + BigScreenController.PAGE);
+    private static final Set<String> CONSOLE_PATHS =
+            Set.of("/console", "/" + BigScreenController.PAGE);
 
     final boolean readOnly;
 
@@ -60,7 +61,7 @@ public final class SecurityHeadersFilter extends OncePerRequestFilter {
         response.setHeader("Referrer-Policy", "same-origin");
         response.setHeader("Cross-Origin-Opener-Policy", "same-origin");
         response.setHeader("Cross-Origin-Resource-Policy", "same-origin");
-        if (readOnly && changes(request)) {
+        if (readOnly && changesState(request)) {
             response.setStatus(HttpServletResponse.SC_FORBIDDEN);
             response.setContentType("application/problem+json");
             response.getOutputStream()
@@ -84,9 +85,10 @@ public final class SecurityHeadersFilter extends OncePerRequestFilter {
      * Whether a request changes something. Reads from the console do not, although they are sent as
      * POST requests.
      */
-    private static boolean changes(HttpServletRequest request) {
+    private static boolean changesState(HttpServletRequest request) {
         boolean read =
-                CONSOLES.contains(UrlPathHelper.defaultInstance.getPathWithinApplication(request))
+                CONSOLE_PATHS.contains(
+                                UrlPathHelper.defaultInstance.getPathWithinApplication(request))
                         && "get".equals(request.getParameter("operation"));
         return !SAFE.contains(request.getMethod()) && !read;
     }

@@ -58,14 +58,14 @@ abstract class AbstractDashboardTest {
         }
 
         @Bean(initMethod = "start", destroyMethod = "close")
-        ProcessSupervisor fleet(ClusterConfig config, NodeClient http) {
+        ProcessSupervisor supervisor(ClusterConfig config, NodeClient http) {
             return ProcessSupervisor.ofAgents(config, http);
         }
 
         @Bean
         ControlAccessFilter guard() {
             return new ControlAccessFilter(
-                    ControlAccessFilter.Guarded.OPEN_DASHBOARD, List.of(), Set.of());
+                    ControlAccessFilter.ServerKind.OPEN_DASHBOARD, List.of(), Set.of());
         }
     }
 

@@ -58,7 +58,7 @@ class ControlTest extends AbstractDashboardTest {
     }
 
     @Test
-    void whereNoNodeCanJoinOrLeaveASentenceSaysWhy() throws Exception {
+    void aRefusedJoinOrRemovalHasAReason() throws Exception {
         mvc.perform(post("/control/nodes").with(OWN))
                 .andExpect(status().isConflict())
                 .andExpect(jsonPath("$.detail").value(startsWith("This dashboard cannot start")));
@@ -122,7 +122,7 @@ class ControlTest extends AbstractDashboardTest {
         "'&lossPercent=10', is slowed by 0 ms and loses 10 % of its messages for 30 s",
         "'&delayMillis=50&seconds=5', is slowed by 50 ms and loses 0 % of its messages for 5 s"
     })
-    void whoNamesADelayOrALossDoesNotCut(String fields, String words) throws Exception {
+    void aDelayOrALossSlowsTheLinkInsteadOfCuttingIt(String fields, String words) throws Exception {
         mvc.perform(post("/control/links?a=n1&b=n2" + fields).with(OWN))
                 .andExpect(status().isOk())
                 .andExpect(jsonPath("$.detail").value("The link between n1 and n2 " + words + "."));
@@ -142,7 +142,7 @@ class ControlTest extends AbstractDashboardTest {
     }
 
     @Test
-    void aFormIsAskedAboutBeforeItStopsAllWrites() throws Exception {
+    void aFormNeedsAConfirmationBeforeItStopsAllWrites() throws Exception {
         FakeNode n3 = nodes.all().getLast();
         n3.links =
                 Map.of(
@@ -175,7 +175,7 @@ class ControlTest extends AbstractDashboardTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"https://evil.example", "null", "http://localhost:81"})
-    void aPageOfSomebodyElseCannotSteer(String origin) throws Exception {
+    void aPageOfAnotherSiteCannotControlTheCluster(String origin) throws Exception {
         for (String path :
                 List.of(
                         "/control/nodes/n1/kill",

@@ -36,7 +36,7 @@ class DashboardPageTest extends AbstractDashboardTest {
     @Autowired private EventStreamHub hub;
 
     private String value(String name) {
-        return String.valueOf(((Map<?, ?>) hub.snapshot().get("values")).get(name));
+        return String.valueOf(((Map<?, ?>) hub.state().get("values")).get(name));
     }
 
     @Test
@@ -214,7 +214,7 @@ class DashboardPageTest extends AbstractDashboardTest {
     }
 
     @Test
-    void aScriptIsAskedForAgainAndKnownByItsContent() throws Exception {
+    void scriptsAreRevalidatedByAHashOfTheirContent() throws Exception {
         MockHttpServletResponse first =
                 mvc.perform(get("/js/main.js"))
                         .andExpect(status().isOk())
@@ -251,7 +251,7 @@ class DashboardPageTest extends AbstractDashboardTest {
     }
 
     @Test
-    void aDeliveryThatIsHeldBackIsShown() {
+    void pausedHintDeliveryIsShown() {
         FakeNode n1 = nodes.all().getFirst();
         n1.hintsPaused = true;
         await().until(() -> value("n1.hints").endsWith("; delivery paused"));
@@ -277,7 +277,7 @@ class DashboardPageTest extends AbstractDashboardTest {
     }
 
     @Test
-    void whatIsNotThereIsToldAsAProblem() throws Exception {
+    void anUnknownPathIsAnsweredWithProblemDetails() throws Exception {
         mvc.perform(get("/nothing"))
                 .andExpect(status().isNotFound())
                 .andExpect(content().contentType(MediaType.APPLICATION_PROBLEM_JSON));

@@ -10,7 +10,7 @@ import com.sun.net.httpserver.HttpServer;
 
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.process.ControlAccessFilter;
-import dev.minidynamo.dashboard.process.ControlAccessFilter.Guarded;
+import dev.minidynamo.dashboard.process.ControlAccessFilter.ServerKind;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.server.gate.DashboardRequestGate;
@@ -47,7 +47,7 @@ class KeyProxyHandlerTest {
     private final List<HttpExchange> received = new CopyOnWriteArrayList<>();
     private final CountDownLatch end = new CountDownLatch(1);
     private volatile List<NodeProcessView> nodes = List.of();
-    private Guarded guarded = Guarded.OPEN_DASHBOARD;
+    private ServerKind guarded = ServerKind.OPEN_DASHBOARD;
     private boolean readOnly;
     private Duration readTimeout = Duration.ofMinutes(1);
     private String contextPath = "/";
@@ -172,7 +172,7 @@ class KeyProxyHandlerTest {
     }
 
     @Test
-    void clientsThatDoNotReadHoldUpNobodyAndAreNotTakenForASilentNode() throws Exception {
+    void slowClientsBlockNoOthersAndCauseNoNodeTimeout() throws Exception {
         NodeProcessView large = large(new CountDownLatch(1));
         start(large);
         List<RawHttp.Kept> stalled =
@@ -218,7 +218,7 @@ class KeyProxyHandlerTest {
 
     @Test
     void aLockedDashboardAsksForTheSecretAndSendsTheToken() throws Exception {
-        guarded = Guarded.LOCKED_DASHBOARD;
+        guarded = ServerKind.LOCKED_DASHBOARD;
         start(echoing());
         String password =
                 "Authorization: Basic %s\r\n"

@@ -17,9 +17,9 @@ import java.util.concurrent.locks.LockSupport;
 /** A simulated client, which sends one request at a time, to the targets in turn. */
 final class LoadClient extends Thread {
 
-    private static final long IDLE_NANOS = 500_000_000;
-    private static final long REST_NANOS = 10_000_000;
-    private static final long UNFINISHED_NANOS = 1_000_000_000;
+    private static final long STALE_CHECK_AFTER_NANOS = 500_000_000;
+    private static final long ERROR_BACKOFF_NANOS = 10_000_000;
+    private static final long LATE_AFTER_NANOS = 1_000_000_000;
     private static final int KEY_DIGITS = 20;
     private static final int NOT_FOUND = 404;
     private static final int FAILED = 0;
@@ -36,7 +36,7 @@ final class LoadClient extends Thread {
      */
     private volatile @Nullable HttpConnection connectionInUse;
 
-    private volatile long askedNanos;
+    private volatile long sentNanos;
 
     LoadClient(LoadRun run, int firstTarget) {
         super("bench");
@@ -61,10 +61,10 @@ final class LoadClient extends Thread {
 
     /** Whether the client has waited for an answer for more than a second. */
     boolean isLate() {
-        return connectionInUse != null && System.nanoTime() - askedNanos > UNFINISHED_NANOS;
+        return connectionInUse != null && System.nanoTime() - sentNanos > LATE_AFTER_NANOS;
     }
 
-    void hangUp() {
+    void abortRequest() {
         HttpConnection waiting = connectionInUse;
         if (waiting != null) {
             waiting.close();
@@ -84,7 +84,7 @@ final class LoadClient extends Thread {
     }
 
     private boolean operate() {
-        long due = run.pace.next();
+        long due = run.pacer.next();
         if (due == RequestPacer.NOT_YET) {
             return true;
         }
@@ -104,31 +104,31 @@ final class LoadClient extends Thread {
 
     /** Sends a request. Returns the status, or counts the error and returns {@link #FAILED}. */
     private int send(long key, boolean writes) {
-        URI to = run.targets.get(target);
+        URI uri = run.targets.get(target);
         try {
-            HttpConnection connection = connection(to);
-            askedNanos = System.nanoTime();
+            HttpConnection connection = connection(uri);
+            sentNanos = System.nanoTime();
             connectionInUse = connection;
-            HttpConnection.Response answer = connection.exchange(request(to, key, writes));
+            HttpConnection.Response response = connection.exchange(request(uri, key, writes));
             connectionInUse = null;
             if (!connection.reusable()) {
                 disconnect();
             }
-            String error = error(answer, writes, to);
+            String error = error(response, writes, uri);
             if (error == null) {
                 run.succeed();
-                return answer.status();
+                return response.status();
             }
-            if (answer.status() >= 400 && answer.status() < 500) {
+            if (response.status() >= 400 && response.status() < 500) {
                 run.refuse(error); // the request would fail again
             }
             fail(error);
         } catch (SocketTimeoutException e) {
             disconnect();
-            fail("no answer in time, " + to.getAuthority());
+            fail("no answer in time, " + uri.getAuthority());
         } catch (IOException e) {
             disconnect();
-            fail(e.getMessage() + ", " + to.getAuthority());
+            fail(e.getMessage() + ", " + uri.getAuthority());
         }
         return FAILED;
     }
@@ -136,28 +136,28 @@ final class LoadClient extends Thread {
     private void fail(String error) {
         connectionInUse = null;
         run.fail(error);
-        LockSupport.parkNanos(REST_NANOS);
+        LockSupport.parkNanos(ERROR_BACKOFF_NANOS);
     }
 
-    private @Nullable String error(HttpConnection.Response answer, boolean writes, URI from) {
-        if (!writes && answer.status() == NOT_FOUND) {
+    private @Nullable String error(HttpConnection.Response response, boolean writes, URI uri) {
+        if (!writes && response.status() == NOT_FOUND) {
             return null;
         }
-        if (answer.status() < 200 || answer.status() >= 300) {
-            return "status " + answer.status() + " from " + from.getAuthority();
+        if (response.status() < 200 || response.status() >= 300) {
+            return "status " + response.status() + " from " + uri.getAuthority();
         }
-        return !writes && answer.body().length != options.valueBytes
+        return !writes && response.body().length != options.valueBytes
                 ? "value of a wrong length"
                 : null;
     }
 
-    private HttpConnection connection(URI to) throws IOException {
+    private HttpConnection connection(URI uri) throws IOException {
         HttpConnection open = connections[target];
-        boolean rested = System.nanoTime() - askedNanos > IDLE_NANOS;
-        if (open == null || (rested && open.isStale())) {
+        boolean wasIdle = System.nanoTime() - sentNanos > STALE_CHECK_AFTER_NANOS;
+        if (open == null || (wasIdle && open.isStale())) {
             disconnect();
-            int port = to.getPort() < 0 ? 80 : to.getPort();
-            open = HttpConnection.connect(to.getHost(), port, null);
+            int port = uri.getPort() < 0 ? 80 : uri.getPort();
+            open = HttpConnection.connect(uri.getHost(), port, null);
             open.setReadTimeout(options.timeout);
             connections[target] = open;
         }
@@ -172,14 +172,14 @@ final class LoadClient extends Thread {
         }
     }
 
-    private byte[] request(URI to, long key, boolean writes) {
+    private byte[] request(URI uri, long key, boolean writes) {
         String digits = Long.toString(key);
-        StringBuilder head = new StringBuilder(writes ? "PUT " : "GET ").append(to.getRawPath());
+        StringBuilder head = new StringBuilder(writes ? "PUT " : "GET ").append(uri.getRawPath());
         head.append("/kv/user").repeat('0', KEY_DIGITS - digits.length()).append(digits);
         if (options.mode != null) {
             head.append("?mode=").append(options.mode);
         }
-        head.append(" HTTP/1.1\r\nHost: ").append(to.getAuthority());
+        head.append(" HTTP/1.1\r\nHost: ").append(uri.getAuthority());
         if (options.token != null) {
             head.append("\r\nAuthorization: Bearer ").append(options.token);
         }

@@ -23,13 +23,13 @@ import java.util.regex.Pattern;
 public final class LoadRun {
 
     /** The common prefix of all keys that a run stores. */
-    public static final String KEYS = "user0";
+    public static final String KEY_PREFIX = "user0";
 
     public static final Pattern KEY = Pattern.compile("user\\d{20}");
 
-    private static final long STEP_MILLIS = 500;
+    private static final long PROGRESS_INTERVAL_MILLIS = 500;
     private static final long MAX_MICROS = 120_000_000;
-    private static final int DIGITS = 3;
+    private static final int SIGNIFICANT_DIGITS = 3;
 
     /** The phases of a run. Results count only during MEASURE. */
     enum Phase {
@@ -41,18 +41,18 @@ public final class LoadRun {
 
     private final ZipfianDistribution popularity;
     private final AtomicLong inserted;
-    final RequestPacer pace;
+    final RequestPacer pacer;
     final BenchOptions options;
     final List<URI> targets;
 
     /** The latencies of successful reads, in microseconds. */
-    final Histogram reads = new ConcurrentHistogram(MAX_MICROS, DIGITS);
+    final Histogram reads = new ConcurrentHistogram(MAX_MICROS, SIGNIFICANT_DIGITS);
 
-    final Histogram writes = new ConcurrentHistogram(MAX_MICROS, DIGITS);
+    final Histogram writes = new ConcurrentHistogram(MAX_MICROS, SIGNIFICANT_DIGITS);
     final LongAdder missing = new LongAdder();
     private final ObjDoubleConsumer<String> progress;
     private final AtomicLong toLoad = new AtomicLong();
-    private final LongAdder done = new LongAdder();
+    private final LongAdder succeeded = new LongAdder();
     private final LongAdder failed = new LongAdder();
     private final Map<String, Long> errors = new ConcurrentSkipListMap<>();
     private volatile Phase phase = Phase.LOAD;
@@ -67,7 +67,7 @@ public final class LoadRun {
         this.progress = progress;
         this.popularity = new ZipfianDistribution(options.keys);
         this.inserted = new AtomicLong(options.keys);
-        this.pace = new RequestPacer(options.rate);
+        this.pacer = new RequestPacer(options.rate);
     }
 
     Phase phase() {
@@ -102,7 +102,7 @@ public final class LoadRun {
     }
 
     void succeed() {
-        done.increment();
+        succeeded.increment();
     }
 
     /** Counts an error by its reason. */
@@ -123,21 +123,21 @@ public final class LoadRun {
 
     /** Runs all phases; with {@code load}, stores all keys first. */
     public BenchResult run(boolean load) throws InterruptedException {
-        targets.forEach(LoadRun::requireKnown);
+        targets.forEach(LoadRun::requireResolvable);
         if (load) {
             load();
         }
         phase = Phase.WARM_UP;
-        pace.start();
+        pacer.start();
         List<LoadClient> clients = startClients();
         double seconds;
         double rise;
         try {
-            double _ = watch("warming up", options.warmUp);
-            pace.start();
+            double _ = reportProgress("warming up", options.warmUp);
+            pacer.start();
             phase = Phase.MEASURE;
             long from = System.nanoTime();
-            rise = watch("measuring", options.duration);
+            rise = reportProgress("measuring", options.duration);
             seconds = (System.nanoTime() - from) / 1e9;
             long late = clients.stream().filter(LoadClient::isLate).count();
             if (late > 0) {
@@ -148,13 +148,13 @@ public final class LoadRun {
         }
         for (LoadClient client : clients) {
             do { // repeated, because a new connection may have opened meanwhile
-                client.hangUp();
+                client.abortRequest();
             } while (!client.join(Duration.ofMillis(50)));
         }
         return BenchResult.of(this, errors, seconds, rise);
     }
 
-    private static void requireKnown(URI target) {
+    private static void requireResolvable(URI target) {
         if (new InetSocketAddress(target.getHost(), 0).isUnresolved()) {
             throw new CommandException(
                     CommandException.UNAVAILABLE, "the host of " + target + " is unknown.");
@@ -164,11 +164,11 @@ public final class LoadRun {
     private void load() throws InterruptedException {
         try {
             for (LoadClient client : startClients()) {
-                while (!client.join(Duration.ofMillis(STEP_MILLIS))) {
+                while (!client.join(Duration.ofMillis(PROGRESS_INTERVAL_MILLIS))) {
                     String text =
                             "loading    %,d of %,d keys, %,d errors"
-                                    .formatted(done.sum(), options.keys, failed.sum());
-                    progress.accept(text, (double) done.sum() / options.keys);
+                                    .formatted(succeeded.sum(), options.keys, failed.sum());
+                    progress.accept(text, (double) succeeded.sum() / options.keys);
                 }
             }
         } finally {
@@ -192,9 +192,9 @@ public final class LoadRun {
     /**
      * Reports progress for a time, and returns the ratio of the rates in its second and first half.
      */
-    private double watch(String what, Duration time) throws InterruptedException {
+    private double reportProgress(String label, Duration time) throws InterruptedException {
         long from = System.nanoTime();
-        long before = done.sum();
+        long before = succeeded.sum();
         long beforeFailed = failed.sum();
         long millis = time.toMillis();
         long passed = 0;
@@ -202,15 +202,16 @@ public final class LoadRun {
         double rate = 0;
         while (passed < millis) {
             boolean firstHalf = passed < millis / 2;
-            Thread.sleep(Math.min((firstHalf ? millis / 2 : millis) - passed, STEP_MILLIS));
+            Thread.sleep(
+                    Math.min((firstHalf ? millis / 2 : millis) - passed, PROGRESS_INTERVAL_MILLIS));
             passed = (System.nanoTime() - from) / 1_000_000;
             double seconds = passed / 1e3;
-            rate = (done.sum() - before) / seconds;
+            rate = (succeeded.sum() - before) / seconds;
             firstHalfRate = firstHalf ? rate : firstHalfRate;
             String text =
                     "%-10s %3.0f of %d s   %,10.0f op/s   %,d errors"
                             .formatted(
-                                    what,
+                                    label,
                                     seconds,
                                     time.toSeconds(),
                                     rate,

@@ -19,7 +19,7 @@ final class RequestPacer {
 
     private final double nanosBetween;
     private long startNanos;
-    private long given;
+    private long scheduled;
 
     RequestPacer(double rate) {
         nanosBetween = rate == 0 ? 0 : 1e9 / rate;
@@ -27,7 +27,7 @@ final class RequestPacer {
 
     synchronized void start() {
         startNanos = System.nanoTime();
-        given = 0;
+        scheduled = 0;
     }
 
     /**
@@ -39,7 +39,7 @@ final class RequestPacer {
     }
 
     private synchronized long take() {
-        long due = startNanos + (long) (given * nanosBetween);
+        long due = startNanos + (long) (scheduled * nanosBetween);
         long left = due - System.nanoTime();
         if (left > 0) {
             LockSupport.parkNanos(Math.min(left, MAX_WAIT_NANOS));
@@ -47,7 +47,7 @@ final class RequestPacer {
                 return NOT_YET;
             }
         }
-        given++;
+        scheduled++;
         return due;
     }
 }

@@ -24,7 +24,7 @@ import java.util.concurrent.Callable;
 
 /**
  * A command that sends requests to running servers. Subclasses pass each result both as text, to
- * {@link #line}, and as JSON, to {@link #json}; only the requested format is printed.
+ * {@link #printLine}, and as JSON, to {@link #json}; only the requested format is printed.
  */
 @Command(mixinStandardHelpOptions = true)
 abstract class AbstractClientCommand implements Callable<Integer> {
@@ -72,7 +72,7 @@ abstract class AbstractClientCommand implements Callable<Integer> {
     }
 
     /** Prints a line of text, unless JSON was requested. */
-    final void line(String text) {
+    final void printLine(String text) {
         if (!json) {
             out().println(text);
         }
@@ -81,7 +81,7 @@ abstract class AbstractClientCommand implements Callable<Integer> {
     /** Prints a value as JSON, if JSON was requested. */
     final void json(Object value) {
         if (json) {
-            ObjectWriter indented = forOutput().with(SerializationFeature.INDENT_OUTPUT);
+            ObjectWriter indented = jsonWriter().with(SerializationFeature.INDENT_OUTPUT);
             out().println(indented.writeValueAsString(value));
         }
     }
@@ -90,17 +90,17 @@ abstract class AbstractClientCommand implements Callable<Integer> {
      * Returns a JSON writer for the standard output. If the output is not UTF-8, the writer escapes
      * everything outside ASCII, so that terminals and PowerShell handle it correctly.
      */
-    static ObjectWriter forOutput() {
+    static ObjectWriter jsonWriter() {
         boolean utf8 = System.out.charset().equals(StandardCharsets.UTF_8);
         ObjectWriter writer = JsonMapper.shared().writer();
         return utf8 ? writer : writer.with(JsonWriteFeature.ESCAPE_NON_ASCII);
     }
 
-    static ObjectNode object() {
+    static ObjectNode newJsonObject() {
         return JsonMapper.shared().createObjectNode();
     }
 
-    final void error(String text) {
+    final void printError(String text) {
         Objects.requireNonNull(spec).commandLine().getErr().println("mini-dynamo: " + text);
     }
 
@@ -110,13 +110,14 @@ abstract class AbstractClientCommand implements Callable<Integer> {
     }
 
     /** Reports a server's error answer, and returns the exit status. */
-    final int refused(FailoverClient.ServerResponse answer) {
-        CommandException refusal = answer.refusal();
+    final int reportRefusal(FailoverClient.ServerResponse response) {
+        CommandException refusal = response.refusal();
         if (json) {
-            ObjectNode failure = object().put("url", answer.url()).put("status", answer.status());
-            json(failure.set("problem", answer.json()));
+            ObjectNode failure =
+                    newJsonObject().put("url", response.url()).put("status", response.status());
+            json(failure.set("problem", response.json()));
         } else {
-            error(refusal.sentence());
+            printError(refusal.sentence());
         }
         return refusal.exitStatus();
     }

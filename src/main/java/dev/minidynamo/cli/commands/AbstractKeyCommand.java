@@ -33,7 +33,10 @@ abstract class AbstractKeyCommand extends AbstractClientCommand {
      * cannot contain every key.
      */
     final String path(String parameters) {
-        return FailoverClient.KEYS + EncodedKey.encode(key) + parameters + parameter("mode", mode);
+        return FailoverClient.KEY_PATH
+                + EncodedKey.encode(key)
+                + parameters
+                + parameter("mode", mode);
     }
 
     /** Returns a query parameter, or an empty text if its flag was not given. */
@@ -42,18 +45,19 @@ abstract class AbstractKeyCommand extends AbstractClientCommand {
     }
 
     /** Reports the result of a write, and returns the exit status. */
-    final int tell(FailoverClient.ServerResponse answer, String verb) {
-        if (!answer.ok()) {
-            return refused(answer);
+    final int reportWrite(FailoverClient.ServerResponse response, String verb) {
+        if (!response.ok()) {
+            return reportRefusal(response);
         }
-        String replicas = answer.header(FailoverClient.REPLICAS);
+        String replicas = response.header(FailoverClient.REPLICAS);
         json(
-                object().put("outcome", verb)
-                        .put("url", answer.url())
-                        .put("version", answer.header("ETag"))
-                        .put("consistency", answer.header("Dynamo-Consistency"))
+                newJsonObject()
+                        .put("outcome", verb)
+                        .put("url", response.url())
+                        .put("version", response.header("ETag"))
+                        .put("consistency", response.header("Dynamo-Consistency"))
                         .put("replicas", replicas));
-        line(verb + "  " + replicas);
+        printLine(verb + "  " + replicas);
         return OK;
     }
 }

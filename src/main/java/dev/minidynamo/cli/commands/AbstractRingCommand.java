@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 abstract class AbstractRingCommand extends AbstractClientCommand {
 
     static final String RING = "/admin/ring";
-    private static final long LOOK_AGAIN_MILLIS = 500;
+    private static final long POLL_INTERVAL_MILLIS = 500;
 
     @Mixin final ClientOptions nodes = new ClientOptions();
     @Mixin final ClientOptions.Secret secret = new ClientOptions.Secret();
@@ -29,19 +29,19 @@ abstract class AbstractRingCommand extends AbstractClientCommand {
      *     replicas
      * @param keys the number of keys that former owners still have to hand over
      */
-    record Left(long partitions, long keys) {
+    record RemainingMoves(long partitions, long keys) {
 
-        static Left of(List<MembersReport.Node> nodes) {
-            return new Left(
-                    nodes.stream().mapToLong(node -> orNone(node.partitionsToCompare())).sum(),
-                    nodes.stream().mapToLong(node -> orNone(node.keysToHandOver())).sum());
+        static RemainingMoves of(List<MembersReport.Node> nodes) {
+            return new RemainingMoves(
+                    nodes.stream().mapToLong(node -> orZero(node.partitionsToCompare())).sum(),
+                    nodes.stream().mapToLong(node -> orZero(node.keysToHandOver())).sum());
         }
 
-        private static long orNone(@Nullable Number count) {
+        private static long orZero(@Nullable Number count) {
             return count == null ? 0 : count.longValue();
         }
 
-        String words() {
+        String describe() {
             String compare = partitions > 0 ? partitions + " partitions to compare" : "";
             String handOver = keys > 0 ? keys + " keys to hand over" : "";
             String both = compare + (partitions > 0 && keys > 0 ? ", " : "") + handOver;
@@ -66,46 +66,47 @@ abstract class AbstractRingCommand extends AbstractClientCommand {
         long partitions = 1;
         long keys = 1;
         while (true) {
-            FailoverClient.ServerResponse answer = client.get(RING);
-            MembersReport ring = answer.as(MembersReport.class);
+            FailoverClient.ServerResponse response = client.get(RING);
+            MembersReport ring = response.as(MembersReport.class);
             progress.clear();
-            if (!answer.ok() || ring == null) {
-                return refused(answer);
+            if (!response.ok() || ring == null) {
+                return reportRefusal(response);
             }
             if (ring.settled()) {
                 return OK;
             }
-            Left left = Left.of(ring.nodes());
-            partitions = Math.max(partitions, left.partitions);
-            keys = Math.max(keys, left.keys);
-            double open = (double) left.partitions / partitions + (double) left.keys / keys;
-            progress.bar(1 - open / 2, left.words());
-            Thread.sleep(LOOK_AGAIN_MILLIS);
+            RemainingMoves remaining = RemainingMoves.of(ring.nodes());
+            partitions = Math.max(partitions, remaining.partitions);
+            keys = Math.max(keys, remaining.keys);
+            double open =
+                    (double) remaining.partitions / partitions + (double) remaining.keys / keys;
+            progress.bar(1 - open / 2, remaining.describe());
+            Thread.sleep(POLL_INTERVAL_MILLIS);
         }
     }
 
     /** Prints how much data a planned change of the ring would move; returns the exit status. */
-    final int plan(FailoverClient.ServerResponse answer) {
-        MembersReport.Change plan = answer.as(MembersReport.Change.class);
-        if (!answer.ok() || plan == null) {
-            return refused(answer);
+    final int printPlan(FailoverClient.ServerResponse response) {
+        MembersReport.Change plan = response.as(MembersReport.Change.class);
+        if (!response.ok() || plan == null) {
+            return reportRefusal(response);
         }
-        json(answer.json());
+        json(response.json());
         String row =
                 columnOf(plan.moves().stream().map(MembersReport.Move::from), 6)
                         + "to "
                         + columnOf(plan.moves().stream().map(MembersReport.Move::to), 6)
                         + "%6d partitions, about %d keys";
         for (MembersReport.Move move : plan.moves()) {
-            line(row.formatted(move.from(), move.to(), move.partitions(), move.keys()));
+            printLine(row.formatted(move.from(), move.to(), move.partitions(), move.keys()));
         }
-        line("Nothing was changed.");
+        printLine("Nothing was changed.");
         return OK;
     }
 
     /** Returns the format of a left-aligned column that is wide enough for all its cells. */
-    static String columnOf(Stream<?> cells, int leastWidth) {
-        int width = cells.mapToInt(cell -> cell.toString().length()).reduce(leastWidth, Math::max);
+    static String columnOf(Stream<?> cells, int minWidth) {
+        int width = cells.mapToInt(cell -> cell.toString().length()).reduce(minWidth, Math::max);
         return "%-" + width + "s ";
     }
 }

@@ -27,7 +27,7 @@ import java.util.Map;
 final class AddNodeCommand extends AbstractRingCommand {
 
     /** The timeout for a new node; the dashboard answers after the node has started and joined. */
-    private static final Duration START = Duration.ofSeconds(90);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
 
     @Parameters(
             index = "0",
@@ -68,20 +68,20 @@ final class AddNodeCommand extends AbstractRingCommand {
         FailoverClient client = client();
         if (dryRun && address == null) { // the plan does not depend on the address
             String name = id.isEmpty() ? "n" + (members(client).size() + 1) : id;
-            return plan(add(client, name, name + ":1"));
+            return printPlan(add(client, name, name + ":1"));
         }
-        FailoverClient.ServerResponse answer =
-                address == null ? started() : add(client, name(client, address), address);
+        FailoverClient.ServerResponse response =
+                address == null ? startOnDashboard() : add(client, name(client, address), address);
         if (dryRun) {
-            return plan(answer);
+            return printPlan(response);
         }
-        if (!answer.ok()) {
-            return refused(answer);
+        if (!response.ok()) {
+            return reportRefusal(response);
         }
         String joined = "The node has joined the ring and is receiving its share of the keys.";
-        line(answer.json().path("detail").asString(joined));
-        int status = awaitMoved(address == null && !isGiven("--url") ? nodesOf(answer) : client);
-        json(answer.json());
+        printLine(response.json().path("detail").asString(joined));
+        int status = awaitMoved(address == null && !isGiven("--url") ? nodesOf(response) : client);
+        json(response.json());
         return status;
     }
 
@@ -107,18 +107,19 @@ final class AddNodeCommand extends AbstractRingCommand {
      * Returns a client for the nodes that the dashboard lists in its answer. Older dashboards list
      * none; the client then uses the default nodes.
      */
-    private FailoverClient nodesOf(FailoverClient.ServerResponse answer) {
+    private FailoverClient nodesOf(FailoverClient.ServerResponse response) {
         List<String> urls =
-                answer.json()
+                response.json()
                         .path("addresses")
                         .valueStream()
-                        .map(node -> FailoverClient.beside(answer.url(), node.asString()))
+                        .map(node -> FailoverClient.withSchemeOf(response.url(), node.asString()))
                         .toList();
         return urls.isEmpty() ? client() : new FailoverClient(urls, nodes.timeout, secret.token());
     }
 
-    private FailoverClient.ServerResponse add(FailoverClient client, String name, String at) {
-        Map<String, String> node = Map.of("id", name, "addr", at, "zone", zone);
+    private FailoverClient.ServerResponse add(
+            FailoverClient client, String name, String nodeAddress) {
+        Map<String, String> node = Map.of("id", name, "addr", nodeAddress, "zone", zone);
         NodeClient.Body body =
                 new NodeClient.Body(
                         "application/json", JsonMapper.shared().writeValueAsBytes(node));
@@ -126,16 +127,16 @@ final class AddNodeCommand extends AbstractRingCommand {
         return client.send(new FailoverClient.Call("POST", path, body, null));
     }
 
-    /** Returns the given name, or else asks the node at {@code at} for its name. */
-    private String name(FailoverClient client, String at) {
+    /** Returns the given name, or else asks the node at {@code nodeAddress} for its name. */
+    private String name(FailoverClient client, String nodeAddress) {
         if (!id.isEmpty()) {
             return id;
         }
         try {
-            String url = FailoverClient.beside(client.urls().getFirst(), at);
-            FailoverClient.ServerResponse answer =
+            String url = FailoverClient.withSchemeOf(client.urls().getFirst(), nodeAddress);
+            FailoverClient.ServerResponse response =
                     client.sendTo(url, FailoverClient.Call.of("GET", "/debug/ring"));
-            RingReport ring = answer.ok() ? answer.as(RingReport.class) : null;
+            RingReport ring = response.ok() ? response.as(RingReport.class) : null;
             if (ring != null && ring.self() != null) {
                 return ring.self().value();
             }
@@ -144,13 +145,13 @@ final class AddNodeCommand extends AbstractRingCommand {
         }
         throw new CommandException(
                 "the node at %1$s did not report its name; give the name too, such as: nodes add n4 --addr=%1$s."
-                        .formatted(at));
+                        .formatted(nodeAddress));
     }
 
-    private FailoverClient.ServerResponse started() {
+    private FailoverClient.ServerResponse startOnDashboard() {
         String field = id.isEmpty() ? "" : "?id=" + EncodedKey.encode(id);
         try {
-            return new FailoverClient(List.of(dashboard), START, secret.token())
+            return new FailoverClient(List.of(dashboard), START_TIMEOUT, secret.token())
                     .send(FailoverClient.Call.of("POST", "/control/nodes" + field));
         } catch (CommandException unreachable) {
             String sentence = unreachable.sentence();

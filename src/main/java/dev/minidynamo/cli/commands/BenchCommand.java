@@ -34,7 +34,7 @@ import java.util.Set;
         })
 public final class BenchCommand extends AbstractClientCommand {
 
-    private static final String HEAD = "%-8s %10s %9s %9s %9s %9s %9s %9s";
+    private static final String ROW_FORMAT = "%-8s %10s %9s %9s %9s %9s %9s %9s";
     private static final Set<String> MODES = Set.of("strict", "sloppy");
 
     @Mixin private final ClientOptions.OfKeys client = new ClientOptions.OfKeys();
@@ -79,12 +79,12 @@ public final class BenchCommand extends AbstractClientCommand {
 
     @Override
     int run() throws InterruptedException {
-        check();
+        checkOptions();
         if (remove) {
             return remove(client.client());
         }
         int status = measure();
-        error("the keys stay for runs with --no-load; delete them with bench --remove.");
+        printError("the keys stay for runs with --no-load; delete them with bench --remove.");
         return status;
     }
 
@@ -99,7 +99,7 @@ public final class BenchCommand extends AbstractClientCommand {
                 side.results().add(measure(name, side.targets(), run == 1 && !noLoad));
             }
         }
-        sides.forEach(side -> table(side.name(), side.results()));
+        sides.forEach(side -> printTable(side.name(), side.results()));
         if (alone) {
             json(report(ours.results().getFirst()));
         } else {
@@ -118,23 +118,23 @@ public final class BenchCommand extends AbstractClientCommand {
                 new OrderedExecutor<>(done -> progress.keys(++removed))) {
             KeyLister.forEach(
                     nodes,
-                    LoadRun.KEYS,
+                    LoadRun.KEY_PREFIX,
                     key -> {
                         if (LoadRun.KEY.matcher(key).matches()) {
                             FailoverClient.Call delete =
-                                    FailoverClient.Call.of("DELETE", FailoverClient.KEYS + key);
-                            deletes.begin(key, () -> nodes.sendWithRetries(delete));
+                                    FailoverClient.Call.of("DELETE", FailoverClient.KEY_PATH + key);
+                            deletes.submit(key, () -> nodes.sendWithRetries(delete));
                         }
                     });
             deletes.finish();
         }
         progress.clear();
         json(Map.of("removed", removed));
-        line("keys deleted: " + removed + ".");
+        printLine("keys deleted: " + removed + ".");
         return OK;
     }
 
-    private void check() {
+    private void checkOptions() {
         requirePositive("keys", options.keys);
         requirePositive("value-bytes", options.valueBytes);
         requirePositive("connections", options.connections);
@@ -162,10 +162,11 @@ public final class BenchCommand extends AbstractClientCommand {
     private void compare(List<BenchResult> ours, List<BenchResult> theirs) {
         ComparisonRatios ratios = ComparisonRatios.of(ours, theirs);
         json(
-                object().putPOJO("ours", ours.stream().map(this::report).toList())
+                newJsonObject()
+                        .putPOJO("ours", ours.stream().map(this::report).toList())
                         .putPOJO("peer", theirs.stream().map(this::report).toList())
                         .putPOJO("ratios", ratios));
-        line(
+        printLine(
                 "ours / peer: throughput %.2f   p50 %.2f   p99 %.2f   (medians of %d runs each)"
                         .formatted(ratios.throughput(), ratios.p50(), ratios.p99(), runs));
     }
@@ -181,8 +182,8 @@ public final class BenchCommand extends AbstractClientCommand {
         }
     }
 
-    private void table(String name, List<BenchResult> results) {
-        line(
+    private void printTable(String name, List<BenchResult> results) {
+        printLine(
                 "%s: workload %s (%s), %,d keys, %d B values, %d clients, %s%s"
                         .formatted(
                                 name,
@@ -195,40 +196,40 @@ public final class BenchCommand extends AbstractClientCommand {
                                         ? "open loop at %.0f/s".formatted(options.rate)
                                         : "closed loop",
                                 options.mode == null ? "" : ", " + options.mode));
-        line(HEAD.formatted("", "op/s", "mean ms", "p50", "p95", "p99", "p99.9", "max"));
-        results.forEach(this::rows);
+        printLine(ROW_FORMAT.formatted("", "op/s", "mean ms", "p50", "p95", "p99", "p99.9", "max"));
+        results.forEach(this::printRows);
     }
 
-    private void rows(BenchResult result) {
-        row("all", result.throughput(), result.all());
+    private void printRows(BenchResult result) {
+        printRow("all", result.throughput(), result.all());
         if (result.reads().count() > 0 && result.writes().count() > 0) {
-            row("reads", result.reads().count() / result.seconds(), result.reads());
-            row("writes", result.writes().count() / result.seconds(), result.writes());
+            printRow("reads", result.reads().count() / result.seconds(), result.reads());
+            printRow("writes", result.writes().count() / result.seconds(), result.writes());
         }
         if (!result.corrected()) {
-            line(
+            printLine(
                     "         p99 corrected for coordinated omission: %s ms"
                             .formatted(millis(result.all().p99Expected())));
         }
-        line(
+        printLine(
                 "         %,d operations in %.1f s, %,d errors, %,d reads of missing keys"
                         .formatted(
                                 result.operations(),
                                 result.seconds(),
                                 result.errorCount(),
                                 result.missing()));
-        result.errors().forEach((reason, count) -> line("         " + count + " × " + reason));
+        result.errors().forEach((reason, count) -> printLine("         " + count + " × " + reason));
         if (result.stillRising()) {
-            line(
+            printLine(
                     "         The rate was still rising, as it does while Java compiles the nodes'"
                             + " code.");
-            line("         Run again with --no-load, or use a longer --warm-up.");
+            printLine("         Run again with --no-load, or use a longer --warm-up.");
         }
     }
 
-    private void row(String name, double throughput, BenchResult.Latency latency) {
-        line(
-                HEAD.formatted(
+    private void printRow(String name, double throughput, BenchResult.Latency latency) {
+        printLine(
+                ROW_FORMAT.formatted(
                         name,
                         "%,.0f".formatted(throughput),
                         millis(latency.mean()),
@@ -244,7 +245,8 @@ public final class BenchCommand extends AbstractClientCommand {
     }
 
     private ObjectNode report(BenchResult result) {
-        return object().put("workload", options.workload.name())
+        return newJsonObject()
+                .put("workload", options.workload.name())
                 .put("keys", options.keys)
                 .put("valueBytes", options.valueBytes)
                 .put("connections", options.connections)

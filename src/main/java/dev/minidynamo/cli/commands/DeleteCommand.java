@@ -27,6 +27,6 @@ public final class DeleteCommand extends AbstractKeyCommand {
     int run() {
         String path = path(parameter("w", w));
         FailoverClient.Call call = new FailoverClient.Call("DELETE", path, null, context);
-        return tell(send(call), "deleted");
+        return reportWrite(send(call), "deleted");
     }
 }

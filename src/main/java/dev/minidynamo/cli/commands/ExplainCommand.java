@@ -15,7 +15,7 @@ import java.util.List;
                         + " the result.")
 public final class ExplainCommand extends AbstractKeyCommand {
 
-    private static final String STEP = "  ";
+    private static final String INDENT = "  ";
 
     @Override
     int run() {
@@ -23,54 +23,54 @@ public final class ExplainCommand extends AbstractKeyCommand {
                 send(FailoverClient.Call.of("GET", path("&explain=true")));
         JsonNode response = answer.json();
         if (!response.has("replicas")) {
-            return refused(answer);
+            return reportRefusal(answer);
         }
         json(response);
-        fields(response, "");
+        printFields(response, "");
         return answer.ok() ? OK : FAILED;
     }
 
     /** Prints JSON as indented lines without quotes and braces. */
-    private void fields(JsonNode object, String indent) {
-        object.properties().forEach(field -> value(field.getKey(), field.getValue(), indent));
+    private void printFields(JsonNode object, String indent) {
+        object.properties().forEach(field -> printValue(field.getKey(), field.getValue(), indent));
     }
 
-    private void value(String name, JsonNode value, String indent) {
+    private void printValue(String name, JsonNode value, String indent) {
         if (value.isObject()) {
-            line(indent + name);
-            fields(value, indent + STEP);
+            printLine(indent + name);
+            printFields(value, indent + INDENT);
         } else if (value.isArray()) {
-            list(name, value, indent);
+            printList(name, value, indent);
         } else {
-            line(indent + name + ": " + FailoverClient.scalar(value));
+            printLine(indent + name + ": " + FailoverClient.scalar(value));
         }
     }
 
-    private void list(String name, JsonNode array, String indent) {
-        List<String> words = new ArrayList<>();
+    private void printList(String name, JsonNode array, String indent) {
+        List<String> items = new ArrayList<>();
         boolean plain = true;
         for (JsonNode item : array) {
             plain = plain && item.isValueNode();
-            words.add(item.isValueNode() ? FailoverClient.scalar(item) : inline(item));
+            items.add(item.isValueNode() ? FailoverClient.scalar(item) : inline(item));
         }
         if (plain) {
-            line(indent + name + ": " + (words.isEmpty() ? "none" : String.join(", ", words)));
+            printLine(indent + name + ": " + (items.isEmpty() ? "none" : String.join(", ", items)));
             return;
         }
-        line(indent + name);
-        words.forEach(word -> line(indent + STEP + word));
+        printLine(indent + name);
+        items.forEach(text -> printLine(indent + INDENT + text));
     }
 
     private static String inline(JsonNode item) {
-        List<String> words = new ArrayList<>();
+        List<String> items = new ArrayList<>();
         item.properties()
                 .forEach(field -> {
                     JsonNode value = field.getValue();
-                    boolean telling = !value.isNull() && !value.toString().equals("[]");
-                    if (telling) {
-                        words.add(field.getKey() + "=" + FailoverClient.scalar(value));
+                    boolean hasContent = !value.isNull() && !value.toString().equals("[]");
+                    if (hasContent) {
+                        items.add(field.getKey() + "=" + FailoverClient.scalar(value));
                     }
                 });
-        return String.join("  ", words);
+        return String.join("  ", items);
     }
 }

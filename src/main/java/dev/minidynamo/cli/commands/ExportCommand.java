@@ -27,7 +27,7 @@ import java.util.concurrent.Callable;
 public final class ExportCommand implements Callable<Integer> {
 
     /** The number of keys between two checks for output errors. */
-    private static final int UNCHECKED = 1000;
+    private static final int KEYS_PER_OUTPUT_CHECK = 1000;
 
     /** Windows PowerShell decodes a program's output by a code page, which only ASCII survives. */
     private static final ObjectWriter ASCII =
@@ -51,29 +51,31 @@ public final class ExportCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         FailoverClient nodes = client.client();
         try (OrderedExecutor<@Nullable ExportRecord> lines = new OrderedExecutor<>(this::write)) {
-            KeyLister.forEach(nodes, prefix, key -> lines.begin(key, () -> read(nodes, key)));
+            KeyLister.forEach(nodes, prefix, key -> lines.submit(key, () -> read(nodes, key)));
             lines.finish();
         }
         requireWritten();
         progress.clear();
-        line().getErr().println("mini-dynamo: keys exported: " + written + ".");
+        commandLine().getErr().println("mini-dynamo: keys exported: " + written + ".");
         return AbstractClientCommand.OK;
     }
 
-    private CommandLine line() {
+    private CommandLine commandLine() {
         return Objects.requireNonNull(spec).commandLine();
     }
 
     private void requireWritten() {
-        AbstractClientCommand.requireWritten(line().getOut());
+        AbstractClientCommand.requireWritten(commandLine().getOut());
     }
 
     /** Reads a key; returns null if it no longer exists. */
     private static @Nullable ExportRecord read(FailoverClient nodes, String key)
             throws InterruptedException {
-        FailoverClient.ServerResponse answer =
-                nodes.sendWithRetries(FailoverClient.Call.of("GET", FailoverClient.KEYS + key));
-        return answer.status() == FailoverClient.NOT_FOUND ? null : ExportRecord.of(key, answer);
+        FailoverClient.ServerResponse response =
+                nodes.sendWithRetries(FailoverClient.Call.of("GET", FailoverClient.KEY_PATH + key));
+        return response.status() == FailoverClient.NOT_FOUND
+                ? null
+                : ExportRecord.of(key, response);
     }
 
     private void write(@Nullable ExportRecord line) {
@@ -81,7 +83,7 @@ public final class ExportCommand implements Callable<Integer> {
             String text = ASCII.writeValueAsString(line) + "\n";
             System.out.writeBytes(text.getBytes(StandardCharsets.US_ASCII));
             progress.keys(++written);
-            if (written % UNCHECKED == 0) {
+            if (written % KEYS_PER_OUTPUT_CHECK == 0) {
                 requireWritten();
             }
         }

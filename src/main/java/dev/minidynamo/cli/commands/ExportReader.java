@@ -27,7 +27,7 @@ import java.util.zip.GZIPInputStream;
  */
 final class ExportReader {
 
-    private static final ObjectReader KEY =
+    private static final ObjectReader RECORD_READER =
             JsonMapper.shared()
                     .readerFor(ExportRecord.class)
                     .with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
@@ -40,14 +40,14 @@ final class ExportReader {
                     + " at the end.";
 
     /** The types of the fields that are not texts, for error messages. */
-    private static final Map<String, String> KINDS =
+    private static final Map<String, String> FIELD_TYPES =
             Map.of(
                     "valueBase64", "Base64",
                     "expiresAtMillis", "a time in milliseconds since 1970",
                     "values", "a list of values");
 
     private final InputStream file;
-    private @Nullable MappingIterator<ExportRecord> keys;
+    private @Nullable MappingIterator<ExportRecord> records;
     private int line;
 
     ExportReader(InputStream file) throws IOException {
@@ -67,21 +67,22 @@ final class ExportReader {
      * @throws CommandException if the next key is not valid
      */
     @Nullable ExportRecord next() throws IOException {
-        boolean begun = false;
+        boolean inRecord = false;
         try {
-            MappingIterator<ExportRecord> all = keys == null ? KEY.readValues(file) : keys;
-            keys = all;
-            if (!all.hasNextValue()) {
+            MappingIterator<ExportRecord> iterator =
+                    records == null ? RECORD_READER.readValues(file) : records;
+            records = iterator;
+            if (!iterator.hasNextValue()) {
                 return null;
             }
-            line = all.parser().currentTokenLocation().getLineNr();
-            begun = true;
-            return all.nextValue();
+            line = iterator.parser().currentTokenLocation().getLineNr();
+            inRecord = true;
+            return iterator.nextValue();
         } catch (JacksonIOException e) {
             throw e.getCause();
         } catch (JacksonException e) {
-            line = begun ? line : e.getLocation().getLineNr();
-            throw new CommandException(why(e, begun));
+            line = inRecord ? line : e.getLocation().getLineNr();
+            throw new CommandException(describe(e, inRecord));
         }
     }
 
@@ -93,7 +94,7 @@ final class ExportReader {
         return line;
     }
 
-    private static String why(JacksonException e, boolean begun) {
+    private static String describe(JacksonException e, boolean inRecord) {
         List<String> path =
                 e.getPath().stream()
                         .map(JacksonException.Reference::getPropertyName)
@@ -103,12 +104,12 @@ final class ExportReader {
             String field = path.getLast();
             return e instanceof UnrecognizedPropertyException
                     ? "the field \"" + field + "\" is unknown."
-                    : "\"" + field + "\" is not " + KINDS.getOrDefault(field, "a text") + ".";
+                    : "\"" + field + "\" is not " + FIELD_TYPES.getOrDefault(field, "a text") + ".";
         }
         // Omits the list of all tokens that JSON allows there, which Jackson adds after a colon.
         String reason = e.getOriginalMessage().split(": ", 2)[0];
         return e instanceof DatabindException
                 ? EXAMPLE
-                : begun ? "invalid JSON: " + reason + "." : reason + "; " + EXAMPLE;
+                : inRecord ? "invalid JSON: " + reason + "." : reason + "; " + EXAMPLE;
     }
 }

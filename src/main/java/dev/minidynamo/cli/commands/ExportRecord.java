@@ -41,7 +41,7 @@ record ExportRecord(
     static final String EXPIRES = "Dynamo-Expires";
 
     private static final String NO_TYPE = "application/octet-stream";
-    private static final long MAX_SECONDS = 10L * 365 * 86_400;
+    private static final long MAX_TTL_SECONDS = 10L * 365 * 86_400;
 
     /** Reads Base64 in the standard and the URL-safe alphabet, with or without padding. */
     static final class AnyBase64 extends ValueDeserializer<byte[]> {
@@ -63,33 +63,33 @@ record ExportRecord(
     }
 
     /** Creates the line for a key from a node's answer. */
-    static ExportRecord of(String keyEncoded, FailoverClient.ServerResponse answer) {
+    static ExportRecord of(String keyEncoded, FailoverClient.ServerResponse response) {
         String bytes = decoded(keyEncoded);
         String key = SiblingValue.text(bytes.getBytes(StandardCharsets.ISO_8859_1));
-        String otherwise = key == null ? keyEncoded : null;
-        if (answer.status() == FailoverClient.SEVERAL) {
-            ExportRecord several =
-                    JsonMapper.shared().readValue(answer.bytes(), ExportRecord.class);
-            return new ExportRecord(key, otherwise, null, null, null, null, several.values);
+        String encodedIfBinary = key == null ? keyEncoded : null;
+        if (response.status() == FailoverClient.MULTIPLE_CHOICES) {
+            ExportRecord siblings =
+                    JsonMapper.shared().readValue(response.bytes(), ExportRecord.class);
+            return new ExportRecord(key, encodedIfBinary, null, null, null, null, siblings.values);
         }
-        String value = SiblingValue.text(answer.bytes());
-        String expires = answer.header(EXPIRES);
+        String value = SiblingValue.text(response.bytes());
+        String expires = response.header(EXPIRES);
         return new ExportRecord(
                 key,
-                otherwise,
+                encodedIfBinary,
                 value,
-                value == null ? answer.bytes() : null,
-                answer.header("Content-Type"),
+                value == null ? response.bytes() : null,
+                response.header("Content-Type"),
                 expires == null ? null : Long.valueOf(expires),
                 null);
     }
 
     String path() {
         if (key != null && keyEncoded == null) {
-            return FailoverClient.KEYS + EncodedKey.encode(whole(key));
+            return FailoverClient.KEY_PATH + EncodedKey.encode(requireValidUnicode(key));
         }
         if (key == null && keyEncoded != null && isEncoded(keyEncoded)) {
-            return FailoverClient.KEYS + keyEncoded;
+            return FailoverClient.KEY_PATH + keyEncoded;
         }
         throw new CommandException(
                 "a line needs a \"key\", or a \"keyEncoded\" that is percent-encoded.");
@@ -101,7 +101,7 @@ record ExportRecord(
 
     /** Whether the key begins with one of these texts. */
     boolean beginsWithAny(Collection<String> prefixes) {
-        String bytes = decoded(path().substring(FailoverClient.KEYS.length()));
+        String bytes = decoded(path().substring(FailoverClient.KEY_PATH.length()));
         return prefixes.stream()
                 .anyMatch(text -> bytes.startsWith(decoded(EncodedKey.encode(text))));
     }
@@ -114,7 +114,7 @@ record ExportRecord(
     /** Returns the requests that store the values which have not expired by {@code nowMillis}. */
     List<FailoverClient.Call> puts(long nowMillis) {
         return (values == null ? Stream.of(this) : values.stream())
-                .map(one -> one.put(path(), nowMillis))
+                .map(sibling -> sibling.put(path(), nowMillis))
                 .filter(Objects::nonNull)
                 .toList();
     }
@@ -124,12 +124,15 @@ record ExportRecord(
             throw new CommandException(
                     "a line needs a \"value\", a \"valueBase64\" or \"values\".");
         }
-        byte[] bytes = value == null ? valueBase64 : whole(value).getBytes(StandardCharsets.UTF_8);
+        byte[] bytes =
+                value == null
+                        ? valueBase64
+                        : requireValidUnicode(value).getBytes(StandardCharsets.UTF_8);
         if (expiresAtMillis == null) {
             return FailoverClient.Call.put(path, bytes, contentType, null);
         }
         long seconds = Math.ceilDiv(expiresAtMillis - nowMillis, 1000);
-        if (seconds > MAX_SECONDS) {
+        if (seconds > MAX_TTL_SECONDS) {
             throw new CommandException("\"expiresAtMillis\" is more than ten years from now.");
         }
         return seconds <= 0
@@ -140,7 +143,7 @@ record ExportRecord(
     /**
      * Returns the text. Refuses unpaired surrogates, which Java would replace with question marks.
      */
-    private static String whole(String text) {
+    private static String requireValidUnicode(String text) {
         if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
             throw new CommandException("a text contains an unpaired surrogate, such as \\ud83d.");
         }

@@ -22,7 +22,7 @@ import java.util.Set;
 final class FailoverClient {
 
     /** The URL path and query of a request for a key, up to the percent-encoded key. */
-    static final String KEYS = "/kv?key=";
+    static final String KEY_PATH = "/kv?key=";
 
     /** The response header that lists what each replica did. */
     static final String REPLICAS = "Dynamo-Replicas";
@@ -32,7 +32,7 @@ final class FailoverClient {
      */
     static final String CONTEXT = "Dynamo-Context";
 
-    static final int SEVERAL = 300;
+    static final int MULTIPLE_CHOICES = 300;
 
     static final int NOT_FOUND = 404;
 
@@ -40,18 +40,18 @@ final class FailoverClient {
     private static final int UNAVAILABLE = 503;
 
     /** The statuses of requests that would fail again if they were repeated. */
-    private static final Set<Integer> WRONG = Set.of(400, 413, 414);
+    private static final Set<Integer> USAGE_ERROR_STATUSES = Set.of(400, 413, 414);
 
     private static final int MAX_SHOWN_LENGTH = 400;
-    private static final int TRIES = 30;
-    private static final long PAUSE_MILLIS = 1_000;
+    private static final int MAX_ATTEMPTS = 30;
+    private static final long RETRY_DELAY_MILLIS = 1_000;
 
     private final NodeClient http;
     private final List<String> urls = new ArrayList<>();
     private final Duration timeout;
 
     FailoverClient(List<String> urls, Duration timeout, @Nullable String token) {
-        urls.forEach(this::askToo);
+        urls.forEach(this::addServer);
         this.timeout = timeout;
         this.http = NodeClient.ofCommand(token);
         if (timeout.isZero()) {
@@ -60,12 +60,12 @@ final class FailoverClient {
     }
 
     /** Adds a server. It receives requests only if the servers before it cannot be reached. */
-    void askToo(String url) {
+    void addServer(String url) {
         urls.add(url(url).toString());
     }
 
     /** Returns the URL of {@code host:port} with the scheme of {@code url}. */
-    static String beside(String url, String address) {
+    static String withSchemeOf(String url, String address) {
         return url.substring(0, url.indexOf("://") + 3) + address;
     }
 
@@ -126,8 +126,8 @@ final class FailoverClient {
         }
 
         /** Parses the body as JSON of this type; returns null if it is something else. */
-        <T> @Nullable T as(Class<T> kind) {
-            return http.as(kind);
+        <T> @Nullable T as(Class<T> type) {
+            return http.as(type);
         }
 
         @Nullable String header(String name) {
@@ -141,14 +141,14 @@ final class FailoverClient {
             JsonNode problem = json();
             String title = problem.path("title").asString(scalar(problem));
             String detail = problem.path("detail").asString("");
-            String words = detail.isEmpty() ? title : detail;
+            String reason = detail.isEmpty() ? title : detail;
             return new CommandException(
-                    WRONG.contains(status())
+                    USAGE_ERROR_STATUSES.contains(status())
                             ? CommandException.USAGE
                             : AbstractClientCommand.FAILED,
                     status() == CONFLICT
-                            ? words.replaceFirst("[^.]$", "$0.")
-                            : url + " answered " + status() + ": " + words);
+                            ? reason.replaceFirst("[^.]$", "$0.")
+                            : url + " answered " + status() + ": " + reason);
         }
 
         /** Whether the answer about a key comes from a node, and not from some other web server. */
@@ -176,7 +176,7 @@ final class FailoverClient {
         for (String url : urls) {
             try {
                 ServerResponse answer = sendTo(url, call);
-                if (!call.path().startsWith(KEYS) || answer.isOfNode()) {
+                if (!call.path().startsWith(KEY_PATH) || answer.isOfNode()) {
                     return answer;
                 }
                 reasons.add(
@@ -189,9 +189,10 @@ final class FailoverClient {
                 reasons.add(url + " (" + (message == null ? "no connection" : message) + ")");
             }
         }
-        String who = call.forDashboard() ? "the dashboard did not answer" : "no node answered";
+        String summary = call.forDashboard() ? "the dashboard did not answer" : "no node answered";
         throw new CommandException(
-                AbstractClientCommand.UNREACHABLE, who + ": " + String.join(", ", reasons) + ".");
+                AbstractClientCommand.UNREACHABLE,
+                summary + ": " + String.join(", ", reasons) + ".");
     }
 
     /**
@@ -202,15 +203,15 @@ final class FailoverClient {
     ServerResponse sendWithRetries(Call call) throws InterruptedException {
         ServerResponse answer = send(call);
         Call next = call;
-        for (int i = 1; i < TRIES && answer.status() == UNAVAILABLE; i++) {
-            Thread.sleep(PAUSE_MILLIS);
+        for (int i = 1; i < MAX_ATTEMPTS && answer.status() == UNAVAILABLE; i++) {
+            Thread.sleep(RETRY_DELAY_MILLIS);
             // Some replicas may have stored a write that failed. With this context, all later
             // attempts replace that write instead of adding a second value.
             String context = answer.header(CONTEXT);
             next = context == null ? next : next.replacing(context);
             answer = send(next);
         }
-        if (!answer.ok() && answer.status() != SEVERAL && answer.status() != NOT_FOUND) {
+        if (!answer.ok() && answer.status() != MULTIPLE_CHOICES && answer.status() != NOT_FOUND) {
             throw answer.refusal();
         }
         return answer;
@@ -251,7 +252,7 @@ final class FailoverClient {
     private static boolean isBase(URI uri) {
         return uri.getScheme().matches("https?")
                 && uri.getHost() != null
-                && isWhole(uri.getHost())
+                && isCompleteHost(uri.getHost())
                 && uri.getPort() <= 65_535
                 && uri.getRawUserInfo() == null
                 && uri.getRawQuery() == null
@@ -262,7 +263,7 @@ final class FailoverClient {
      * Whether the host is a name or a complete IP address. The system would read the incomplete
      * address 10.1 as 10.0.0.1.
      */
-    private static boolean isWhole(String host) {
+    private static boolean isCompleteHost(String host) {
         return !host.matches("(.*\\.)?(\\d+|0[xX]\\p{XDigit}*)\\.?")
                 || host.matches("\\d{1,3}(\\.\\d{1,3}){3}");
     }

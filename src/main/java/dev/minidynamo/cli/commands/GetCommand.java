@@ -28,39 +28,39 @@ public final class GetCommand extends AbstractKeyCommand {
 
     @Override
     int run() throws IOException {
-        FailoverClient.ServerResponse answer =
+        FailoverClient.ServerResponse response =
                 send(FailoverClient.Call.of("GET", path(parameter("r", r))));
-        if (answer.status() == FailoverClient.NOT_FOUND) {
+        if (response.status() == FailoverClient.NOT_FOUND) {
             json(Map.of("found", false));
             if (!json) {
-                error("the key \"" + key + "\" does not exist.");
+                printError("the key \"" + key + "\" does not exist.");
             }
             return FAILED;
         }
-        if (answer.status() == FailoverClient.SEVERAL) {
-            return several(answer);
+        if (response.status() == FailoverClient.MULTIPLE_CHOICES) {
+            return printSiblings(response);
         }
-        if (!answer.ok()) {
-            return refused(answer);
+        if (!response.ok()) {
+            return reportRefusal(response);
         }
         if (json) {
-            json(facts(answer));
+            json(toJson(response));
         } else {
-            System.out.write(answer.bytes());
+            System.out.write(response.bytes());
         }
         return OK;
     }
 
-    private int several(FailoverClient.ServerResponse answer) {
-        JsonNode values = answer.json().path("values");
-        String context = answer.header(FailoverClient.CONTEXT);
-        ObjectNode facts = object().put("found", true).put("url", answer.url());
-        json(facts.set("values", values).put("context", context));
+    private int printSiblings(FailoverClient.ServerResponse response) {
+        JsonNode values = response.json().path("values");
+        String context = response.header(FailoverClient.CONTEXT);
+        ObjectNode result = newJsonObject().put("found", true).put("url", response.url());
+        json(result.set("values", values).put("context", context));
         for (JsonNode value : values) {
-            line(value.path("value").asString(value.path("valueBase64").asString("")));
+            printLine(value.path("value").asString(value.path("valueBase64").asString("")));
         }
         if (!json) {
-            error(
+            printError(
                     ("the key has %d concurrent values. To replace them with one value: put %s"
                                     + " VALUE --context=%s")
                             .formatted(values.size(), key, context));
@@ -68,16 +68,17 @@ public final class GetCommand extends AbstractKeyCommand {
         return OK;
     }
 
-    private static ObjectNode facts(FailoverClient.ServerResponse answer) {
-        ObjectNode facts =
-                object().put("found", true)
-                        .put("url", answer.url())
-                        .put("version", answer.header("ETag"))
-                        .put("contentType", answer.header("Content-Type"))
-                        .put("consistency", answer.header("Dynamo-Consistency"))
-                        .put("replicas", answer.header(FailoverClient.REPLICAS));
-        String context = answer.header(FailoverClient.CONTEXT);
-        return (context == null ? facts : facts.put("context", context))
-                .put("valueBase64", answer.bytes());
+    private static ObjectNode toJson(FailoverClient.ServerResponse response) {
+        ObjectNode result =
+                newJsonObject()
+                        .put("found", true)
+                        .put("url", response.url())
+                        .put("version", response.header("ETag"))
+                        .put("contentType", response.header("Content-Type"))
+                        .put("consistency", response.header("Dynamo-Consistency"))
+                        .put("replicas", response.header(FailoverClient.REPLICAS));
+        String context = response.header(FailoverClient.CONTEXT);
+        return (context == null ? result : result.put("context", context))
+                .put("valueBase64", response.bytes());
     }
 }

@@ -44,7 +44,7 @@ public final class ImportCommand extends AbstractClientCommand {
      * The prefixes of the keys that keep siblings. Null if the cluster does not say which, for
      * example because it requires a secret.
      */
-    private @Nullable List<String> siblings;
+    private @Nullable List<String> siblingPrefixes;
 
     private final ProgressLine progress = ProgressLine.onTerminal();
 
@@ -61,7 +61,7 @@ public final class ImportCommand extends AbstractClientCommand {
     @Override
     int run() throws InterruptedException {
         try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(Path.of(file));
-                OrderedExecutor<Outcome> writes = new OrderedExecutor<>(this::take)) {
+                OrderedExecutor<Outcome> writes = new OrderedExecutor<>(this::countOutcome)) {
             store(new ExportReader(in), writes);
         } catch (IOException e) {
             String what = file.equals("-") ? "the standard input" : file;
@@ -80,9 +80,9 @@ public final class ImportCommand extends AbstractClientCommand {
                         number(Outcome.EXPIRED),
                         "alreadyThere",
                         number(Outcome.ALREADY_THERE)));
-        tellLeftOut(Outcome.EXPIRED, "have expired");
-        tellLeftOut(Outcome.ALREADY_THERE, "already exist");
-        line(
+        printSkipped(Outcome.EXPIRED, "have expired");
+        printSkipped(Outcome.ALREADY_THERE, "already exist");
+        printLine(
                 "keys stored: "
                         + stored
                         + (stored == read ? "" : ", skipped: " + (read - stored))
@@ -94,21 +94,21 @@ public final class ImportCommand extends AbstractClientCommand {
         return outcomes.getOrDefault(outcome, 0L);
     }
 
-    private void tellLeftOut(Outcome outcome, String why) {
+    private void printSkipped(Outcome outcome, String reason) {
         if (number(outcome) > 0) {
-            line("keys that " + why + ": " + number(outcome) + ".");
+            printLine("keys that " + reason + ": " + number(outcome) + ".");
         }
     }
 
-    private void store(ExportReader lines, OrderedExecutor<Outcome> writes)
+    private void store(ExportReader reader, OrderedExecutor<Outcome> writes)
             throws IOException, InterruptedException {
         FailoverClient nodes = client.client();
-        ExportRecord first = next(lines, writes);
-        siblings = first == null ? null : siblings(lines.line());
-        for (ExportRecord key = first; key != null; key = next(lines, writes)) {
+        ExportRecord first = next(reader, writes);
+        siblingPrefixes = first == null ? null : siblingPrefixes(reader.line());
+        for (ExportRecord key = first; key != null; key = next(reader, writes)) {
             ExportRecord line = key;
-            int at = lines.line();
-            writes.begin(key.key() + "/" + key.keyEncoded(), () -> store(nodes, at, line));
+            int lineNumber = reader.line();
+            writes.submit(key.key() + "/" + key.keyEncoded(), () -> store(nodes, lineNumber, line));
         }
         writes.finish();
     }
@@ -117,22 +117,22 @@ public final class ImportCommand extends AbstractClientCommand {
      * Reads the next key; returns null at the end of the file. If the key cannot be read, waits
      * until all keys before it are stored, and then fails.
      */
-    private static @Nullable ExportRecord next(ExportReader lines, OrderedExecutor<Outcome> writes)
+    private static @Nullable ExportRecord next(ExportReader reader, OrderedExecutor<Outcome> writes)
             throws IOException, InterruptedException {
         try {
-            return lines.next();
-        } catch (CommandException mistake) {
+            return reader.next();
+        } catch (CommandException invalid) {
             writes.finish();
-            throw stopped(lines.line(), mistake);
+            throw stopped(reader.line(), invalid);
         } catch (IOException unreadable) {
             writes.finish();
             throw unreadable;
         }
     }
 
-    private static CommandException stopped(int line, CommandException why) {
+    private static CommandException stopped(int line, CommandException reason) {
         return new CommandException(
-                why.exitStatus(), "stopped at line " + line + ": " + why.sentence());
+                reason.exitStatus(), "stopped at line " + line + ": " + reason.sentence());
     }
 
     private Outcome store(FailoverClient nodes, int number, ExportRecord line)
@@ -151,7 +151,7 @@ public final class ImportCommand extends AbstractClientCommand {
         }
         FailoverClient.Call head = FailoverClient.Call.of("HEAD", line.path());
         FailoverClient.Call first = puts.getFirst();
-        if (missing || siblings == null || line.beginsWithAny(siblings)) {
+        if (missing || siblingPrefixes == null || line.beginsWithAny(siblingPrefixes)) {
             FailoverClient.ServerResponse present = nodes.sendWithRetries(head);
             if (missing && present.status() != FailoverClient.NOT_FOUND) {
                 return Outcome.ALREADY_THERE;
@@ -174,7 +174,7 @@ public final class ImportCommand extends AbstractClientCommand {
         return Outcome.STORED;
     }
 
-    private @Nullable List<String> siblings(int line) {
+    private @Nullable List<String> siblingPrefixes(int line) {
         FailoverClient.ServerResponse ring;
         try {
             String secret = new ClientOptions.Secret().token();
@@ -187,7 +187,7 @@ public final class ImportCommand extends AbstractClientCommand {
                 : null;
     }
 
-    private void take(Outcome outcome) {
+    private void countOutcome(Outcome outcome) {
         outcomes.merge(outcome, 1L, Long::sum);
         progress.keys(++read);
     }

@@ -7,13 +7,13 @@ import dev.minidynamo.server.config.CommandException;
 /** Lists the keys of a cluster that begin with a prefix. */
 final class KeyLister {
 
-    private static final String PAGE = "/kv?limit=1000&prefix=";
+    private static final String PAGE_PATH = "/kv?limit=1000&prefix=";
 
     private KeyLister() {}
 
     /** Receives each key, percent-encoded. */
     interface KeyConsumer {
-        void take(String key) throws InterruptedException;
+        void accept(String key) throws InterruptedException;
     }
 
     /** Passes each key that begins with {@code prefix} to {@code consumer}, in key order. */
@@ -21,22 +21,22 @@ final class KeyLister {
             throws InterruptedException {
         String cursor = "";
         while (cursor != null) {
-            KeyPage page = page(nodes, PAGE + EncodedKey.encode(prefix) + "&cursor=" + cursor);
+            KeyPage page = page(nodes, PAGE_PATH + EncodedKey.encode(prefix) + "&cursor=" + cursor);
             for (KeyPage.Entry entry : page.keys()) {
-                consumer.take(entry.keyEncoded());
+                consumer.accept(entry.keyEncoded());
             }
             cursor = page.cursor();
         }
     }
 
     private static KeyPage page(FailoverClient nodes, String path) throws InterruptedException {
-        FailoverClient.ServerResponse answer =
+        FailoverClient.ServerResponse response =
                 nodes.sendWithRetries(FailoverClient.Call.of("GET", path));
-        KeyPage page = answer.as(KeyPage.class);
+        KeyPage page = response.as(KeyPage.class);
         if (page == null || page.keys() == null) {
             throw new CommandException(
                     AbstractClientCommand.UNREACHABLE,
-                    answer.url() + " is not a Mini Dynamo node.");
+                    response.url() + " is not a Mini Dynamo node.");
         }
         return page;
     }

@@ -17,25 +17,25 @@ public final class NodesCommand extends AbstractRingCommand {
 
     @Override
     int run() {
-        FailoverClient.ServerResponse answer = client().get(RING);
-        MembersReport ring = answer.as(MembersReport.class);
-        if (!answer.ok() || ring == null) {
-            return refused(answer);
+        FailoverClient.ServerResponse response = client().get(RING);
+        MembersReport ring = response.as(MembersReport.class);
+        if (!response.ok() || ring == null) {
+            return reportRefusal(response);
         }
-        json(answer.json());
+        json(response.json());
         String row =
                 columnOf(ring.nodes().stream().map(MembersReport.Node::id), 6)
                         + columnOf(ring.nodes().stream().map(MembersReport.Node::addr), 28)
                         + "%7s  %-10s %s";
-        line(row.formatted("node", "address", "share", "state", "left to move"));
+        printLine(row.formatted("node", "address", "share", "state", "left to move"));
         for (MembersReport.Node node : ring.nodes()) {
-            line(
+            printLine(
                     row.formatted(
                             node.id(),
                             node.addr(),
                             Math.round(node.ownership() * 100) + " %",
                             !node.answers() ? "no answer" : node.leaving() ? "leaving" : "up",
-                            Left.of(List.of(node)).words()));
+                            RemainingMoves.of(List.of(node)).describe()));
         }
         return OK;
     }

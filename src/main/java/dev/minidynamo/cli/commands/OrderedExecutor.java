@@ -18,10 +18,10 @@ import java.util.function.Consumer;
  */
 final class OrderedExecutor<T> implements AutoCloseable {
 
-    private static final int AT_ONCE = 16;
+    private static final int THREADS = 16;
 
-    private final ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
-    private final SequencedMap<String, Future<T>> underWay = new LinkedHashMap<>();
+    private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+    private final SequencedMap<String, Future<T>> pending = new LinkedHashMap<>();
     private final Consumer<T> consumer;
 
     OrderedExecutor(Consumer<T> consumer) {
@@ -32,23 +32,23 @@ final class OrderedExecutor<T> implements AutoCloseable {
      * Starts the work for a key. Waits first if earlier work for this key is not finished, or if
      * too many results have not been passed to the consumer yet.
      */
-    void begin(String key, Callable<T> work) throws InterruptedException {
-        while (underWay.size() == 2 * AT_ONCE || underWay.containsKey(key)) {
-            takeFirst();
+    void submit(String key, Callable<T> work) throws InterruptedException {
+        while (pending.size() == 2 * THREADS || pending.containsKey(key)) {
+            consumeFirst();
         }
-        underWay.put(key, threads.submit(work));
+        pending.put(key, threads.submit(work));
     }
 
     /** Waits until all work is finished, and passes its results to the consumer. */
     void finish() throws InterruptedException {
-        while (!underWay.isEmpty()) {
-            takeFirst();
+        while (!pending.isEmpty()) {
+            consumeFirst();
         }
     }
 
-    private void takeFirst() throws InterruptedException {
+    private void consumeFirst() throws InterruptedException {
         try {
-            consumer.accept(underWay.pollFirstEntry().getValue().get());
+            consumer.accept(pending.pollFirstEntry().getValue().get());
         } catch (ExecutionException e) {
             if (e.getCause() instanceof CommandException refused) {
                 throw refused;

@@ -56,7 +56,7 @@ public final class PutCommand extends AbstractKeyCommand {
     int run() {
         String path = path(parameter("w", w) + parameter("ttl", ttl));
         FailoverClient.Call call = FailoverClient.Call.put(path, body(), contentType, context);
-        return tell(send(call), "stored");
+        return reportWrite(send(call), "stored");
     }
 
     private byte[] body() {
@@ -69,15 +69,15 @@ public final class PutCommand extends AbstractKeyCommand {
                 return bytes;
             }
         } catch (IOException e) {
-            throw refused("cannot be read: " + e.getMessage());
+            throw reportRefusal("cannot be read: " + e.getMessage());
         }
-        throw refused(
+        throw reportRefusal(
                 "is longer than "
                         + MAX_VALUE_BYTES
                         + " bytes, the greatest size that a node accepts");
     }
 
-    private static CommandException refused(String why) {
+    private static CommandException reportRefusal(String why) {
         return new CommandException("the standard input " + why + ".");
     }
 }

@@ -45,10 +45,10 @@ final class RemoveNodeCommand extends AbstractRingCommand {
     int run() throws InterruptedException {
         FailoverClient client = client();
         if (dryRun) {
-            return plan(remove(client, ids, "&dry-run=true"));
+            return printPlan(remove(client, ids, "&dry-run=true"));
         }
-        if (dead && !yes && !isSure(System.console())) {
-            error("nothing was changed.");
+        if (dead && !yes && !confirm(System.console())) {
+            printError("nothing was changed.");
             return FAILED;
         }
         int status = OK;
@@ -59,23 +59,24 @@ final class RemoveNodeCommand extends AbstractRingCommand {
     }
 
     private FailoverClient.ServerResponse remove(
-            FailoverClient client, List<String> members, String more) {
+            FailoverClient client, List<String> members, String extraParameters) {
         String names = members.stream().map(EncodedKey::encode).collect(Collectors.joining(","));
-        String path = RING + "/nodes/" + names + "?dead=" + dead + more;
+        String path = RING + "/nodes/" + names + "?dead=" + dead + extraParameters;
         return client.send(FailoverClient.Call.of("DELETE", path));
     }
 
     private int remove(FailoverClient client, List<String> members) throws InterruptedException {
         List<MembersReport.Node> before = members(client);
-        FailoverClient.ServerResponse answer = remove(client, members, "");
-        if (!answer.ok()) {
-            return refused(answer);
+        FailoverClient.ServerResponse response = remove(client, members, "");
+        if (!response.ok()) {
+            return reportRefusal(response);
         }
         // The client may know only the address of the leaving node, which ends soon. So it also
         // gets the addresses of the other members.
         before.forEach(node ->
-                client.askToo(FailoverClient.beside(client.urls().getFirst(), node.addr())));
-        line(
+                client.addServer(
+                        FailoverClient.withSchemeOf(client.urls().getFirst(), node.addr())));
+        printLine(
                 dead
                         ? names()
                                 + " removed from the ring; the other nodes restore the missing"
@@ -83,7 +84,7 @@ final class RemoveNodeCommand extends AbstractRingCommand {
                         : members.getFirst()
                                 + " is leaving the ring: it hands over its data, then ends.");
         int status = awaitMoved(client);
-        json(answer.json());
+        json(response.json());
         return status;
     }
 
@@ -92,11 +93,11 @@ final class RemoveNodeCommand extends AbstractRingCommand {
     }
 
     /** Asks the user to confirm the removal. Without a terminal, returns true without asking. */
-    private boolean isSure(@Nullable Console console) {
+    private boolean confirm(@Nullable Console console) {
         if (console == null || !console.isTerminal()) {
             return true;
         }
-        String answer =
+        String response =
                 console.readLine(
                         """
                         %s removed without handing over data. Data that no other node has is
@@ -105,6 +106,6 @@ final class RemoveNodeCommand extends AbstractRingCommand {
                         """
                                 + "Continue? [y/N] ",
                         names());
-        return answer != null && answer.strip().toLowerCase(Locale.ROOT).startsWith("y");
+        return response != null && response.strip().toLowerCase(Locale.ROOT).startsWith("y");
     }
 }

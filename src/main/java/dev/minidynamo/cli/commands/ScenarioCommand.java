@@ -20,7 +20,7 @@ import java.util.List;
                         + " scenario passed.")
 public final class ScenarioCommand extends AbstractClientCommand {
 
-    private static final long LOOK_AGAIN_MILLIS = 500;
+    private static final long POLL_INTERVAL_MILLIS = 500;
 
     /** The names of the scenarios, for help and completion; a newer dashboard may have others. */
     public static final class Names implements Iterable<String> {
@@ -57,42 +57,42 @@ public final class ScenarioCommand extends AbstractClientCommand {
         String path = "/control/scenarios/" + EncodedKey.encode(name);
         FailoverClient.ServerResponse started = client.send(FailoverClient.Call.of("POST", path));
         if (!started.ok()) {
-            return refused(started);
+            return reportRefusal(started);
         }
         ProgressLine progress = ProgressLine.onTerminal();
         int shown = 0;
         while (true) {
-            FailoverClient.ServerResponse answer = client.get(path);
+            FailoverClient.ServerResponse response = client.get(path);
             progress.clear();
-            JsonNode report = answer.json();
-            if (!answer.ok() || !report.isObject()) {
-                return refused(answer);
+            JsonNode report = response.json();
+            if (!response.ok() || !report.isObject()) {
+                return reportRefusal(response);
             }
-            shown = show(report.path("steps"), shown);
+            shown = printFinishedSteps(report.path("steps"), shown);
             String state = report.path("state").asString("");
             if (!state.equals("running")) {
                 json(report);
-                line(state + ": " + report.path("verdict").asString(""));
+                printLine(state + ": " + report.path("verdict").asString(""));
                 return state.equals("passed") ? OK : FAILED;
             }
-            String now = report.path("steps").path(shown).path("title").asString("...");
-            progress.text("running (%d done): %s".formatted(shown, now));
-            Thread.sleep(LOOK_AGAIN_MILLIS);
+            String currentStep = report.path("steps").path(shown).path("title").asString("...");
+            progress.text("running (%d done): %s".formatted(shown, currentStep));
+            Thread.sleep(POLL_INTERVAL_MILLIS);
         }
     }
 
     /**
      * Prints the steps that have ended since the last call, and returns how many are printed now.
      */
-    private int show(JsonNode steps, int shown) {
+    private int printFinishedSteps(JsonNode steps, int shown) {
         int next = shown;
         while (!json
                 && next < steps.size()
                 && !steps.get(next).path("state").asString("").equals("RUNNING")) {
             JsonNode step = steps.get(next);
             String state = step.path("state").asString("");
-            line("%-7s %s".formatted(state, step.path("title").asString("")));
-            step.path("evidence").forEach(fact -> line("        " + fact.asString("")));
+            printLine("%-7s %s".formatted(state, step.path("title").asString("")));
+            step.path("evidence").forEach(fact -> printLine("        " + fact.asString("")));
             next++;
         }
         return next;

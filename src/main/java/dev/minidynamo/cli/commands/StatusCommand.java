@@ -26,55 +26,57 @@ public final class StatusCommand extends AbstractRingCommand {
     private static final int UNAUTHORIZED = 401;
     private static final String NO_ANSWER = "no answer";
 
-    private boolean refused;
+    private boolean unauthorized;
 
     @Override
     int run() {
-        FailoverClient http = client();
-        Map<String, String> nodes = nodes(http);
+        FailoverClient client = client();
+        Map<String, String> nodes = nodes(client);
         Map<String, NodeReport> reports = new LinkedHashMap<>();
         for (String url : nodes.keySet()) {
-            NodeReport report = report(answer(http, url, "/debug/status"));
+            NodeReport report = report(tryGet(client, url, "/debug/status"));
             if (report != null) {
                 reports.put(url, report);
             }
         }
         List<Map<String, @Nullable Object>> rows = new ArrayList<>();
         nodes.forEach((url, id) ->
-                rows.add(row(id, url, state(http, id, url, reports), reports.get(url))));
+                rows.add(row(id, url, state(client, id, url, reports), reports.get(url))));
         json(Map.of("nodes", rows));
-        table(rows);
-        if (refused) {
-            error(
+        printTable(rows);
+        if (unauthorized) {
+            printError(
                     "a node answered 401: the figures require the secret; set DYNAMO_SECRET or"
                             + " --token.");
         }
         if (rows.stream().allMatch(row -> NO_ANSWER.equals(row.get("state")))) {
             return UNREACHABLE;
         }
-        boolean well =
+        boolean allUp =
                 rows.stream().allMatch(row -> NodeCondition.UP.word().equals(row.get("state")));
-        return well && !refused ? OK : FAILED;
+        return allUp && !unauthorized ? OK : FAILED;
     }
 
     /**
      * Returns the ids of all nodes by URL, as the first node that answers lists them. If no node
      * answers, returns the given URLs with the id "-".
      */
-    private Map<String, String> nodes(FailoverClient http) {
+    private Map<String, String> nodes(FailoverClient client) {
         Map<String, String> nodes = new LinkedHashMap<>();
-        for (String url : http.urls()) {
-            FailoverClient.ServerResponse ring = answer(http, url, "/debug/ring");
+        for (String url : client.urls()) {
+            FailoverClient.ServerResponse ring = tryGet(client, url, "/debug/ring");
             RingReport report = ring == null || !ring.ok() ? null : ring.as(RingReport.class);
             if (report != null && report.nodes() != null) {
                 for (RingReport.Node node : report.nodes()) {
-                    Member is = node.member();
-                    nodes.put(FailoverClient.beside(url, is.address()), is.id().value());
+                    Member member = node.member();
+                    nodes.put(
+                            FailoverClient.withSchemeOf(url, member.address()),
+                            member.id().value());
                 }
                 return nodes;
             }
         }
-        http.urls().forEach(url -> nodes.put(url, "-"));
+        client.urls().forEach(url -> nodes.put(url, "-"));
         return nodes;
     }
 
@@ -95,46 +97,47 @@ public final class StatusCommand extends AbstractRingCommand {
      * the node, returns only whether the node answers.
      */
     private String state(
-            FailoverClient http, String id, String url, Map<String, NodeReport> reports) {
-        NodeReport own = reports.get(url);
-        if (own != null) {
+            FailoverClient client, String id, String url, Map<String, NodeReport> reports) {
+        NodeReport report = reports.get(url);
+        if (report != null) {
             Map<String, NodeReport> others = new LinkedHashMap<>(reports);
             others.remove(url);
-            return NodeCondition.of(id, own, others.values()).word();
+            return NodeCondition.of(id, report, others.values()).word();
         }
-        FailoverClient.ServerResponse answer = answer(http, url, "/health");
-        if (answer == null) {
+        FailoverClient.ServerResponse response = tryGet(client, url, "/health");
+        if (response == null) {
             return NO_ANSWER;
         }
-        return answer.ok() ? NodeCondition.UP.word() : "status " + answer.status();
+        return response.ok() ? NodeCondition.UP.word() : "status " + response.status();
     }
 
-    private static @Nullable NodeReport report(FailoverClient.@Nullable ServerResponse answer) {
-        NodeReport report = answer == null || !answer.ok() ? null : answer.as(NodeReport.class);
+    private static @Nullable NodeReport report(FailoverClient.@Nullable ServerResponse response) {
+        NodeReport report =
+                response == null || !response.ok() ? null : response.as(NodeReport.class);
         return report == null || report.peers() == null ? null : report;
     }
 
-    private FailoverClient.@Nullable ServerResponse answer(
-            FailoverClient http, String url, String path) {
+    private FailoverClient.@Nullable ServerResponse tryGet(
+            FailoverClient client, String url, String path) {
         try {
-            FailoverClient.ServerResponse answer =
-                    http.sendTo(url, FailoverClient.Call.of("GET", path));
-            refused |= answer.status() == UNAUTHORIZED;
-            return answer;
+            FailoverClient.ServerResponse response =
+                    client.sendTo(url, FailoverClient.Call.of("GET", path));
+            unauthorized |= response.status() == UNAUTHORIZED;
+            return response;
         } catch (IOException e) {
             return null;
         }
     }
 
-    private void table(List<Map<String, @Nullable Object>> rows) {
+    private void printTable(List<Map<String, @Nullable Object>> rows) {
         String format =
                 columnOf(rows.stream().map(row -> "" + row.get("id")), 6)
                         + columnOf(rows.stream().map(row -> "" + row.get("url")), 28)
                         + "%-12s %8s %12s %12s";
-        line(format.formatted("node", "address", "state", "hints", "pulled", "log bytes"));
+        printLine(format.formatted("node", "address", "state", "hints", "pulled", "log bytes"));
         for (Map<String, @Nullable Object> row : rows) {
             Object[] cells = row.values().stream().map(cell -> cell == null ? "-" : cell).toArray();
-            line(format.formatted(cells));
+            printLine(format.formatted(cells));
         }
     }
 }

@@ -25,7 +25,7 @@ abstract class AbstractServerCommand implements Callable<Integer> {
     @Spec private @Nullable CommandSpec spec;
 
     /** Properties of Spring Boot, such as {@code --server.port=8090}, and mistyped flags. */
-    @Unmatched private List<String> others = new ArrayList<>();
+    @Unmatched private List<String> unmatched = new ArrayList<>();
 
     /** Prints the version of the program, which the build writes into the jar, and of Java. */
     static final class Version implements IVersionProvider {
@@ -42,7 +42,7 @@ abstract class AbstractServerCommand implements Callable<Integer> {
 
     @Override
     public final Integer call() {
-        start(CommandLineFlags.of(Objects.requireNonNull(spec), others));
+        start(CommandLineFlags.of(Objects.requireNonNull(spec), unmatched));
         return RUNNING;
     }
 }

@@ -51,7 +51,7 @@ final class AgentCommand extends AbstractServerCommand {
         SpringApplicationSetup.run(
                         Application.class,
                         flags,
-                        (settings, beans) -> prepare(flags, settings, beans))
+                        (settings, context) -> prepare(flags, settings, context))
                 .getBean(NodeProcessLauncher.class)
                 .awaitUp();
     }
@@ -59,10 +59,10 @@ final class AgentCommand extends AbstractServerCommand {
     private static void prepare(
             CommandLineFlags flags, Settings settings, GenericApplicationContext context) {
         TlsSettings tls = TlsSettings.read(settings, context);
-        StartupMembership place =
+        StartupMembership membership =
                 StartupMembership.of(
                         "node", settings.node(), settings, tls, context.getEnvironment());
-        ClusterConfig.Member node = place.self();
+        ClusterConfig.Member node = membership.self();
         boolean joins = !settings.seeds().isEmpty();
         if (node.agent() == null) {
             throw new CommandException(
@@ -74,16 +74,17 @@ final class AgentCommand extends AbstractServerCommand {
         HostPort listen = HostPort.parse(node.agent());
         settings.requireFree(listen, "the agent of " + node.id());
         ListenAddressResolver.set(context, listen, tls);
-        NodeProcessLauncher nodes = new NodeProcessLauncher(flags, settings, place.cluster());
-        nodes.add(
-                nodes.plan(
+        NodeProcessLauncher launcher =
+                new NodeProcessLauncher(flags, settings, membership.cluster());
+        launcher.add(
+                launcher.plan(
                         node,
                         settings.listenOr(node.address()),
                         settings.dataOf(node.id()),
                         joins ? "--join=" + settings.join() : "--config=" + settings.config(),
                         Boolean.TRUE.equals(settings.faultInjection())));
-        ProcessSupervisor supervisor = nodes.start(tls.nodeClient(settings), null);
-        context.registerBean(NodeProcessLauncher.class, () -> nodes);
+        ProcessSupervisor supervisor = launcher.start(tls.nodeClient(settings), null);
+        context.registerBean(NodeProcessLauncher.class, () -> launcher);
         context.registerBean(ProcessSupervisor.class, () -> supervisor);
         Set<String> hosts = settings.hostNames();
         hosts.add(listen.host());
@@ -91,6 +92,6 @@ final class AgentCommand extends AbstractServerCommand {
                 ControlAccessFilter.class,
                 () ->
                         new ControlAccessFilter(
-                                ControlAccessFilter.Guarded.AGENT, settings.secrets(), hosts));
+                                ControlAccessFilter.ServerKind.AGENT, settings.secrets(), hosts));
     }
 }

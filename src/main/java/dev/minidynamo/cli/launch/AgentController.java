@@ -19,16 +19,16 @@ import java.util.NoSuchElementException;
 /** Lets a dashboard on another machine control an agent's node over HTTP. */
 @RestController
 @RequestMapping("/agent/nodes/{id}")
-public record AgentController(ProcessSupervisor fleet) {
+public record AgentController(ProcessSupervisor supervisor) {
 
     @GetMapping
-    NodeProcessView look(@PathVariable String id) {
-        return fleet.node(new NodeId(id)).view();
+    NodeProcessView view(@PathVariable String id) {
+        return supervisor.node(new NodeId(id)).view();
     }
 
     @PostMapping("/{action:kill|restart|pause|resume}")
     NodeProcessView act(@PathVariable String id, @PathVariable String action) {
-        return fleet.node(new NodeId(id)).act(NodeProcessControl.Action.of(action));
+        return supervisor.node(new NodeId(id)).act(NodeProcessControl.Action.of(action));
     }
 
     @ExceptionHandler({

@@ -29,7 +29,7 @@ final class ArgumentCharsetDecoder {
      */
     private static final String LAUNCHER_PID = "launcher.pid";
 
-    private static final char LOST = '\uFFFD';
+    private static final char REPLACEMENT_CHARACTER = '\uFFFD';
 
     private ArgumentCharsetDecoder() {}
 
@@ -49,7 +49,7 @@ final class ArgumentCharsetDecoder {
         int before = commandLine.size() - arguments.length;
         for (int i = 0; i < typed.length; i++) {
             boolean unclear = !locale.equals(StandardCharsets.UTF_8) && arguments[i].contains("?");
-            if (unclear || arguments[i].indexOf(LOST) >= 0) {
+            if (unclear || arguments[i].indexOf(REPLACEMENT_CHARACTER) >= 0) {
                 String raw = before < 0 ? "" : commandLine.get(before + i);
                 typed[i] = typed(arguments[i], raw.getBytes(StandardCharsets.ISO_8859_1), locale);
             }
@@ -78,7 +78,7 @@ final class ArgumentCharsetDecoder {
     }
 
     private static String marked(String text) {
-        return text.replace(LOST, '?');
+        return text.replace(REPLACEMENT_CHARACTER, '?');
     }
 
     /** Returns the command line of this process, or of its launcher; empty if it is unknown. */

@@ -51,19 +51,19 @@ public final class CommandErrorPrinter
     @Override
     public int handleExecutionException(
             Exception failure, CommandLine command, ParseResult parsed) {
-        return tell(failure, command.getErr());
+        return print(failure, command.getErr());
     }
 
     /** Reports a failure, and returns the exit status. */
-    static int tell(Exception failure, PrintWriter err) {
-        CommandException refused = expected(failure);
-        if (refused != null) {
-            err.println("mini-dynamo: " + withMaven(refused.sentence()));
+    static int print(Exception failure, PrintWriter err) {
+        CommandException expected = expected(failure);
+        if (expected != null) {
+            err.println("mini-dynamo: " + withMaven(expected.sentence()));
         } else {
             failure.printStackTrace(err);
             err.flush();
         }
-        return refused == null ? CommandException.UNAVAILABLE : refused.exitStatus();
+        return expected == null ? CommandException.UNAVAILABLE : expected.exitStatus();
     }
 
     /** Adds to advice that names a flag how to pass it if Maven runs the program. */
@@ -76,23 +76,23 @@ public final class CommandErrorPrinter
     }
 
     @Override
-    public int handleParseException(ParameterException mistake, String[] arguments) {
-        PrintWriter err = mistake.getCommandLine().getErr();
-        err.println("mini-dynamo: " + withMaven(sentence(mistake)));
+    public int handleParseException(ParameterException error, String[] arguments) {
+        PrintWriter err = error.getCommandLine().getErr();
+        err.println("mini-dynamo: " + withMaven(sentence(error)));
         return CommandException.USAGE;
     }
 
-    private static String sentence(ParameterException mistake) {
-        CommandLine command = mistake.getCommandLine();
-        if (mistake instanceof UnmatchedArgumentException unmatched) {
+    private static String sentence(ParameterException error) {
+        CommandLine command = error.getCommandLine();
+        if (error instanceof UnmatchedArgumentException unmatched) {
             return unknown(command, unmatched.getUnmatched().getFirst());
         }
-        if (mistake.getCause() instanceof IllegalArgumentException e) {
-            String flag = ((OptionSpec) mistake.getArgSpec()).longestName().substring(2);
+        if (error.getCause() instanceof IllegalArgumentException e) {
+            String flag = ((OptionSpec) error.getArgSpec()).longestName().substring(2);
             String accepted = String.valueOf(e.getMessage());
-            return CommandException.invalidValue(flag, mistake.getValue(), accepted).sentence();
+            return CommandException.invalidValue(flag, error.getValue(), accepted).sentence();
         }
-        String message = String.valueOf(mistake.getMessage()).strip().replaceFirst("\\.$", "");
+        String message = String.valueOf(error.getMessage()).strip().replaceFirst("\\.$", "");
         return message + "; see " + command.getCommandSpec().qualifiedName() + " --help.";
     }
 
@@ -130,14 +130,14 @@ public final class CommandErrorPrinter
      * users. Returns null if there is none; the failure is then a bug.
      */
     public static @Nullable CommandException expected(Throwable failure) {
-        CommandException refused = null;
-        for (Throwable e = failure; e != null && refused == null; e = e.getCause()) {
-            refused = e instanceof CommandException itself ? itself : refused(e);
+        CommandException expected = null;
+        for (Throwable e = failure; e != null && expected == null; e = e.getCause()) {
+            expected = e instanceof CommandException itself ? itself : toCommandException(e);
         }
-        return refused;
+        return expected;
     }
 
-    private static @Nullable CommandException refused(Throwable reason) {
+    private static @Nullable CommandException toCommandException(Throwable reason) {
         if (reason instanceof PortInUseException taken) {
             String port = String.valueOf(taken.getPort());
             boolean management = port.equals(System.getenv(MANAGEMENT_PORT));
@@ -154,7 +154,7 @@ public final class CommandErrorPrinter
                     case MarkedYAMLException e ->
                             "application.yaml is not valid YAML: "
                                     + e.getProblem()
-                                    + where(e)
+                                    + describePosition(e)
                                     + ".";
                     case CharacterCodingException _ -> "application.yaml is not UTF-8.";
                     case InvalidPathException e ->
@@ -168,10 +168,10 @@ public final class CommandErrorPrinter
         return sentence == null ? null : new CommandException(sentence);
     }
 
-    private static String where(MarkedYAMLException e) {
-        Mark at = e.getProblemMark();
-        return at == null
+    private static String describePosition(MarkedYAMLException e) {
+        Mark mark = e.getProblemMark();
+        return mark == null
                 ? ""
-                : " at line " + (at.getLine() + 1) + ", column " + (at.getColumn() + 1);
+                : " at line " + (mark.getLine() + 1) + ", column " + (mark.getColumn() + 1);
     }
 }

@@ -74,22 +74,25 @@ final class DashboardCommand extends AbstractServerCommand {
      * names under which browsers may reach it.
      */
     static TlsSettings listen(
-            Settings settings, String what, List<String> names, GenericApplicationContext context) {
+            Settings settings,
+            String serverName,
+            List<String> names,
+            GenericApplicationContext context) {
         HostPort listen =
                 ListenAddressResolver.orUsual(
                         settings, context.getEnvironment(), settings.dashboard());
-        settings.requireFree(listen, what);
+        settings.requireFree(listen, serverName);
         TlsSettings tls = TlsSettings.read(settings, context);
         ListenAddressResolver.set(context, listen, tls.forBrowsers());
-        ControlAccessFilter.Guarded guarded =
+        ControlAccessFilter.ServerKind kind =
                 listen.loopback() || settings.insecure()
-                        ? ControlAccessFilter.Guarded.OPEN_DASHBOARD
-                        : ControlAccessFilter.Guarded.LOCKED_DASHBOARD;
+                        ? ControlAccessFilter.ServerKind.OPEN_DASHBOARD
+                        : ControlAccessFilter.ServerKind.LOCKED_DASHBOARD;
         Set<String> hosts = settings.hostNames();
         hosts.addAll(names);
         context.registerBean(
                 ControlAccessFilter.class,
-                () -> new ControlAccessFilter(guarded, settings.secrets(), hosts));
+                () -> new ControlAccessFilter(kind, settings.secrets(), hosts));
         return tls;
     }
 

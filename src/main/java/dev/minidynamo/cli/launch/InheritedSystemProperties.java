@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 final class InheritedSystemProperties {
 
     /** The system properties that describe only this process or its web servers. */
-    private static final Pattern OWN =
+    private static final Pattern NOT_INHERITED =
             Pattern.compile(
                     "-D(server\\.|management\\.server\\.|com\\.sun\\.management\\.|java\\.class\\.path"
                         + "|sun\\.java\\.|jpackage\\.|launcher\\.pid|ends-when-up)");
@@ -31,7 +31,8 @@ final class InheritedSystemProperties {
         lines =
                 javaOptions.stream()
                         .filter(option ->
-                                option.startsWith("-D") && !OWN.matcher(option).lookingAt())
+                                option.startsWith("-D")
+                                        && !NOT_INHERITED.matcher(option).lookingAt())
                         .map(option -> quoted(option) + "\n")
                         .collect(Collectors.joining());
     }

@@ -32,14 +32,14 @@ public final class Launcher {
     private static final Pattern VERSION = Pattern.compile("JAVA_VERSION=\"(\\d+)");
 
     /** The options of a debugger and of JMX, whose ports this process has already taken. */
-    private static final Pattern PORTS =
+    private static final Pattern OPTIONS_WITH_PORTS =
             Pattern.compile("-agentlib:jdwp|-Xrunjdwp|-Dcom\\.sun\\.management\\.");
 
     /** The environment variables from which Java takes options. */
-    private static final List<String> OPTIONS =
+    private static final List<String> OPTION_VARIABLES =
             List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
-    private static final String VARIABLES = "JAVA_HOME, JDK_HOME, JAVA25_HOME";
+    private static final String HOME_VARIABLES = "JAVA_HOME, JDK_HOME, JAVA25_HOME";
     private static final String FOLDERS =
             "/usr/lib/jvm, /usr/java, /opt, /Library/Java/JavaVirtualMachines,"
                     + " ~/Library/Java/JavaVirtualMachines, ~/.sdkman/candidates/java, ~/.jdks,"
@@ -71,7 +71,7 @@ public final class Launcher {
         List<String> command = new ArrayList<>();
         command.add(home.get().resolve("bin/java").toString());
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(option -> !PORTS.matcher(option).lookingAt())
+                .filter(option -> !OPTIONS_WITH_PORTS.matcher(option).lookingAt())
                 .forEach(command::add);
         command.add("-D" + LAUNCHER_PID + "=" + ProcessHandle.current().pid());
         command.addAll(List.of("-jar", System.getProperty("java.class.path")));
@@ -86,7 +86,9 @@ public final class Launcher {
     private static synchronized Process start(List<String> command) throws IOException {
         Runtime.getRuntime().addShutdownHook(new Thread(Launcher::end));
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
-        builder.environment().keySet().removeAll(OPTIONS); // the command already contains them
+        builder.environment()
+                .keySet()
+                .removeAll(OPTION_VARIABLES); // the command already contains them
         program = builder.start();
         return program;
     }
@@ -104,13 +106,13 @@ public final class Launcher {
      * pass the signal on.
      */
     static void endAfter(long launcher, Runnable end) {
-        Thread watch =
+        Thread watcher =
                 new Thread(() -> {
                     ProcessHandle.of(launcher).ifPresent(process -> process.onExit().join());
                     end.run();
                 });
-        watch.setDaemon(true);
-        watch.start();
+        watcher.setDaemon(true);
+        watcher.start();
     }
 
     /**
@@ -134,7 +136,7 @@ public final class Launcher {
                         NEEDED_JAVA,
                         Runtime.version().feature(),
                         System.getProperty("java.home"),
-                        VARIABLES,
+                        HOME_VARIABLES,
                         FOLDERS);
     }
 
@@ -144,7 +146,7 @@ public final class Launcher {
      */
     static Stream<Path> installations() {
         Stream<String> variables =
-                Stream.of(VARIABLES.split(", ")).map(System::getenv).filter(Objects::nonNull);
+                Stream.of(HOME_VARIABLES.split(", ")).map(System::getenv).filter(Objects::nonNull);
         Stream<String> named = Stream.concat(Stream.of(System.getProperty("java.home")), variables);
         String userHome = System.getProperty("user.home");
         Stream<Path> others =

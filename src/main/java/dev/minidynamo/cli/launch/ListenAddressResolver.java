@@ -69,9 +69,9 @@ final class ListenAddressResolver {
         return warnings;
     }
 
-    private static boolean isPort(String text, int lowest) {
+    private static boolean isPort(String text, int min) {
         return text.matches("-?\\d{1,5}")
-                && Integer.parseInt(text) >= lowest
+                && Integer.parseInt(text) >= min
                 && Integer.parseInt(text) <= HostPort.MAX_PORT;
     }
 
@@ -102,11 +102,12 @@ final class ListenAddressResolver {
                                 called));
     }
 
-    /** Returns the chosen address, or {@code usual} for what the user has not chosen. */
-    static HostPort orUsual(Settings settings, Environment environment, HostPort usual) {
+    /** Returns the chosen address, or {@code defaultAddress} for what the user has not chosen. */
+    static HostPort orUsual(Settings settings, Environment environment, HostPort defaultAddress) {
         HostPort given = given(settings, environment);
-        String host = environment.getProperty(HOST, usual.host());
-        HostPort address = given == null ? parse(host, String.valueOf(usual.port())) : given;
+        String host = environment.getProperty(HOST, defaultAddress.host());
+        HostPort address =
+                given == null ? parse(host, String.valueOf(defaultAddress.port())) : given;
         boolean guarded = settings.secret() != null || settings.insecure();
         if (settings.listen() == null
                 && environment.containsProperty(HOST)
@@ -127,12 +128,12 @@ final class ListenAddressResolver {
         }
     }
 
-    /** Makes the web server of this application listen at {@code where}. */
-    static void set(GenericApplicationContext application, HostPort where, TlsSettings tls) {
+    /** Makes the web server of this application listen at {@code address}. */
+    static void set(GenericApplicationContext application, HostPort address, TlsSettings tls) {
         ConfigurableEnvironment environment = application.getEnvironment();
         Map<String, Object> properties = tls.serverProperties();
-        properties.put(HOST, where.host());
-        properties.put(PORT, where.port());
+        properties.put(HOST, address.host());
+        properties.put(PORT, address.port());
         environment.getPropertySources().addFirst(new MapPropertySource("listen", properties));
         if (ManagementPortType.get(environment) == ManagementPortType.DIFFERENT) {
             // Without an address, Spring Boot would open this port to the whole network.

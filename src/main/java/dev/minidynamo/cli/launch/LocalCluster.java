@@ -30,22 +30,24 @@ import java.util.stream.Collectors;
  */
 final class LocalCluster implements NewNodePlanner {
 
-    private final NodeProcessLauncher nodes;
+    private final NodeProcessLauncher launcher;
     private final Settings settings;
-    private final ClusterConfig file;
+    private final ClusterConfig configuredCluster;
     private final NodeDataFolders folders;
 
-    LocalCluster(NodeProcessLauncher nodes, Settings settings, ClusterConfig file) {
-        this.nodes = nodes;
+    LocalCluster(NodeProcessLauncher launcher, Settings settings, ClusterConfig configuredCluster) {
+        this.launcher = launcher;
         this.settings = settings;
-        this.file = file;
+        this.configuredCluster = configuredCluster;
         this.folders = folders(settings);
     }
 
     static void run(Class<?> dashboard, CommandLineFlags flags) {
         ApplicationContext context =
                 SpringApplicationSetup.run(
-                        dashboard, flags, (settings, beans) -> prepare(flags, settings, beans));
+                        dashboard,
+                        flags,
+                        (settings, application) -> prepare(flags, settings, application));
         NodeProcessLauncher nodes = context.getBean(NodeProcessLauncher.class);
         nodes.awaitUp();
         announce(nodes, context);
@@ -79,7 +81,7 @@ final class LocalCluster implements NewNodePlanner {
         Settings settings = context.getBean(Settings.class);
         String quorums = "N=%d, R=%d, W=%d".formatted(cluster.n(), cluster.r(), cluster.w());
         int size = cluster.nodes().size();
-        nodes.tell(
+        nodes.print(
                 "",
                 "Cluster \""
                         + cluster.cluster()
@@ -89,11 +91,11 @@ final class LocalCluster implements NewNodePlanner {
                         + quorums
                         + ".");
         for (ClusterConfig.Member node : cluster.nodes()) {
-            nodes.tell("  " + node.id() + "  " + settings.url(node.address()));
+            nodes.print("  " + node.id() + "  " + settings.url(node.address()));
         }
-        nodes.tell("Dashboard: " + DashboardCommand.url(context), "Ctrl-C stops everything.", "");
+        nodes.print("Dashboard: " + DashboardCommand.url(context), "Ctrl-C stops everything.", "");
         if (NodesFile.isDefault(settings.config())) {
-            nodes.tell(
+            nodes.print(
                     "Data folder: " + folders(settings).root().toAbsolutePath(),
                     CommandErrorPrinter.withMaven(
                             "For another number of nodes, use --nodes=5. To configure more, run the"
@@ -147,23 +149,23 @@ final class LocalCluster implements NewNodePlanner {
      */
     void planAll(ClusterConfig members) {
         for (Member node : members.nodes()) {
-            if (file.ids().contains(node.id())) {
-                nodes.add(plan(node, NodesFile.flag(settings.config(), file)));
+            if (configuredCluster.ids().contains(node.id())) {
+                launcher.add(plan(node, NodesFile.flag(settings.config(), configuredCluster)));
             } else if (Files.exists(folders.of(node.id()))) {
-                nodes.add(plan(node, joining(members)));
+                launcher.add(plan(node, joinFlag(members)));
             }
         }
     }
 
     /** Returns the flag by which a node that is not in nodes.json finds its cluster. */
-    private static String joining(ClusterConfig members) {
+    private static String joinFlag(ClusterConfig members) {
         return members.nodes().stream()
                 .map(Member::address)
                 .collect(Collectors.joining(",", "--join=", ""));
     }
 
     private NodeLaunchSpec plan(Member node, String cluster) {
-        return nodes.plan(
+        return launcher.plan(
                 node,
                 HostPort.parse(node.address()),
                 folders.of(node.id()),
@@ -182,7 +184,7 @@ final class LocalCluster implements NewNodePlanner {
         if (address == null) {
             throw new ControlException("There is no free port above those of the cluster.");
         }
-        return plan(new Member(name, address.toString(), "", null), joining(members));
+        return plan(new Member(name, address.toString(), "", null), joinFlag(members));
     }
 
     @Override

@@ -66,14 +66,14 @@ import java.util.stream.Stream;
             StatusCommand.class,
             NodesCommand.class,
             ScenarioCommand.class,
-            SimulateCommand.class,
+            LessonsCommand.class,
             BenchCommand.class,
             AutoComplete.GenerateCompletion.class
         })
 public final class MainCommand extends AbstractServerCommand {
 
     /** The arguments that start a node or the lessons alone. */
-    private static final Pattern COMPUTES_MUCH =
+    private static final Pattern NEEDS_OPTIMISING_COMPILER =
             Pattern.compile("--?(dynamo\\.)?id(=.*)?|simulate");
 
     /** The Spring application of the dashboard. */
@@ -104,7 +104,7 @@ public final class MainCommand extends AbstractServerCommand {
             // Without this, Java calls a restarted container at its old address for 30 seconds.
             Security.setProperty("networkaddress.cache.ttl", "1");
             Security.setProperty("networkaddress.cache.negative.ttl", "1");
-            if (Stream.of(args).noneMatch(COMPUTES_MUCH.asMatchPredicate())) {
+            if (Stream.of(args).noneMatch(NEEDS_OPTIMISING_COMPILER.asMatchPredicate())) {
                 OptimisingCompilerSwitch.disable();
             }
         }
@@ -112,7 +112,7 @@ public final class MainCommand extends AbstractServerCommand {
             return commandLine(dashboard)
                     .execute(CommandLineFlags.normalise(ArgumentCharsetDecoder.typed(args)));
         } catch (CommandException e) {
-            return CommandErrorPrinter.tell(e, ArgumentCharsetDecoder.writer(System.err));
+            return CommandErrorPrinter.print(e, ArgumentCharsetDecoder.writer(System.err));
         }
     }
 
@@ -148,9 +148,9 @@ public final class MainCommand extends AbstractServerCommand {
             boolean server = command.getCommand() instanceof AbstractServerCommand;
             command.setUnmatchedArgumentsAllowed(server);
         }
-        CommandErrorPrinter failures = new CommandErrorPrinter();
-        line.setParameterExceptionHandler(failures);
-        line.setExecutionExceptionHandler(failures);
+        CommandErrorPrinter errorPrinter = new CommandErrorPrinter();
+        line.setParameterExceptionHandler(errorPrinter);
+        line.setExecutionExceptionHandler(errorPrinter);
         line.setExecutionStrategy(parsed -> {
             refuseWordsBeforeCommands(parsed);
             return new CommandLine.RunLast().execute(parsed);

@@ -101,7 +101,7 @@ record NodeDataFolders(Path root) {
         for (Member node : before) {
             if (!file.ids().contains(node.id())) {
                 boolean moves = moved && Files.exists(of(node.id()));
-                nodes.add(moves ? beside(nodes, node) : node);
+                nodes.add(moves ? withNextFreePort(nodes, node) : node);
             }
         }
         try {
@@ -111,7 +111,7 @@ record NodeDataFolders(Path root) {
         }
     }
 
-    private static Member beside(List<Member> nodes, Member node) {
+    private static Member withNextFreePort(List<Member> nodes, Member node) {
         HostPort free = HostPort.nextFreeAfter(nodes);
         return free == null
                 ? node
@@ -125,11 +125,11 @@ record NodeDataFolders(Path root) {
      */
     void update(ClusterConfig members) {
         for (NodeId node : members.ids()) {
-            Membership known = ring(of(node));
-            if (known != null // otherwise the node gets the newest ring from other nodes
-                    && Set.copyOf(known.config().ids()).equals(Set.copyOf(members.ids()))
-                    && !known.updatedBy(members).equals(known)) {
-                write(node, known.updatedBy(members));
+            Membership saved = ring(of(node));
+            if (saved != null // otherwise the node gets the newest ring from other nodes
+                    && Set.copyOf(saved.config().ids()).equals(Set.copyOf(members.ids()))
+                    && !saved.updatedBy(members).equals(saved)) {
+                write(node, saved.updatedBy(members));
             }
         }
     }

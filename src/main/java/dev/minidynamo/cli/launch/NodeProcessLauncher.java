@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /** Starts nodes as child processes, and prints their output and state changes. */
 final class NodeProcessLauncher {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(30);
     private static final String AGENT = "agent";
 
     /**
@@ -41,29 +41,29 @@ final class NodeProcessLauncher {
     private final CommandLineFlags flags;
     private final Settings settings;
     private final ClusterConfig cluster;
-    private final int width;
-    private final List<NodeLaunchSpec> plans = new ArrayList<>();
+    private final int nameWidth;
+    private final List<NodeLaunchSpec> launchSpecs = new ArrayList<>();
     private @Nullable ProcessSupervisor supervisor;
 
     /**
      * The reports of nodes that were up before the dashboard or agent accepted connections. They
      * are printed afterwards, because scripts wait for these reports and then use the dashboard.
      */
-    private final List<NodeProcessEvent> early = new ArrayList<>();
+    private final List<NodeProcessEvent> deferredEvents = new ArrayList<>();
 
-    private boolean listens;
+    private boolean listening;
 
     NodeProcessLauncher(CommandLineFlags flags, Settings settings, ClusterConfig cluster) {
         this.flags = flags;
         this.settings = settings;
         this.cluster = cluster;
-        this.width =
+        this.nameWidth =
                 Stream.concat(Stream.of(AGENT), cluster.ids().stream().map(NodeId::value))
                         .mapToInt(String::length)
                         .max()
                         .orElseThrow();
         if (!cluster.quorumsOverlap()) {
-            tell("Warning: " + overlapWarning(cluster));
+            print("Warning: " + overlapWarning(cluster));
         }
     }
 
@@ -74,8 +74,8 @@ final class NodeProcessLauncher {
     }
 
     /** Adds a node, which {@link #start} will start as a child process. */
-    void add(NodeLaunchSpec plan) {
-        plans.add(plan);
+    void add(NodeLaunchSpec launchSpec) {
+        launchSpecs.add(launchSpec);
     }
 
     /**
@@ -108,25 +108,29 @@ final class NodeProcessLauncher {
     ProcessSupervisor start(NodeClient http, @Nullable NewNodePlanner planner) {
         ProcessSupervisor started =
                 ProcessSupervisor.ofProcesses(
-                        cluster, plans, http, (node, line) -> tellOf(node.value(), line), planner);
+                        cluster,
+                        launchSpecs,
+                        http,
+                        (node, line) -> printFrom(node.value(), line),
+                        planner);
         supervisor = started;
-        started.onEvent(this::tell);
+        started.onEvent(this::print);
         Runtime.getRuntime().addShutdownHook(new Thread(started::close, "fleet-stop"));
         started.start();
         return started;
     }
 
-    private synchronized void tell(NodeProcessEvent event) {
-        if (event.state() == ProcessState.UP && !listens) {
-            early.add(event);
+    private synchronized void print(NodeProcessEvent event) {
+        if (event.state() == ProcessState.UP && !listening) {
+            deferredEvents.add(event);
         } else {
-            tellNow(event);
+            printEvent(event);
         }
     }
 
-    private synchronized void tellEarly() {
-        listens = true;
-        early.forEach(this::tellNow);
+    private synchronized void printDeferredEvents() {
+        listening = true;
+        deferredEvents.forEach(this::printEvent);
     }
 
     /**
@@ -135,13 +139,13 @@ final class NodeProcessLauncher {
      */
     void awaitUp() {
         ProcessSupervisor started = Objects.requireNonNull(supervisor);
-        tellEarly();
-        long toldNanos = System.nanoTime();
-        while (!started.awaitUp(TIMEOUT)) {
+        printDeferredEvents();
+        long printedNanos = System.nanoTime();
+        while (!started.awaitUp(PROGRESS_INTERVAL)) {
             started.views().forEach(NodeProcessLauncher::requireNotRefused);
-            if (System.nanoTime() - toldNanos >= TIMEOUT.toNanos()) {
-                tell("Still waiting: " + states(started.views()));
-                toldNanos = System.nanoTime();
+            if (System.nanoTime() - printedNanos >= PROGRESS_INTERVAL.toNanos()) {
+                print("Still waiting: " + states(started.views()));
+                printedNanos = System.nanoTime();
             }
         }
         Path jar = UnpackedProgramCache.unpackedJar(UnpackedProgramLoader.originalClassPath());
@@ -167,16 +171,16 @@ final class NodeProcessLauncher {
                 .collect(Collectors.joining(", "));
     }
 
-    private void tellNow(NodeProcessEvent event) {
-        tellOf(AGENT, event.node() + " " + event.text());
+    private void printEvent(NodeProcessEvent event) {
+        printFrom(AGENT, event.node() + " " + event.text());
     }
 
     /** Prints a line, preceded by the name of the node or agent from which it comes. */
-    void tellOf(String name, String line) {
-        tell(name + " ".repeat(Math.max(0, width - name.length())) + " | " + line);
+    void printFrom(String name, String line) {
+        print(name + " ".repeat(Math.max(0, nameWidth - name.length())) + " | " + line);
     }
 
-    void tell(String... lines) {
+    void print(String... lines) {
         System.out.println(String.join(System.lineSeparator(), lines));
     }
 }

@@ -40,7 +40,7 @@ final class ProgramUnpacker implements Closeable {
 
     private static final String CLASSES = "BOOT-INF/classes/";
     private static final String LIBRARIES = "BOOT-INF/lib/";
-    private static final String OWN_PACKAGES = "dev/minidynamo/";
+    private static final String PROGRAM_PACKAGES = "dev/minidynamo/";
 
     /** The tag of a class in the constant pool of a class file (JVMS §4.4.1). */
     private static final int CONSTANT_CLASS = 7;
@@ -185,9 +185,10 @@ final class ProgramUnpacker implements Closeable {
      */
     private void requireAllClasses() throws IOException {
         for (Map.Entry<String, Content> file : classes.entrySet()) {
-            if (file.getKey().startsWith(OWN_PACKAGES) && file.getKey().endsWith(".class")) {
+            if (file.getKey().startsWith(PROGRAM_PACKAGES) && file.getKey().endsWith(".class")) {
                 for (String used : classesUsedBy(file.getValue())) {
-                    if (used.startsWith(OWN_PACKAGES) && !classes.containsKey(used + ".class")) {
+                    if (used.startsWith(PROGRAM_PACKAGES)
+                            && !classes.containsKey(used + ".class")) {
                         throw new IOException(used + " has not been compiled");
                     }
                 }

@@ -49,7 +49,8 @@ final class SecretLogFilter extends Filter<ILoggingEvent> {
             SecretLogFilter filter = new SecretLogFilter(secrets);
             filter.start();
             for (Logger logger : logs.getLoggerList()) {
-                logger.iteratorForAppenders().forEachRemaining(one -> one.addFilter(filter));
+                logger.iteratorForAppenders()
+                        .forEachRemaining(appender -> appender.addFilter(filter));
             }
         }
     }

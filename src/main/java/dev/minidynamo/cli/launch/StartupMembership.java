@@ -34,8 +34,8 @@ import java.util.List;
  */
 record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
-    private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration REFRESH_TIMEOUT = Duration.ofSeconds(1);
     private static final int UNAUTHORIZED = 401;
 
     /**
@@ -47,11 +47,11 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
             String name,
             Settings settings,
             TlsSettings tls,
-            ConfigurableEnvironment files) {
+            ConfigurableEnvironment environment) {
         if (!settings.seeds().isEmpty()) {
-            return joining(id(name), settings, tls, files);
+            return joining(id(name), settings, tls, environment);
         }
-        ClusterConfig cluster = NodesFile.read(settings, DefaultCluster.SIZE, files);
+        ClusterConfig cluster = NodesFile.read(settings, DefaultCluster.SIZE, environment);
         Member self = NodesFile.member(flag, name, cluster);
         requireFreeAddresses(settings, tls, self.id(), cluster);
         return new StartupMembership(cluster, self, false);
@@ -64,10 +64,10 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
      */
     private static void requireFreeAddresses(
             Settings settings, TlsSettings tls, NodeId self, ClusterConfig file) {
-        Membership known = NodeDataFolders.ring(settings.dataOf(self));
-        if (known == null
-                || !known.config().cluster().equals(file.cluster())
-                || known.displacedBy(file).isEmpty()) {
+        Membership saved = NodeDataFolders.ring(settings.dataOf(self));
+        if (saved == null
+                || !saved.config().cluster().equals(file.cluster())
+                || saved.displacedBy(file).isEmpty()) {
             return;
         }
         List<HostPort> others =
@@ -77,11 +77,11 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
                         .toList();
         List<NodeId> members;
         try {
-            members = ask(others, tls.nodeClient(settings), SHORT_TIMEOUT).config().ids();
-        } catch (CommandException nobody) {
+            members = fetchRing(others, tls.nodeClient(settings), REFRESH_TIMEOUT).config().ids();
+        } catch (CommandException noAnswer) {
             return; // This node will learn the ring from the first member that it meets.
         }
-        for (Member other : known.displacedBy(file)) {
+        for (Member other : saved.displacedBy(file)) {
             if (members.contains(other.id())) {
                 throw new CommandException(
                         "%s gives the address %s to another node, but %s joined with it later."
@@ -91,31 +91,32 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
     }
 
     private static StartupMembership joining(
-            NodeId id, Settings settings, TlsSettings tls, ConfigurableEnvironment files) {
+            NodeId id, Settings settings, TlsSettings tls, ConfigurableEnvironment environment) {
         // The default cluster may have moved to other ports, so its members know better.
-        boolean usual = NodesFile.isDefault(settings.config());
-        ClusterConfig file = usual ? null : NodesFile.readIfContains(id, settings.config(), files);
-        Membership known = NodeDataFolders.ring(settings.dataOf(id));
-        if (known != null) {
+        boolean isDefault = NodesFile.isDefault(settings.config());
+        ClusterConfig file =
+                isDefault ? null : NodesFile.readIfContains(id, settings.config(), environment);
+        Membership saved = NodeDataFolders.ring(settings.dataOf(id));
+        if (saved != null) {
             ClusterConfig cluster =
-                    file == null ? asMembersSay(known.config(), settings, tls) : file;
-            return new StartupMembership(cluster, self(id, cluster, settings, files), false);
+                    file == null ? updatedByMembers(saved.config(), settings, tls) : file;
+            return new StartupMembership(cluster, self(id, cluster, settings, environment), false);
         }
         MembersReport found;
         try {
-            found = ask(settings.seeds(), tls.nodeClient(settings), TIMEOUT);
-        } catch (CommandException nobody) {
-            ClusterConfig first = usual ? defaultNamedBySeeds(id, settings, files) : file;
+            found = fetchRing(settings.seeds(), tls.nodeClient(settings), JOIN_TIMEOUT);
+        } catch (CommandException noAnswer) {
+            ClusterConfig first = isDefault ? defaultNamedBySeeds(id, settings, environment) : file;
             if (first == null) {
-                throw nobody;
+                throw noAnswer;
             }
             return new StartupMembership(first, first.member(id), false);
         }
         ClusterConfig cluster = found.config();
-        Member self = self(id, cluster, settings, files);
+        Member self = self(id, cluster, settings, environment);
         boolean member = cluster.ids().contains(id);
         boolean up = found.nodes().stream().anyMatch(n -> n.answers() && n.id().equals(id));
-        if (member && (up || !isAt(self, reachedAt(settings, files)))) {
+        if (member && (up || !isAt(self, reachedAt(settings, environment)))) {
             throw CommandException.invalidValue(
                     "id",
                     id.value(),
@@ -130,8 +131,8 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
      * result is null.
      */
     private static @Nullable ClusterConfig defaultNamedBySeeds(
-            NodeId id, Settings settings, ConfigurableEnvironment files) {
-        ClusterConfig file = NodesFile.readIfContains(id, settings.config(), files);
+            NodeId id, Settings settings, ConfigurableEnvironment environment) {
+        ClusterConfig file = NodesFile.readIfContains(id, settings.config(), environment);
         return file != null && hasLocalPortOf(file, settings.seeds()) ? file : null;
     }
 
@@ -147,40 +148,41 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
      * Returns the ring that the node saved, with the current addresses and quorums from the first
      * member that answers. If no member of this cluster answers, returns the saved ring unchanged.
      */
-    private static ClusterConfig asMembersSay(
-            ClusterConfig known, Settings settings, TlsSettings tls) {
+    private static ClusterConfig updatedByMembers(
+            ClusterConfig saved, Settings settings, TlsSettings tls) {
         try {
             ClusterConfig now =
-                    ask(settings.seeds(), tls.nodeClient(settings), SHORT_TIMEOUT).config();
-            return now.cluster().equals(known.cluster())
-                    ? Membership.of(known).updatedBy(now).withQuorumsOf(now).config()
-                    : known;
-        } catch (CommandException | IllegalArgumentException noNews) {
-            return known;
+                    fetchRing(settings.seeds(), tls.nodeClient(settings), REFRESH_TIMEOUT).config();
+            return now.cluster().equals(saved.cluster())
+                    ? Membership.of(saved).updatedBy(now).withQuorumsOf(now).config()
+                    : saved;
+        } catch (CommandException | IllegalArgumentException noAnswer) {
+            return saved;
         }
     }
 
     /**
      * Returns the ring of the first member that answers with a valid one. Fails if there is none.
      */
-    private static MembersReport ask(List<HostPort> members, NodeClient http, Duration timeout) {
+    private static MembersReport fetchRing(
+            List<HostPort> members, NodeClient http, Duration timeout) {
         List<String> reasons = new ArrayList<>();
         for (HostPort member : members) {
             try {
-                NodeClient.Response answer =
+                NodeClient.Response response =
                         http.send("GET", member.toString(), "/admin/ring", null, timeout);
-                MembersReport ring = answer.ok() ? answer.as(MembersReport.class) : null;
+                MembersReport ring = response.ok() ? response.as(MembersReport.class) : null;
                 if (ring != null && ring.config().n() > 0) {
                     return ring;
                 }
                 reasons.add(
-                        answer.status() == UNAUTHORIZED
+                        response.status() == UNAUTHORIZED
                                 ? member + " requires the secret (DYNAMO_SECRET)"
                                 : noNode(member));
             } catch (IOException e) {
-                String why = e.getMessage() == null ? "" : " (" + e.getMessage() + ")";
-                reasons.add("no answer from " + member + why);
-            } catch (RuntimeException notOne) {
+                String reason = e.getMessage() == null ? "" : " (" + e.getMessage() + ")";
+                reasons.add("no answer from " + member + reason);
+            } catch (RuntimeException notANode) {
                 reasons.add(noNode(member));
             }
         }
@@ -216,14 +218,17 @@ record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
     }
 
     private static Member self(
-            NodeId id, ClusterConfig cluster, Settings settings, ConfigurableEnvironment files) {
+            NodeId id,
+            ClusterConfig cluster,
+            Settings settings,
+            ConfigurableEnvironment environment) {
         if (cluster.ids().contains(id)) {
             return cluster.member(id);
         }
         HostPort agent = settings.agent();
         return new Member(
                 id,
-                address(reachedAt(settings, files), cluster),
+                address(reachedAt(settings, environment), cluster),
                 settings.zone(),
                 agent == null ? null : agent.toString());
     }

@@ -33,14 +33,14 @@ import java.util.stream.Stream;
 record UnpackedProgramCache(Path root) {
 
     /** So many of the folders that were used last stay, however old they are. */
-    static final int KEPT = 3;
+    static final int MIN_FOLDERS_KEPT = 3;
 
     /** Other folders are deleted when no server has used them for this time. */
-    static final Duration UNUSED = Duration.ofMinutes(10);
+    static final Duration MAX_UNUSED_TIME = Duration.ofMinutes(10);
 
     private static final String NAME = "mini-dynamo";
     private static final String SCRATCH = "scratch-";
-    private static final Pattern OWN = Pattern.compile("[0-9a-f-]{36}|" + SCRATCH + "\\d+");
+    private static final Pattern FOLDER_NAME = Pattern.compile("[0-9a-f-]{36}|" + SCRATCH + "\\d+");
     private static final Set<Path> IN_USE = ConcurrentHashMap.newKeySet();
 
     /**
@@ -49,22 +49,22 @@ record UnpackedProgramCache(Path root) {
      * if there is no place for it.
      */
     static @Nullable Path unpackedJar(String classPath) {
-        try (ProgramUnpacker files = ProgramUnpacker.read(classPath)) {
-            return files == null || !files.hasMainClasses()
+        try (ProgramUnpacker unpacker = ProgramUnpacker.read(classPath)) {
+            return unpacker == null || !unpacker.hasMainClasses()
                     ? null
-                    : unpackAnywhere(files).resolve(ProgramUnpacker.JAR);
+                    : unpackAnywhere(unpacker).resolve(ProgramUnpacker.JAR);
         } catch (IOException e) {
             return null;
         }
     }
 
-    private static Path unpackAnywhere(ProgramUnpacker files) throws IOException {
+    private static Path unpackAnywhere(ProgramUnpacker unpacker) throws IOException {
         try {
-            return open(cacheHome().resolve(NAME)).unpack(files);
+            return open(cacheHome().resolve(NAME)).unpack(unpacker);
         } catch (IOException | IllegalArgumentException noHome) {
             String user = System.getProperty("user.name").replaceAll("\\W", "_");
             return open(Path.of(System.getProperty("java.io.tmpdir"), NAME + "-" + user))
-                    .unpack(files);
+                    .unpack(unpacker);
         }
     }
 
@@ -101,27 +101,27 @@ record UnpackedProgramCache(Path root) {
     }
 
     /** Returns the folder with these files, and deletes the folders that are no longer used. */
-    Path unpack(ProgramUnpacker files) throws IOException {
-        Path folder = root.resolve(files.checksum());
+    Path unpack(ProgramUnpacker unpacker) throws IOException {
+        Path folder = root.resolve(unpacker.checksum());
         boolean exists = touch(folder);
         removeUnused();
-        if (!files.areIn(folder)) {
+        if (!unpacker.areIn(folder)) {
             if (exists) {
                 remove(folder);
             }
-            create(folder, files);
+            create(folder, unpacker);
         }
         return folder;
     }
 
-    private void create(Path folder, ProgramUnpacker files) throws IOException {
+    private void create(Path folder, ProgramUnpacker unpacker) throws IOException {
         Path scratch = newScratchFolder();
         try {
-            files.writeTo(scratch);
+            unpacker.writeTo(scratch);
             Files.move(scratch, folder, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             FileSystemUtils.deleteRecursively(scratch);
-            if (!files.areIn(folder)) { // otherwise another process was faster
+            if (!unpacker.areIn(folder)) { // otherwise another process was faster
                 throw e;
             }
         }
@@ -138,16 +138,18 @@ record UnpackedProgramCache(Path root) {
         try (Stream<Path> all = Files.list(root)) {
             newestFirst =
                     all.filter(folder ->
-                                    OWN.matcher(String.valueOf(folder.getFileName())).matches())
+                                    FOLDER_NAME
+                                            .matcher(String.valueOf(folder.getFileName()))
+                                            .matches())
                             .map(folder -> new Use(folder, folder.toFile().lastModified()))
                             .sorted(Comparator.comparingLong(Use::millis).reversed())
                             .toList();
         }
-        long limit = System.currentTimeMillis() - UNUSED.toMillis();
+        long limit = System.currentTimeMillis() - MAX_UNUSED_TIME.toMillis();
         int programs = 0;
         for (Use use : newestFirst) {
             boolean isProgram = !String.valueOf(use.folder().getFileName()).startsWith(SCRATCH);
-            boolean kept = isProgram && ++programs <= KEPT;
+            boolean kept = isProgram && ++programs <= MIN_FOLDERS_KEPT;
             if (!kept && use.millis() < limit) {
                 remove(use.folder());
             }

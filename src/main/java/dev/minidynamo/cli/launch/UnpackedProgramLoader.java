@@ -21,8 +21,8 @@ final class UnpackedProgramLoader {
     /** The system property with the original class path, if this process runs from a copy. */
     private static final String ORIGINAL = "original-class-path";
 
-    private static final Set<String> SERVERS = Set.of("agent", "console", "simulate");
-    private static final Set<String> ANSWERS = Set.of("-h", "--help", "-V", "--version");
+    private static final Set<String> SERVER_COMMANDS = Set.of("agent", "console", "simulate");
+    private static final Set<String> HELP_FLAGS = Set.of("-h", "--help", "-V", "--version");
 
     private UnpackedProgramLoader() {}
 
@@ -41,8 +41,10 @@ final class UnpackedProgramLoader {
     }
 
     static boolean startsServer(String... args) {
-        return Stream.of(args).noneMatch(ANSWERS::contains)
-                && (args.length == 0 || args[0].startsWith("-") || SERVERS.contains(args[0]));
+        return Stream.of(args).noneMatch(HELP_FLAGS::contains)
+                && (args.length == 0
+                        || args[0].startsWith("-")
+                        || SERVER_COMMANDS.contains(args[0]));
     }
 
     /** Returns the class path with which this process was started. */

@@ -38,7 +38,7 @@ final class AnswerExplainer {
     }
 
     Outcome outcome() {
-        ExplainResponse response = result.told();
+        ExplainResponse response = result.response();
         if (response == null) {
             return Outcome.FAILED;
         }
@@ -52,7 +52,7 @@ final class AnswerExplainer {
     }
 
     String why() {
-        ExplainResponse response = result.told();
+        ExplainResponse response = result.response();
         if (response == null) {
             return result.headline();
         }
@@ -69,10 +69,12 @@ final class AnswerExplainer {
             String write = form.puts() ? quoted(ValueLabel.ofText(form.value()), "It") : "It";
             return write + " replaced the values that the client had read.";
         }
-        List<String> owners = nodes(response, one -> one.standsFor() == null && wasSent(one));
-        List<String> keepers = nodes(response, one -> one.standsFor() != null && wasSent(one));
+        List<String> owners =
+                nodes(response, replica -> replica.standsFor() == null && wasSent(replica));
+        List<String> keepers =
+                nodes(response, replica -> replica.standsFor() != null && wasSent(replica));
         if (keepers.isEmpty() && response.hinted().isEmpty()) {
-            List<String> first = nodes(response, one -> one.kind().isAnswer());
+            List<String> first = nodes(response, replica -> replica.kind().isAnswer());
             return first.size() == 1
                     ? "The copy on %s was enough.".formatted(list(first))
                     : "The copies on %s were enough.".formatted(list(first));
@@ -110,8 +112,8 @@ final class AnswerExplainer {
                     ? "Neither write had seen the other. Unlike most keys, this one keeps both."
                     : "No write had seen the others, so this key kept all %d.".formatted(values);
         }
-        String answered = list(nodes(response, one -> one.kind().isAnswer()));
-        if (!cluster.hiddenFrom(form.node()).isEmpty()) {
+        String answered = list(nodes(response, replica -> replica.kind().isAnswer()));
+        if (!cluster.unreachableFrom(form.node()).isEmpty()) {
             return "%s answered from what its own side had.".formatted(form.node());
         }
         if (result.mayBeOld()) {
@@ -130,10 +132,10 @@ final class AnswerExplainer {
     }
 
     private String whyRefused(ExplainResponse response) {
-        List<String> unreachable = nodes(response, one -> one.kind() == Kind.DOWN);
+        List<String> unreachable = nodes(response, replica -> replica.kind() == Kind.DOWN);
         int owners = response.place().primaries().size();
         long reachable =
-                response.replicas().stream().filter(one -> one.kind() != Kind.DOWN).count();
+                response.replicas().stream().filter(replica -> replica.kind() != Kind.DOWN).count();
         if (unreachable.isEmpty() || reachable >= response.required()) {
             return result.headline();
         }
@@ -150,10 +152,10 @@ final class AnswerExplainer {
      * read. Copies with siblings are left out, because a later one need not replace an earlier one.
      */
     private Optional<CellPreview> missedCopy(ExplainResponse response) {
-        List<String> hidden = cluster.hiddenFrom(form.node());
+        List<String> otherSide = cluster.unreachableFrom(form.node());
         long answeredMillis = Objects.requireNonNullElse(response.writtenAtMillis(), 0L);
         return cluster.copies().compare(form.key().key(), cluster.ring()).holdings().stream()
-                .filter(holding -> hidden.contains(holding.node().value()))
+                .filter(holding -> otherSide.contains(holding.node().value()))
                 .map(holding -> holding.copy())
                 .filter(Objects::nonNull)
                 .filter(copy -> response.context() == null && !copy.unreadable())
@@ -171,9 +173,9 @@ final class AnswerExplainer {
         return replica.kind().isAnswer() || replica.kind() == Kind.PENDING;
     }
 
-    private static List<String> nodes(ExplainResponse response, Predicate<Replica> which) {
+    private static List<String> nodes(ExplainResponse response, Predicate<Replica> filter) {
         return response.replicas().stream()
-                .filter(which)
+                .filter(filter)
                 .map(Replica::node)
                 .distinct()
                 .sorted()

@@ -63,7 +63,7 @@ public record ConsoleAnswer(
 
     static ConsoleAnswer of(ConsoleForm form, ConsoleResult result, ClusterSnapshot cluster) {
         AnswerExplainer explainer = new AnswerExplainer(form, result, cluster);
-        ExplainResponse response = result.told();
+        ExplainResponse response = result.response();
         return new ConsoleAnswer(
                 form.key().key(),
                 verb(form),
@@ -84,7 +84,7 @@ public record ConsoleAnswer(
     }
 
     private static @Nullable Merge merge(ConsoleResult result) {
-        ExplainResponse response = result.told();
+        ExplainResponse response = result.response();
         if (response == null
                 || response.context() == null
                 || response.siblings().size() < 2

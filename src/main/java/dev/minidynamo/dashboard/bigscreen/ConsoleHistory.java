@@ -36,7 +36,8 @@ public final class ConsoleHistory {
 
     /** Returns the last answers about a key, the oldest first. */
     synchronized List<ConsoleAnswer> about(Key key) {
-        List<ConsoleAnswer> all = answers.stream().filter(one -> one.key().equals(key)).toList();
+        List<ConsoleAnswer> all =
+                answers.stream().filter(answer -> answer.key().equals(key)).toList();
         return all.subList(Math.max(0, all.size() - MAX_SHOWN), all.size());
     }
 

@@ -96,10 +96,10 @@ record KeyHeadline(String label, KeyCopyComparison copies, @Nullable NetworkSpli
                 .formatted(list(current), current.size() == 1 ? "has" : "have", label);
     }
 
-    private List<String> owners(Predicate<Holding> which) {
+    private List<String> owners(Predicate<Holding> filter) {
         return copies.holdings().stream()
                 .filter(holding -> copies.owners().contains(holding.node()))
-                .filter(which)
+                .filter(filter)
                 .map(holding -> holding.node().value())
                 .toList();
     }

@@ -47,6 +47,11 @@ import java.util.function.Predicate;
 public final class ClusterPoller {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterPoller.class);
+
+    /** The charts have one point for each poll. */
+    private static final long POLL_INTERVAL_MILLIS = 1_000;
+
+    /** Shorter than the interval, so that a silent node does not make the page miss a second. */
     private static final Duration TIMEOUT = Duration.ofMillis(900);
 
     /**
@@ -59,20 +64,20 @@ public final class ClusterPoller {
     private final Ring ring;
     private final NodeClient http;
     private final ProcessSupervisor supervisor;
-    private final CopyPoller copies;
+    private final CopyPoller copyPoller;
     private final Map<NodeId, LastReport> lastReports = new ConcurrentHashMap<>();
     private final List<Consumer<ClusterSnapshot>> listeners = new CopyOnWriteArrayList<>();
-    private final AtomicBoolean soon = new AtomicBoolean();
+    private final AtomicBoolean pollRequested = new AtomicBoolean();
     private volatile ClusterSnapshot snapshot;
 
     public ClusterPoller(ClusterConfig cluster, ProcessSupervisor supervisor, NodeClient http) {
         this.ring = new Ring(cluster);
         this.supervisor = supervisor;
         this.http = http;
-        this.copies = new CopyPoller(http);
+        this.copyPoller = new CopyPoller(http);
         this.snapshot = new ClusterSnapshot(0, ring, List.of(), List.of());
         this.snapshot = assemble();
-        supervisor.onEvent(event -> lookSoon());
+        supervisor.onEvent(event -> pollSoon());
     }
 
     /** Calls {@code listener} with each new snapshot. The listener must not block. */
@@ -92,35 +97,39 @@ public final class ClusterPoller {
      * Asks all nodes for their state now instead of at the next regular time. Does not wait for the
      * answers.
      */
-    public void lookSoon() {
-        if (soon.compareAndSet(false, true)) {
+    public void pollSoon() {
+        if (pollRequested.compareAndSet(false, true)) {
             Thread.ofPlatform().daemon().start(this::look);
         }
     }
 
     /** Includes a key in the next requests for copies. */
     public void choose(Key key) {
-        copies.choose(key);
+        copyPoller.choose(key);
     }
 
     /** Asks one node for its copies, and waits for the answer. The next snapshot has them. */
-    public void askForCopies(NodeProcessView node) {
-        copies.ask(node.id(), node.address(), TIMEOUT);
+    public void pollCopies(NodeProcessView node) {
+        copyPoller.poll(node.id(), node.address(), TIMEOUT);
     }
 
-    @Scheduled(fixedDelay = 1000)
+    /**
+     * Polls all nodes, and waits for their answers. The names of this class and this method are
+     * released, because they are labels of the metrics of scheduled tasks.
+     */
+    @Scheduled(fixedDelay = POLL_INTERVAL_MILLIS)
     public synchronized void look() {
-        soon.set(false);
+        pollRequested.set(false);
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             for (NodeProcessView node : supervisor.views()) {
-                threads.execute(() -> ask(node));
-                threads.execute(() -> askForCopies(node));
+                threads.execute(() -> pollStatus(node));
+                threads.execute(() -> pollCopies(node));
             }
         }
         followRing();
-        ClusterSnapshot seen = assemble();
-        snapshot = seen;
-        listeners.forEach(listener -> listener.accept(seen));
+        ClusterSnapshot assembled = assemble();
+        snapshot = assembled;
+        listeners.forEach(listener -> listener.accept(assembled));
     }
 
     /** If a node reports a newer ring, adopts this ring and its members. */
@@ -144,14 +153,14 @@ public final class ClusterPoller {
                             .members();
             if (next.config().cluster().equals(now.config().cluster())) {
                 ring.become(new Ring(next));
-                supervisor.follow(next.config());
+                supervisor.updateMembers(next.config());
             }
         } catch (IOException | IllegalArgumentException e) {
             LOG.debug("{} did not report its ring.", newest.id(), e); // the next look() asks again
         }
     }
 
-    private void ask(NodeProcessView node) {
+    private void pollStatus(NodeProcessView node) {
         NodeReport report = http.status(node.address(), TIMEOUT);
         LastReport before = lastReport(node.id());
         lastReports.put(
@@ -179,10 +188,11 @@ public final class ClusterPoller {
                             .orElse(now);
             nodes.add(new NodeSnapshot(view, condition, since, lastReport(view.id())));
         }
-        Ring fixed = new Ring(ring);
-        ClusterCopies held =
-                copies.assemble(views.stream().map(NodeProcessView::id).toList(), fixed, now);
-        return new ClusterSnapshot(now, fixed, nodes, links, held);
+        Ring ringCopy = new Ring(ring);
+        ClusterCopies copies =
+                copyPoller.assemble(
+                        views.stream().map(NodeProcessView::id).toList(), ringCopy, now);
+        return new ClusterSnapshot(now, ringCopy, nodes, links, copies);
     }
 
     /**
@@ -194,13 +204,13 @@ public final class ClusterPoller {
         for (NodeProcessView view : views) {
             String id = view.id().value();
             LastReport known = lastReport(view.id());
-            boolean same = known.answering() || SAME_PROCESS.contains(view.state());
+            boolean sameProcess = known.answering() || SAME_PROCESS.contains(view.state());
             known.report()
                     .links()
                     .forEach((peer, fault) -> {
                         long until = known.atMillis() + fault.leftMillis();
                         boolean listed = links.stream().anyMatch(link -> link.joins(id, peer));
-                        if (same && until > now && !listed) {
+                        if (sameProcess && until > now && !listed) {
                             links.add(new Link(id, peer, fault, until));
                         }
                     });
@@ -217,15 +227,17 @@ public final class ClusterPoller {
             case STARTING -> NodeCondition.STARTING;
             case PAUSED -> NodeCondition.PAUSED;
             case KILLED, CRASHED, STOPPED -> NodeCondition.DOWN;
-            case UNKNOWN -> answers ? seen(view.id(), links) : NodeCondition.UNKNOWN;
-            case UP -> answers ? seen(view.id(), links) : NodeCondition.SUSPECT;
+            case UNKNOWN ->
+                    answers ? conditionOfAnswering(view.id(), links) : NodeCondition.UNKNOWN;
+            case UP -> answers ? conditionOfAnswering(view.id(), links) : NodeCondition.SUSPECT;
         };
     }
 
-    private NodeCondition seen(NodeId node, List<Link> links) {
+    private NodeCondition conditionOfAnswering(NodeId node, List<Link> links) {
         String id = node.value();
         List<NodeId> peers = ring.nodes().stream().filter(peer -> !peer.equals(node)).toList();
-        Predicate<NodeId> cut = peer -> links.stream().anyMatch(one -> one.cuts(id, peer.value()));
+        Predicate<NodeId> cut =
+                peer -> links.stream().anyMatch(link -> link.cuts(id, peer.value()));
         if (!peers.isEmpty() && peers.stream().allMatch(cut)) {
             return NodeCondition.CUT_OFF; // known before the other nodes suspect this node
         }

@@ -136,7 +136,7 @@ public record ClusterSnapshot(
                 && hints() == 0
                 && copies.differing() == 0
                 && catchingUp().isEmpty()
-                && (nodes.size() == 1 || nodes.stream().allMatch(NodeSnapshot::compares));
+                && (nodes.size() == 1 || nodes.stream().allMatch(NodeSnapshot::hasRunAntiEntropy));
     }
 
     /** Returns the number of keys on the node that has most of them. */
@@ -162,9 +162,10 @@ public record ClusterSnapshot(
      * adopt the newer one.
      */
     public List<String> onAnotherRing() {
-        String own = Long.toHexString(ring.fingerprint());
+        String fingerprint = Long.toHexString(ring.fingerprint());
         return members()
-                .filter(node -> node.answering() && !own.equals(node.report().ringFingerprint()))
+                .filter(node ->
+                        node.answering() && !fingerprint.equals(node.report().ringFingerprint()))
                 .filter(node -> node.report().ringEpoch() == ring.members().changes())
                 .map(NodeSnapshot::id)
                 .toList();
@@ -215,7 +216,7 @@ public record ClusterSnapshot(
     /**
      * Returns the running members that {@code node} cannot reach, such as after a network split.
      */
-    public List<String> hiddenFrom(String node) {
+    public List<String> unreachableFrom(String node) {
         List<NodeId> reached =
                 node(node).map(from -> reached(from, nodes.stream())).orElse(List.of());
         return running()
@@ -263,7 +264,7 @@ public record ClusterSnapshot(
                         ring.preferenceList(partition).primaries().stream()
                                 .filter(node -> !pending.getOrDefault(node, none).get(partition))
                                 .toList())
-                .filter(there -> !there.isEmpty())
+                .filter(withData -> !withData.isEmpty())
                 .forEach(holders::add);
         return holders;
     }
@@ -299,7 +300,7 @@ public record ClusterSnapshot(
     /**
      * Returns the value that {@link #spare()} will have once all owners have received their data.
      */
-    public int spareThen() {
+    public int spareAfterCatchUp() {
         return spare(owners());
     }
 
@@ -328,16 +329,18 @@ public record ClusterSnapshot(
      * Returns how many more nodes must be up, whichever they are, until every key can be read and
      * written.
      */
-    public int missing() {
+    public int missingNodes() {
         int ownersThatMeetEachKey = ring.members().staying().size() - config().n() + 1;
         int needed = Math.max(ownersThatMeetEachKey, Math.max(config().r(), config().w()));
-        int most = readers().mapToInt(node -> reached(node, healthy()).size()).max().orElse(0);
-        return Math.max(1, needed - most);
+        int maxReached =
+                readers().mapToInt(node -> reached(node, healthy()).size()).max().orElse(0);
+        return Math.max(1, needed - maxReached);
     }
 
     /** Whether writes are served now, but would not be without this node. */
     public boolean losesWritesWithout(String node) {
-        List<NodeSnapshot> others = nodes.stream().filter(one -> !one.id().equals(node)).toList();
+        List<NodeSnapshot> others =
+                nodes.stream().filter(other -> !other.id().equals(node)).toList();
         return takesWrites() && !new ClusterSnapshot(atMillis, ring, others, links).takesWrites();
     }
 
@@ -362,7 +365,7 @@ public record ClusterSnapshot(
      * keys. These are the healthy nodes, because a node that is cut off knows only its own data. If
      * no node is healthy, returns all nodes that answer.
      */
-    public List<NodeSnapshot> toAsk() {
+    public List<NodeSnapshot> nodesToAsk() {
         List<NodeSnapshot> answering = nodes.stream().filter(NodeSnapshot::answering).toList();
         List<NodeSnapshot> healthy = answering.stream().filter(NodeSnapshot::healthy).toList();
         return healthy.isEmpty() ? answering : healthy;

@@ -27,8 +27,8 @@ public final class EventTimeline {
     public static final List<String> CATEGORIES =
             List.of("process", "links", "membership", "hints", "repair", "storage", "other");
 
-    private static final int KEPT = 400;
-    private static final long FOLDED_WITHIN_MILLIS = 60_000;
+    private static final int MAX_EVENTS = 400;
+    private static final long REPEAT_WINDOW_MILLIS = 60_000;
 
     /**
      * One event. Its text is a phrase that follows the name of the node. If the event is repeated,
@@ -48,10 +48,10 @@ public final class EventTimeline {
          * happened within a minute, and the texts differ only in their numbers, such as "1 hint
          * stored" and "12 hints stored".
          */
-        private boolean isLike(long otherMillis, String otherKind, String otherText) {
+        private boolean isRepeatedBy(long otherMillis, String otherKind, String otherText) {
             return kind.equals(otherKind)
                     && withoutNumbers(text).equals(withoutNumbers(otherText))
-                    && Math.abs(atMillis - otherMillis) < FOLDED_WITHIN_MILLIS;
+                    && Math.abs(atMillis - otherMillis) < REPEAT_WINDOW_MILLIS;
         }
 
         private static String withoutNumbers(String text) {
@@ -92,15 +92,15 @@ public final class EventTimeline {
     }
 
     /** Adds the nodes' events since the last snapshot; must be called by one thread only. */
-    public void take(ClusterSnapshot snapshot) {
+    public void addEventsOf(ClusterSnapshot snapshot) {
         for (NodeSnapshot node : snapshot.nodes()) {
-            String run = node.id() + "@" + node.report().startedMillis();
+            String process = node.id() + "@" + node.report().startedMillis();
             for (NodeEvent event : node.report().events()) {
-                if (event.sequence() > lastSequence.getOrDefault(run, 0L)) {
-                    lastSequence.put(run, event.sequence());
+                if (event.sequence() > lastSequence.getOrDefault(process, 0L)) {
+                    lastSequence.put(process, event.sequence());
                     String kind = event.kind().toLowerCase(Locale.ROOT);
-                    String words = kind.replace("peer_down", "peer lost").replace('_', ' ');
-                    add(event.atMillis(), node.id(), category(kind), words, event.text());
+                    String shownKind = kind.replace("peer_down", "peer lost").replace('_', ' ');
+                    add(event.atMillis(), node.id(), category(kind), shownKind, event.text());
                 }
             }
         }
@@ -116,28 +116,28 @@ public final class EventTimeline {
         };
     }
 
-    private void add(long at, String node, String category, String kind, String text) {
-        Event event = list(at, node, category, kind, text);
+    private void add(long atMillis, String node, String category, String kind, String text) {
+        Event event = insert(atMillis, node, category, kind, text);
         // Called without the lock of this object. Otherwise, a deadlock is possible with a thread
         // that holds the lock of a listener and calls newestFirst().
         listeners.forEach(listener -> listener.accept(event));
     }
 
-    private synchronized Event list(
-            long at, String node, String category, String kind, String text) {
+    private synchronized Event insert(
+            long atMillis, String node, String category, String kind, String text) {
         Event last =
                 events.reversed().stream()
                         .filter(event -> event.node().equals(node))
                         .findFirst()
-                        .filter(event -> event.isLike(at, kind, text))
+                        .filter(event -> event.isRepeatedBy(atMillis, kind, text))
                         .orElse(null);
         events.remove(last);
         long id = last == null ? nextId++ : last.id();
         int times = last == null ? 1 : last.times() + 1;
-        Event event = new Event(id, at, node, category, kind, text, times);
+        Event event = new Event(id, atMillis, node, category, kind, text, times);
         events.add(event);
         events.sort(Comparator.comparingLong(Event::atMillis));
-        if (events.size() > KEPT) {
+        if (events.size() > MAX_EVENTS) {
             events.removeFirst();
         }
         return event;

@@ -17,25 +17,26 @@ public record NetworkSplit(List<List<String>> sides, boolean cut) {
     public static Optional<NetworkSplit> of(ClusterSnapshot snapshot) {
         BiPredicate<NodeSnapshot, NodeSnapshot> cut =
                 (a, b) -> snapshot.links().stream().anyMatch(link -> link.cuts(a.id(), b.id()));
-        BiPredicate<NodeSnapshot, NodeSnapshot> unheard =
+        BiPredicate<NodeSnapshot, NodeSnapshot> mutuallyDown =
                 (a, b) -> a.report().considersDown(b.id()) && b.report().considersDown(a.id());
         List<NodeSnapshot> running = snapshot.running().toList();
         return sides(snapshot.nodes(), cut)
                 .or(() -> sides(running, cut))
                 .map(sides -> new NetworkSplit(sides, true))
-                .or(() -> sides(running, unheard).map(sides -> new NetworkSplit(sides, false)));
+                .or(() ->
+                        sides(running, mutuallyDown).map(sides -> new NetworkSplit(sides, false)));
     }
 
     private static Optional<List<List<String>>> sides(
             List<NodeSnapshot> nodes, BiPredicate<NodeSnapshot, NodeSnapshot> apart) {
-        List<NodeSnapshot> left = new ArrayList<>(nodes);
+        List<NodeSnapshot> unassigned = new ArrayList<>(nodes);
         List<List<String>> sides = new ArrayList<>();
-        while (!left.isEmpty()) {
-            List<NodeSnapshot> side = new ArrayList<>(List.of(left.removeFirst()));
+        while (!unassigned.isEmpty()) {
+            List<NodeSnapshot> side = new ArrayList<>(List.of(unassigned.removeFirst()));
             for (int i = 0; i < side.size(); i++) {
                 NodeSnapshot member = side.get(i);
-                side.addAll(left.stream().filter(node -> !apart.test(member, node)).toList());
-                left.removeIf(node -> !apart.test(member, node));
+                side.addAll(unassigned.stream().filter(node -> !apart.test(member, node)).toList());
+                unassigned.removeIf(node -> !apart.test(member, node));
             }
             sides.add(side.stream().map(NodeSnapshot::id).toList());
         }

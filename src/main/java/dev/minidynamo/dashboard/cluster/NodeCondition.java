@@ -23,21 +23,22 @@ public enum NodeCondition {
      * is cut off if the network splits into two equal halves, which may both serve requests.
      */
     public static NodeCondition of(String id, NodeReport report, Collection<NodeReport> others) {
-        if (most(others, other -> other.considersDown(id))) {
+        if (majorityReports(others, other -> other.considersDown(id))) {
             return CUT_OFF;
         }
-        if (most(others, other -> other.suspects(id))) {
+        if (majorityReports(others, other -> other.suspects(id))) {
             return SUSPECT;
         }
         return report.store().log().spaceShort() ? DISK_FULL : UP;
     }
 
     /**
-     * Whether the test {@code say} holds for the reports of more than half of all nodes. The judged
-     * node is one of these nodes, and the test does not hold for it.
+     * Whether {@code test} holds for the reports of more than half of all nodes. The judged node is
+     * one of these nodes, and the test does not hold for it.
      */
-    private static boolean most(Collection<NodeReport> others, Predicate<NodeReport> say) {
-        return others.stream().filter(say).count() * 2 > others.size() + 1;
+    private static boolean majorityReports(
+            Collection<NodeReport> others, Predicate<NodeReport> test) {
+        return others.stream().filter(test).count() * 2 > others.size() + 1;
     }
 
     public String word() {

@@ -9,7 +9,7 @@ import java.util.List;
 
 /** The state of one node at one moment, and the time since which it is in this condition. */
 public record NodeSnapshot(
-        NodeProcessView view, NodeCondition condition, long sinceMillis, LastReport told) {
+        NodeProcessView view, NodeCondition condition, long sinceMillis, LastReport lastReport) {
 
     /**
      * The last report of a node, and whether it still answers. {@code atMillis} is the time of the
@@ -33,11 +33,11 @@ public record NodeSnapshot(
     }
 
     public NodeReport report() {
-        return told.report();
+        return lastReport.report();
     }
 
     public boolean answering() {
-        return told.answering();
+        return lastReport.answering();
     }
 
     /** Returns how long the process had run at its last report. */
@@ -53,7 +53,7 @@ public record NodeSnapshot(
     }
 
     /** Whether anti-entropy is on, and has run since the node started. */
-    boolean compares() {
+    boolean hasRunAntiEntropy() {
         return report().antiEntropy().enabled() && report().antiEntropy().lastRunMillis() > 0;
     }
 

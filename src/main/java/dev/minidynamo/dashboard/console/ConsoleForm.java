@@ -72,11 +72,11 @@ public record ConsoleForm(
     }
 
     /**
-     * Returns the request as a curl command. If {@code token}, the command sends the API token from
-     * the environment variable {@code DYNAMO_API_TOKEN}.
+     * Returns the request as a curl command. If {@code withToken}, the command sends the API token
+     * from the environment variable {@code DYNAMO_API_TOKEN}.
      */
-    String curl(String server, boolean token) {
-        String curl = token ? "curl -H \"Authorization: Bearer $DYNAMO_API_TOKEN\" " : "curl ";
+    String curl(String server, boolean withToken) {
+        String curl = withToken ? "curl -H \"Authorization: Bearer $DYNAMO_API_TOKEN\" " : "curl ";
         if (!reads() && !context.isEmpty()) {
             curl += "-H " + quoted("Dynamo-Context: " + context) + " ";
         }

@@ -30,27 +30,30 @@ final class ConsoleRequestTrace {
     }
 
     static List<Step> of(
-            ConsoleForm form, KeyPlacement place, Map<String, List<Row>> rounds, String last) {
+            ConsoleForm form,
+            KeyPlacement placement,
+            Map<String, List<Row>> rounds,
+            String outcome) {
         String node = form.node();
         ConsoleRequestTrace trace = new ConsoleRequestTrace(node);
-        String what = form.operation() + " " + form.key().text();
-        trace.add("client", "", node, "A client sends " + node + " a request: " + what);
-        if (place.token() != null) {
-            String owners = String.join(", ", place.primaries());
-            String text = "The token of the key is " + place.token() + ". Its replicas are ";
+        String request = form.operation() + " " + form.key().text();
+        trace.add("client", "", node, "A client sends " + node + " a request: " + request);
+        if (placement.token() != null) {
+            String owners = String.join(", ", placement.primaries());
+            String text = "The token of the key is " + placement.token() + ". Its replicas are ";
             trace.add("place", node, node, text + owners);
         }
         rounds.forEach((title, rows) -> {
             if (!title.isEmpty()) {
                 trace.add("place", node, node, title);
             }
-            rows.forEach(trace::asked);
+            rows.forEach(trace::addRequest);
             rows.stream()
                     .filter(row -> !row.replica().kind().isSkipped())
                     .sorted(Comparator.comparingLong(ConsoleRequestTrace::answeredAt))
-                    .forEach(trace::answered);
+                    .forEach(trace::addAnswer);
         });
-        trace.steps.add(new Step("done", node, "", last));
+        trace.steps.add(new Step("done", node, "", outcome));
         return trace.steps;
     }
 
@@ -75,20 +78,20 @@ final class ConsoleRequestTrace {
         return micros == 0 ? Long.MAX_VALUE : micros;
     }
 
-    private void asked(Row row) {
+    private void addRequest(Row row) {
         String node = row.replica().node();
         Kind answer = row.replica().kind();
         if (answer.isSkipped()) {
-            String is = row.answer().equals("unreachable") ? " is unreachable " : " ";
-            add("skip", coordinator, node, node + is + row.meaning());
+            String separator = row.answer().equals("unreachable") ? " is unreachable " : " ";
+            add("skip", coordinator, node, node + separator + row.meaning());
         } else if (answer != Kind.HINTED || row.replica().elapsedMicros() > 0) {
             // If a hint was stored for a silent node, the node may not have been asked at all.
-            String whom = node.equals(coordinator) ? "its own store" : node;
-            add("ask", coordinator, node, coordinator + " sends the request to " + whom);
+            String target = node.equals(coordinator) ? "its own store" : node;
+            add("ask", coordinator, node, coordinator + " sends the request to " + target);
         }
     }
 
-    private void answered(Row row) {
+    private void addAnswer(Row row) {
         String node = row.replica().node();
         long micros = row.replica().elapsedMicros();
         String text = node + (micros == 0 ? "" : " after " + DisplayFormat.micros(micros));

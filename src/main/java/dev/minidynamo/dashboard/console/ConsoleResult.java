@@ -32,7 +32,7 @@ public record ConsoleResult(
         boolean good,
         boolean mayBeOld,
         String headline,
-        @Nullable ExplainResponse told,
+        @Nullable ExplainResponse response,
         @Nullable String value,
         Map<String, List<Row>> rounds,
         String curl,
@@ -44,8 +44,8 @@ public record ConsoleResult(
     /** Returns the format of a merged value: the chosen one, or hex if a sibling is not text. */
     public ConsoleValueFormat mergeFormat(ConsoleValueFormat chosen) {
         boolean binary =
-                told != null
-                        && told.siblings().stream()
+                response != null
+                        && response.siblings().stream()
                                 .anyMatch(one ->
                                         chosen.fallsBackToHex(one.bytes(), one.contentType()));
         return binary ? ConsoleValueFormat.HEX : chosen;
@@ -54,10 +54,10 @@ public record ConsoleResult(
     /** Returns all distinct siblings, as a proposal for the merged value. */
     public String merged(ConsoleValueFormat chosen) {
         ConsoleValueFormat format = mergeFormat(chosen);
-        return told == null
+        return response == null
                 ? ""
-                : told.siblings().stream()
-                        .map(each -> format.show(each.bytes(), each.contentType()))
+                : response.siblings().stream()
+                        .map(sibling -> format.show(sibling.bytes(), sibling.contentType()))
                         .distinct()
                         .collect(
                                 Collectors.joining(
@@ -66,12 +66,12 @@ public record ConsoleResult(
 
     /** Says for which nodes a write has left hints, and where; empty if it has left none. */
     public String hints() {
-        if (told == null) {
+        if (response == null) {
             return "";
         }
         List<String> sentences = new ArrayList<>();
-        Set<String> others = new TreeSet<>(told.hinted());
-        for (Replica fallback : fallbacks(told)) {
+        Set<String> others = new TreeSet<>(response.hinted());
+        for (Replica fallback : fallbacks(response)) {
             sentences.add(
                     fallback.node() + " stored it as a hint for " + fallback.standsFor() + ".");
             others.remove(fallback.standsFor());
@@ -98,10 +98,12 @@ public record ConsoleResult(
         if (response == null) {
             return refused(answer.refusal(form.node()), curl);
         }
-        List<String> hidden = cluster.hiddenFrom(form.node());
-        boolean mayBeOld = mayBeOld(response, cluster.config(), hidden.size());
+        List<String> unreachable = cluster.unreachableFrom(form.node());
+        boolean mayBeOld = mayBeOld(response, cluster.config(), unreachable.size());
         String headline =
-                mayBeOld ? oldHeadline(response, form.node(), hidden) : headline(form, response);
+                mayBeOld
+                        ? oldHeadline(response, form.node(), unreachable)
+                        : headline(form, response);
         Map<String, List<Row>> rounds = new LinkedHashMap<>();
         for (ExplainResponse.Round round : response.rounds()) {
             rounds.put(
@@ -130,7 +132,7 @@ public record ConsoleResult(
      */
     private static Stream<Replica> asked(ExplainResponse response, ExplainResponse.Round round) {
         boolean one = round.round().equals("ask") && "sloppy".equals(response.consistency());
-        return round.replicas().stream().filter(each -> !one || each.kind() != Kind.UNASKED);
+        return round.replicas().stream().filter(sibling -> !one || sibling.kind() != Kind.UNASKED);
     }
 
     private static String title(ConsoleForm form, ExplainResponse response, String round) {
@@ -159,29 +161,35 @@ public record ConsoleResult(
 
     /**
      * Whether W nodes may have stored a newer write that a sloppy read did not see: W primaries
-     * that did not answer, or W running nodes on the other side of a network split. {@code hidden}
-     * is the number of the latter.
+     * that did not answer, or W running nodes on the other side of a network split. {@code
+     * unreachable} is the number of the latter.
      */
-    private static boolean mayBeOld(ExplainResponse response, ClusterConfig config, int hidden) {
+    private static boolean mayBeOld(
+            ExplainResponse response, ClusterConfig config, int unreachable) {
         boolean read = List.of("found", "not found").contains(String.valueOf(response.outcome()));
-        long own = answered(response).stream().filter(one -> one.standsFor() == null).count();
-        return read && !isStrict(response) && Math.max(config.n() - own, hidden) >= config.w();
+        long answeringOwners =
+                answered(response).stream().filter(one -> one.standsFor() == null).count();
+        return read
+                && !isStrict(response)
+                && Math.max(config.n() - answeringOwners, unreachable) >= config.w();
     }
 
-    private static String oldHeadline(ExplainResponse response, String node, List<String> hidden) {
+    private static String oldHeadline(
+            ExplainResponse response, String node, List<String> unreachable) {
         int count = answered(response).size();
-        String those = count == 1 ? "the one replica that answered" : "the replicas that answered";
+        String answering =
+                count == 1 ? "the one replica that answered" : "the replicas that answered";
         boolean late = response.replicas().stream().anyMatch(one -> one.kind() == Kind.PENDING);
         String others = late ? "Others had not answered yet" : "Others could not be reached";
-        if (!hidden.isEmpty()) {
-            others = node + " cannot reach " + DisplayFormat.list(hidden);
+        if (!unreachable.isEmpty()) {
+            others = node + " cannot reach " + DisplayFormat.list(unreachable);
         }
         int values = response.siblings().size();
         String found = values > 1 ? values + " concurrent values" : "Newest value";
         return "found".equals(response.outcome())
-                ? "%s of %s. %s, so this may be old.".formatted(found, those, others)
+                ? "%s of %s. %s, so this may be old.".formatted(found, answering, others)
                 : "No value on %s. %s, %s may have one."
-                        .formatted(those, others, hidden.isEmpty() ? "and" : "which");
+                        .formatted(answering, others, unreachable.isEmpty() ? "and" : "which");
     }
 
     private static String headline(ConsoleForm form, ExplainResponse response) {
@@ -192,7 +200,7 @@ public record ConsoleResult(
                         good(response), fallbacks(response).isEmpty() ? "replica" : "node");
         return switch (response.outcome()) {
             case "written" ->
-                    "%s on %s (W=%d).".formatted(capital(done), acks, response.required());
+                    "%s on %s (W=%d).".formatted(capitalize(done), acks, response.required());
             case "found" ->
                     response.siblings().size() > 1
                             ? response.siblings().size() + " concurrent values."
@@ -203,10 +211,10 @@ public record ConsoleResult(
             case "conflict", "rejected" -> "Refused: %s. Nothing was %s.".formatted(why, done);
             case "indeterminate" ->
                     "%s on %s, but W=%d. The write may still take effect later."
-                            .formatted(capital(done), acks, response.required());
+                            .formatted(capitalize(done), acks, response.required());
             case "disk full" ->
                     "%s on %s, but W=%d. The others have no space left."
-                            .formatted(capital(done), acks, response.required());
+                            .formatted(capitalize(done), acks, response.required());
             case "unavailable" ->
                     response.replicas().stream().allMatch(one -> one.kind().isSkipped())
                             ? "Refused: too few of the key's replicas can be reached (R=%d)."
@@ -217,7 +225,7 @@ public record ConsoleResult(
         };
     }
 
-    private static String capital(String word) {
+    private static String capitalize(String word) {
         return Character.toUpperCase(word.charAt(0)) + word.substring(1);
     }
 

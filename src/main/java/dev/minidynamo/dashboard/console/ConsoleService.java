@@ -23,11 +23,11 @@ import java.util.stream.Stream;
 
 /** Sends the console's requests for keys to the nodes, and converts the answers for the page. */
 @Service
-public record ConsoleService(ClusterPoller watch, NodeClient http, Environment settings) {
+public record ConsoleService(ClusterPoller poller, NodeClient http, Environment environment) {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(8);
-    private static final Duration LOOK = Duration.ofSeconds(3);
-    private static final int PAGE = 25;
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(8);
+    private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(3);
+    private static final int KEYS_PER_PAGE = 25;
 
     /**
      * Returns the address at which users reach a node. The setting {@code dynamo.published} can
@@ -35,9 +35,9 @@ public record ConsoleService(ClusterPoller watch, NodeClient http, Environment s
      * use.
      */
     public String published(String node) {
-        return Stream.of(settings.getProperty("dynamo.published", "").split("[,\\s]+"))
-                .filter(each -> each.startsWith(node + "="))
-                .map(each -> each.substring(node.length() + 1))
+        return Stream.of(environment.getProperty("dynamo.published", "").split("[,\\s]+"))
+                .filter(entry -> entry.startsWith(node + "="))
+                .map(entry -> entry.substring(node.length() + 1))
                 .findFirst()
                 .orElseGet(() -> address(node));
     }
@@ -48,7 +48,7 @@ public record ConsoleService(ClusterPoller watch, NodeClient http, Environment s
     }
 
     private ClusterConfig config() {
-        return watch.snapshot().shown();
+        return poller.snapshot().shown();
     }
 
     private String address(String node) {
@@ -63,8 +63,9 @@ public record ConsoleService(ClusterPoller watch, NodeClient http, Environment s
             curl = form.curl(url(form.node()), http.hasApiToken());
             String path = form.path() + "&explain=true";
             String context = form.reads() ? "" : form.context();
-            Response answer = http.send(form.method(), address, path, body, context, TIMEOUT);
-            return ConsoleResult.of(form, answer, curl, watch.snapshot());
+            Response response =
+                    http.send(form.method(), address, path, body, context, REQUEST_TIMEOUT);
+            return ConsoleResult.of(form, response, curl, poller.snapshot());
         } catch (IllegalArgumentException e) {
             return ConsoleResult.refused(String.valueOf(e.getMessage()), "");
         } catch (IOException e) {
@@ -73,42 +74,43 @@ public record ConsoleService(ClusterPoller watch, NodeClient http, Environment s
     }
 
     public KeyReplicasReport lookup(EncodedKey key) throws IOException {
-        return ask("/debug/explain?key=" + key.encoded(), KeyReplicasReport.class).sorted();
+        return queryAnyNode("/debug/explain?key=" + key.encoded(), KeyReplicasReport.class)
+                .sorted();
     }
 
-    public KeyPage browse(String prefix, String cursor) throws IOException {
-        String path = "/kv?limit=" + PAGE + "&prefix=" + EncodedKey.encode(prefix);
+    public KeyPage listKeys(String prefix, String cursor) throws IOException {
+        String path = "/kv?limit=" + KEYS_PER_PAGE + "&prefix=" + EncodedKey.encode(prefix);
         String from = cursor.isEmpty() ? "" : "&cursor=" + EncodedKey.encode(cursor);
-        return ask(path + from, KeyPage.class);
+        return queryAnyNode(path + from, KeyPage.class);
     }
 
     /** Returns a page of the hints that {@code node} keeps for {@code target}. */
-    public HintPage hints(String node, String target, String cursor) throws IOException {
+    public HintPage listHints(String node, String target, String cursor) throws IOException {
         NodeSnapshot keeper =
-                watch.snapshot()
+                poller.snapshot()
                         .node(node)
                         .filter(NodeSnapshot::answering)
                         .orElseThrow(() -> new IOException(node + " does not answer."));
-        if (watch.snapshot().copies().of(keeper.view().id()).status() == Status.UNSUPPORTED) {
+        if (poller.snapshot().copies().of(keeper.view().id()).status() == Status.UNSUPPORTED) {
             throw new IOException(node + " has an older version, which does not list its hints.");
         }
         String path =
                 "/copies/hints?target=%s&cursor=%s"
                         .formatted(EncodedKey.encode(target), EncodedKey.encode(cursor));
-        return http.getJson(keeper.view().address(), path, HintPage.class, LOOK);
+        return http.getJson(keeper.view().address(), path, HintPage.class, QUERY_TIMEOUT);
     }
 
-    private <T> T ask(String path, Class<T> kind) throws IOException {
-        List<NodeSnapshot> nodes = watch.snapshot().toAsk();
+    private <T> T queryAnyNode(String path, Class<T> type) throws IOException {
+        List<NodeSnapshot> nodes = poller.snapshot().nodesToAsk();
         if (nodes.isEmpty()) {
             throw new IOException("No node answers.");
         }
-        return http.getJson(nodes.getFirst().view().address(), path, kind, LOOK);
+        return http.getJson(nodes.getFirst().view().address(), path, type, QUERY_TIMEOUT);
     }
 
     /** Stores sample keys through healthy nodes; returns the number of stored keys. */
     public int loadSamples(int count) {
-        List<NodeSnapshot> nodes = watch.snapshot().toAsk();
+        List<NodeSnapshot> nodes = poller.snapshot().nodesToAsk();
         return (int)
                 IntStream.range(0, nodes.isEmpty() ? 0 : count)
                         .parallel()

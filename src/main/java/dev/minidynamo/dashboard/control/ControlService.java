@@ -41,16 +41,16 @@ public final class ControlService {
     public static final String ANTI_ENTROPY = "/admin/anti-entropy";
     public static final String HINTS = "/admin/hints";
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
-    private static final Duration CHANGING = Duration.ofSeconds(10);
-    private static final Duration JOINING = Duration.ofSeconds(100);
+    private static final Duration SETTING_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration OPERATION_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(100);
 
     private final ProcessSupervisor supervisor;
     private final NodeClient http;
     private final EventStreamHub hub;
     private final ClusterPoller poller;
     private final EventTimeline timeline;
-    private final LinkFaultSender links;
+    private final LinkFaultSender linkFaults;
     private final AtomicBoolean healing = new AtomicBoolean();
 
     public ControlService(
@@ -64,8 +64,8 @@ public final class ControlService {
         this.hub = hub;
         this.poller = poller;
         this.timeline = timeline;
-        this.links = new LinkFaultSender(supervisor, http);
-        poller.onSnapshot(this::tellWhenHealed);
+        this.linkFaults = new LinkFaultSender(supervisor, http);
+        poller.onSnapshot(this::reportEndOfHealing);
     }
 
     /** Whether this action would make the cluster refuse writes, even if only during a restart. */
@@ -81,16 +81,16 @@ public final class ControlService {
     /** Carries out an action, waits for its effect, and returns a sentence about the result. */
     public String act(String node, Action action) {
         NodeId id = supervisor.node(new NodeId(node)).id();
-        hub.doing(node, action.doing);
+        hub.showAction(node, action.progressText);
         if (poller.snapshot().runs(node)) { // the table shows these copies while the node is away
-            poller.askForCopies(supervisor.node(id).view());
+            poller.pollCopies(supervisor.node(id).view());
         }
         try {
             Long pid = supervisor.act(id, action).pid();
-            return node + action.done + (pid == null ? "." : " (process " + pid + ").");
+            return node + action.resultText + (pid == null ? "." : " (process " + pid + ").");
         } finally {
-            hub.doing(node, "");
-            poller.lookSoon();
+            hub.showAction(node, "");
+            poller.pollSoon();
         }
     }
 
@@ -98,16 +98,17 @@ public final class ControlService {
     public String maintain(String node, String command) {
         String address = supervisor.node(new NodeId(node)).view().address();
         try {
-            Response answer = http.send("POST", address, "/admin/" + command, null, CHANGING);
-            JsonNode result = answer.as(JsonNode.class);
-            if (!answer.ok() || result == null) {
-                throw new ControlException(answer.refusal(node));
+            Response response =
+                    http.send("POST", address, "/admin/" + command, null, OPERATION_TIMEOUT);
+            JsonNode result = response.as(JsonNode.class);
+            if (!response.ok() || result == null) {
+                throw new ControlException(response.refusal(node));
             }
             return node + ": " + result.path("outcome").asString("Done.");
         } catch (IOException e) {
             throw new ControlException(node + " did not answer in time.", e);
         } finally {
-            poller.lookSoon();
+            poller.pollSoon();
         }
     }
 
@@ -116,19 +117,19 @@ public final class ControlService {
     }
 
     public RingChangePreview planToAdd() {
-        ClusterSnapshot now = poller.snapshot();
-        return RingChangePreview.join(now, supervisor.nextName(now.config()));
+        ClusterSnapshot snapshot = poller.snapshot();
+        return RingChangePreview.join(snapshot, supervisor.nextName(snapshot.config()));
     }
 
     public RingChangePreview planToRemove(String id) {
         try {
-            return RingChangePreview.leave(poller.snapshot(), member(id));
+            return RingChangePreview.leave(poller.snapshot(), requireMember(id));
         } catch (IllegalArgumentException e) {
             throw new ControlException(e.getMessage() + ".", e);
         }
     }
 
-    private NodeId member(String id) {
+    private NodeId requireMember(String id) {
         NodeId node = new NodeId(id);
         if (!isMember(node)) {
             throw new NoSuchElementException("The cluster has no node " + id + ".");
@@ -145,22 +146,22 @@ public final class ControlService {
      * the next free name.
      */
     public String add(String id) {
-        ClusterSnapshot now = poller.snapshot();
-        NodeId name = id.isEmpty() ? supervisor.nextName(now.config()) : new NodeId(id);
-        List<String> missing = missing(now);
-        if (!missing.isEmpty()) { // all members must agree to a change of the ring
+        ClusterSnapshot snapshot = poller.snapshot();
+        NodeId name = id.isEmpty() ? supervisor.nextName(snapshot.config()) : new NodeId(id);
+        List<String> unavailable = describeUnavailable(snapshot);
+        if (!unavailable.isEmpty()) { // all members must agree to a change of the ring
             throw new ControlException(
                     "A node can join only while all others are up, but "
-                            + DisplayFormat.list(missing)
+                            + DisplayFormat.list(unavailable)
                             + ".");
         }
-        NodeProcessControl node = supervisor.add(now.config(), name);
-        poller.lookSoon();
+        NodeProcessControl node = supervisor.add(snapshot.config(), name);
+        poller.pollSoon();
         await(() -> isMember(name) || !node.view().state().running());
         if (!isMember(name)) {
-            supervisor.dismiss(node);
+            supervisor.remove(node);
             node.stop();
-            poller.lookSoon();
+            poller.pollSoon();
             String note = node.view().note();
             throw new ControlException(
                     name
@@ -173,13 +174,13 @@ public final class ControlService {
     }
 
     public String growTo(int count) {
-        int now;
-        while ((now = poller.snapshot().config().nodes().size()) < count) {
+        int snapshot;
+        while ((snapshot = poller.snapshot().config().nodes().size()) < count) {
             add("");
             // It takes a moment until the new node is seen as up. Before that, add() refuses.
-            await(() -> missing(poller.snapshot()).isEmpty());
+            await(() -> describeUnavailable(poller.snapshot()).isEmpty());
         }
-        return "The cluster has " + now + " nodes now. Each gets its share of the keys.";
+        return "The cluster has " + snapshot + " nodes now. Each gets its share of the keys.";
     }
 
     public List<String> addresses() {
@@ -188,15 +189,15 @@ public final class ControlService {
                 .toList();
     }
 
-    private static List<String> missing(ClusterSnapshot now) {
-        return now.nodes().stream()
+    private static List<String> describeUnavailable(ClusterSnapshot snapshot) {
+        return snapshot.nodes().stream()
                 .filter(node -> !node.reads())
                 .map(node -> node.id() + " is " + node.condition().word())
                 .toList();
     }
 
     private static void await(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + JOINING.toNanos();
+        long deadline = System.nanoTime() + JOIN_TIMEOUT.toNanos();
         while (!condition.getAsBoolean() && System.nanoTime() < deadline) {
             LockSupport.parkNanos(50_000_000);
         }
@@ -207,8 +208,8 @@ public final class ControlService {
      * member immediately, without its data.
      */
     public String remove(String id, boolean dead) {
-        leave("/admin/ring/nodes/" + member(id) + (dead ? "?dead=true" : ""));
-        poller.lookSoon();
+        sendRemoval("/admin/ring/nodes/" + requireMember(id) + (dead ? "?dead=true" : ""));
+        poller.pollSoon();
         String text =
                 dead
                         ? "was removed for good; the others restore its copies"
@@ -223,16 +224,16 @@ public final class ControlService {
      * Sends a request that removes a member of the ring. Throws an exception with the reason if the
      * node that gets the request refuses it or does not answer.
      */
-    private void leave(String path) {
-        List<NodeSnapshot> nodes = poller.snapshot().toAsk();
+    private void sendRemoval(String path) {
+        List<NodeSnapshot> nodes = poller.snapshot().nodesToAsk();
         if (nodes.isEmpty()) {
             throw new ControlException("No node answers.");
         }
         NodeProcessView first = nodes.getFirst().view();
         try {
-            Response answer = http.send("DELETE", first.address(), path, null, CHANGING);
-            if (!answer.ok()) {
-                throw new ControlException(answer.refusal(first.id().value()));
+            Response response = http.send("DELETE", first.address(), path, null, OPERATION_TIMEOUT);
+            if (!response.ok()) {
+                throw new ControlException(response.refusal(first.id().value()));
             }
         } catch (IOException e) {
             throw new ControlException(first.id() + " did not answer in time.", e);
@@ -240,28 +241,28 @@ public final class ControlService {
     }
 
     /** Cuts or slows a link for some time; returns a sentence about the result. */
-    public String disturb(LinkFaultRequest fault) {
-        links.put(fault);
-        String words =
+    public String injectLinkFault(LinkFaultRequest fault) {
+        linkFaults.put(fault);
+        String description =
                 fault.drop()
                         ? "is cut for " + fault.seconds() + " s"
                         : "is slowed by %d ms and loses %d %% of its messages for %d s"
                                 .formatted(
                                         fault.delayMillis(), fault.lossPercent(), fault.seconds());
         String kind = fault.drop() ? "link cut" : "link slow";
-        timeline.add(fault.a().value(), "links", kind, "link to " + fault.b() + " " + words);
-        poller.lookSoon();
-        return "The link between " + fault.a() + " and " + fault.b() + " " + words + ".";
+        timeline.add(fault.a().value(), "links", kind, "link to " + fault.b() + " " + description);
+        poller.pollSoon();
+        return "The link between " + fault.a() + " and " + fault.b() + " " + description + ".";
     }
 
     /** Ends the faults of all links; returns a sentence for each node that did not confirm it. */
-    public List<String> mendLinks() {
-        return links.clear();
+    public List<String> clearLinkFaults() {
+        return linkFaults.clear();
     }
 
     public boolean splitStopsWrites() {
-        ClusterSnapshot now = poller.snapshot();
-        return now.losesWritesWith(now.split());
+        ClusterSnapshot snapshot = poller.snapshot();
+        return snapshot.losesWritesWith(snapshot.split());
     }
 
     /**
@@ -269,33 +270,38 @@ public final class ControlService {
      * sentence about the result.
      */
     public String split() {
-        ClusterSnapshot now = poller.snapshot();
-        now.split().stream()
+        ClusterSnapshot snapshot = poller.snapshot();
+        snapshot.split().stream()
                 .filter(link ->
-                        now.runs(link.a())
-                                || now.runs(link.b())) // put() fails if neither of the nodes runs
-                .forEach(link -> links.put(LinkFaultRequest.cut(link.a(), link.b())));
-        String words = ends(now, Link::a) + " on one side, " + ends(now, Link::b) + " on the other";
-        timeline.add("all", "links", "network split", words);
-        poller.lookSoon();
-        return "The network is split: " + words + ".";
+                        snapshot.runs(link.a())
+                                || snapshot.runs(
+                                        link.b())) // put() fails if neither of the nodes runs
+                .forEach(link -> linkFaults.put(LinkFaultRequest.cut(link.a(), link.b())));
+        String description =
+                describeSide(snapshot, Link::a)
+                        + " on one side, "
+                        + describeSide(snapshot, Link::b)
+                        + " on the other";
+        timeline.add("all", "links", "network split", description);
+        poller.pollSoon();
+        return "The network is split: " + description + ".";
     }
 
-    private static String ends(ClusterSnapshot now, Function<Link, String> end) {
-        return DisplayFormat.list(now.split().stream().map(end).distinct().toList());
+    private static String describeSide(ClusterSnapshot snapshot, Function<Link, String> end) {
+        return DisplayFormat.list(snapshot.split().stream().map(end).distinct().toList());
     }
 
     public String healAll() {
         List<String> failures = endFaults();
         healing.set(failures.isEmpty());
-        poller.lookSoon();
+        poller.pollSoon();
         if (!failures.isEmpty()) {
             throw new ControlException(String.join(" ", failures));
         }
         return "Everything is being healed.";
     }
 
-    private void tellWhenHealed(ClusterSnapshot snapshot) {
+    private void reportEndOfHealing(ClusterSnapshot snapshot) {
         if (snapshot.faults() == 0 && healing.compareAndSet(true, false)) {
             timeline.add("all", "process", "heal all", "all faults have ended");
         }
@@ -308,9 +314,9 @@ public final class ControlService {
      */
     public List<String> endFaults() {
         List<String> failures = new ArrayList<>();
-        for (NodeProcessView seen : supervisor.views()) {
+        for (NodeProcessView view : supervisor.views()) {
             try {
-                NodeProcessControl node = supervisor.node(seen.id());
+                NodeProcessControl node = supervisor.node(view.id());
                 switch (node.view().state()) {
                     case PAUSED -> node.act(Action.RESUME);
                     case KILLED, CRASHED, STOPPED -> node.act(Action.RESTART);
@@ -322,7 +328,7 @@ public final class ControlService {
                 failures.add(String.valueOf(e.getMessage()));
             }
         }
-        failures.addAll(mendLinks());
+        failures.addAll(clearLinkFaults());
         failures.addAll(tellNodes("POST", ANTI_ENTROPY, "{\"enabled\":true,\"seconds\":0}"));
         failures.addAll(tellNodes("POST", HINTS, "{\"paused\":false,\"seconds\":0}"));
         return failures;
@@ -335,9 +341,10 @@ public final class ControlService {
         for (NodeProcessView node : supervisor.views()) {
             if (node.state() == ProcessState.UP) {
                 try {
-                    Response answer = http.send(method, node.address(), path, body, TIMEOUT);
-                    if (!answer.ok()) {
-                        failures.add(answer.refusal(node.id().value()));
+                    Response response =
+                            http.send(method, node.address(), path, body, SETTING_TIMEOUT);
+                    if (!response.ok()) {
+                        failures.add(response.refusal(node.id().value()));
                     }
                 } catch (IOException e) {
                     failures.add(node.id() + " did not answer a request to " + path + ".");

@@ -38,10 +38,10 @@ final class LinkFaultSender {
     void put(LinkFaultRequest fault) {
         NodeProcessView a = supervisor.node(fault.a()).view();
         NodeProcessView b = supervisor.node(fault.b()).view();
-        String failure = send("POST", a, rule(b, fault));
-        String other = send("POST", b, rule(a, fault));
-        if (failure != null && other != null) {
-            throw new ControlException(failure + " " + other);
+        String failureOfA = send("POST", a, rule(b, fault));
+        String failureOfB = send("POST", b, rule(a, fault));
+        if (failureOfA != null && failureOfB != null) {
+            throw new ControlException(failureOfA + " " + failureOfB);
         }
     }
 
@@ -60,10 +60,10 @@ final class LinkFaultSender {
     List<String> clear() {
         List<String> failures = new ArrayList<>();
         for (NodeProcessView node : supervisor.views()) {
-            String failure = send("DELETE", node, null);
-            if (failure != null
+            String failureOfA = send("DELETE", node, null);
+            if (failureOfA != null
                     && node.state() != ProcessState.STARTING) { // a new process has no faults
-                failures.add(failure);
+                failures.add(failureOfA);
             }
         }
         return failures;
@@ -75,13 +75,13 @@ final class LinkFaultSender {
      */
     private @Nullable String send(String method, NodeProcessView node, @Nullable Body rule) {
         try {
-            Response answer = http.send(method, node.address(), "/admin/links", rule, TIMEOUT);
-            if (answer.ok()) {
+            Response response = http.send(method, node.address(), "/admin/links", rule, TIMEOUT);
+            if (response.ok()) {
                 return null;
             }
-            return answer.status() == 404
+            return response.status() == 404
                     ? node.id() + " was started without fault injection."
-                    : node.id() + " refused the fault with status " + answer.status() + ".";
+                    : node.id() + " refused the fault with status " + response.status() + ".";
         } catch (IOException e) {
             return node.id() + " did not answer.";
         }

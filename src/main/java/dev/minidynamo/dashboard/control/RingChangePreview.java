@@ -35,23 +35,25 @@ public record RingChangePreview(
     /** The number of copies with which one node can fail while reads and writes go on. */
     private static final int SAFE_COPIES = 3;
 
-    static RingChangePreview join(ClusterSnapshot now, NodeId id) {
-        return of(now, id, now.ring().members().with(new Member(id, id + ":1", "", null)));
+    static RingChangePreview join(ClusterSnapshot snapshot, NodeId id) {
+        return of(
+                snapshot, id, snapshot.ring().members().with(new Member(id, id + ":1", "", null)));
     }
 
     /**
      * Returns what would move if this member left. Throws an exception with the reason if it cannot
      * leave.
      */
-    static RingChangePreview leave(ClusterSnapshot now, NodeId id) {
-        Membership members = now.ring().members();
-        NodeCondition condition = now.node(id.value()).map(NodeSnapshot::condition).orElse(null);
+    static RingChangePreview leave(ClusterSnapshot snapshot, NodeId id) {
+        Membership members = snapshot.ring().members();
+        NodeCondition condition =
+                snapshot.node(id.value()).map(NodeSnapshot::condition).orElse(null);
         boolean dead = condition == NodeCondition.DOWN;
-        return of(now, id, dead ? members.without(id) : members.leaving(id));
+        return of(snapshot, id, dead ? members.without(id) : members.leaving(id));
     }
 
-    private static RingChangePreview of(ClusterSnapshot now, NodeId id, Membership next) {
-        Ring before = now.ring();
+    private static RingChangePreview of(ClusterSnapshot snapshot, NodeId id, Membership next) {
+        Ring before = snapshot.ring();
         Ring after = new Ring(next);
         boolean joins = !before.members().contains(id);
         boolean dead = !next.contains(id);
@@ -62,14 +64,16 @@ public record RingChangePreview(
                 dead,
                 RingGeometry.dashes((joins ? after : before).vnodes(), id),
                 sentence(
-                        now,
+                        snapshot,
                         id,
                         joins,
                         dead,
-                        Move.between(before, after, from -> keysPerPartition(now, from))),
+                        Move.between(before, after, from -> keysPerPartition(snapshot, from))),
                 "The first replica changes for %s of the keys, on the marked arcs. With hash modulo number of nodes, it would change for %s."
-                        .formatted(whole(replaced(before, after)), whole(modulo)),
-                joins ? warning(now.config().n()) : "");
+                        .formatted(
+                                wholePercent(shareWithNewFirstOwner(before, after)),
+                                wholePercent(modulo)),
+                joins ? warning(snapshot.config().n()) : "");
     }
 
     /** N never changes while a cluster runs, so a cluster that began with one node keeps N=1. */
@@ -81,41 +85,43 @@ public record RingChangePreview(
     }
 
     private static String sentence(
-            ClusterSnapshot now, NodeId id, boolean joins, boolean dead, List<Move> moves) {
+            ClusterSnapshot snapshot, NodeId id, boolean joins, boolean dead, List<Move> moves) {
         double partitions = moves.stream().mapToInt(Move::partitions).sum();
-        String copies = whole(partitions / Ring.PARTITIONS / now.config().n());
+        String copies = wholePercent(partitions / Ring.PARTITIONS / snapshot.config().n());
         if (dead) {
             return "%s is down and cannot hand over its data. The others restore its copies, about %s of all, from their own. Data that only this node had is lost."
                     .formatted(id, copies);
         }
         List<String> parts = new ArrayList<>();
-        long all = 0;
+        long movedKeys = 0;
         for (Move move : moves) {
-            all += move.keys();
+            movedKeys += move.keys();
             parts.add(
                     DisplayFormat.count(move.keys(), "key")
                             + (joins ? " from " + move.from() : " to " + move.to()));
         }
         return "%s will %s about %s of all copies"
                         .formatted(id, joins ? "take" : "hand over", copies)
-                + (all == 0 ? ". There are no keys yet." : ": " + DisplayFormat.list(parts) + ".");
+                + (movedKeys == 0
+                        ? ". There are no keys yet."
+                        : ": " + DisplayFormat.list(parts) + ".");
     }
 
-    private static double keysPerPartition(ClusterSnapshot now, NodeId id) {
-        Optional<NodeSnapshot> from = now.node(id.value());
-        long held = from.map(node -> node.report().store().liveKeys()).orElse(0L);
-        return (double) held / Math.max(1, now.ring().ownedBy(id).cardinality());
+    private static double keysPerPartition(ClusterSnapshot snapshot, NodeId id) {
+        Optional<NodeSnapshot> from = snapshot.node(id.value());
+        long liveKeys = from.map(node -> node.report().store().liveKeys()).orElse(0L);
+        return (double) liveKeys / Math.max(1, snapshot.ring().ownedBy(id).cardinality());
     }
 
-    private static double replaced(Ring before, Ring after) {
+    private static double shareWithNewFirstOwner(Ring before, Ring after) {
         long replaced =
                 IntStream.range(0, Ring.PARTITIONS)
-                        .filter(p -> !first(before, p).equals(first(after, p)))
+                        .filter(p -> !firstOwner(before, p).equals(firstOwner(after, p)))
                         .count();
         return (double) replaced / Ring.PARTITIONS;
     }
 
-    private static NodeId first(Ring ring, int partition) {
+    private static NodeId firstOwner(Ring ring, int partition) {
         return ring.preferenceList(partition).primaries().getFirst();
     }
 
@@ -128,7 +134,7 @@ public record RingChangePreview(
         return 1 - (double) stay / (a * b);
     }
 
-    private static String whole(double share) {
+    private static String wholePercent(double share) {
         return Math.round(share * 100) + " %";
     }
 }

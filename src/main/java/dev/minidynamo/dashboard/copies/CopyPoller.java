@@ -35,7 +35,7 @@ public final class CopyPoller {
     private static final long CHOSEN_MILLIS = 10_000;
 
     private final NodeClient http;
-    private final RecentKeyRowSelector rows = new RecentKeyRowSelector();
+    private final RecentKeyRowSelector rowSelector = new RecentKeyRowSelector();
     private final Map<NodeId, LatestNodeCopiesReport> nodes = new HashMap<>();
     private final Map<Key, Long> chosenUntil = new HashMap<>();
 
@@ -51,23 +51,23 @@ public final class CopyPoller {
     }
 
     /** Asks one node, and waits for its answer. */
-    public void ask(NodeId node, String address, Duration timeout) {
+    public void poll(NodeId node, String address, Duration timeout) {
         long now = System.currentTimeMillis();
         Body query = Body.of("application/json", JsonMapping.MAPPER.writeValueAsString(query()));
         try {
-            Response answer = http.send("POST", address, "/copies", query, timeout);
-            take(
+            Response response = http.send("POST", address, "/copies", query, timeout);
+            update(
                     node,
                     now,
-                    answer.ok() ? answer.as(LocalCopiesReport.class) : null,
-                    failure(answer));
+                    response.ok() ? response.as(LocalCopiesReport.class) : null,
+                    failure(response));
         } catch (IOException e) {
-            take(node, now, null, Status.SILENT);
+            update(node, now, null, Status.SILENT);
         }
     }
 
-    private static Status failure(Response answer) {
-        return switch (answer.status()) {
+    private static Status failure(Response response) {
+        return switch (response.status()) {
             case 404, 405 -> Status.UNSUPPORTED;
             case 401 -> Status.UNAUTHORIZED;
             default -> Status.SILENT;
@@ -76,13 +76,13 @@ public final class CopyPoller {
 
     synchronized LocalCopiesReport.Query query() {
         List<byte @Nullable []> keys = new ArrayList<>();
-        Stream.concat(rows.keys().stream(), chosenUntil.keySet().stream())
+        Stream.concat(rowSelector.keys().stream(), chosenUntil.keySet().stream())
                 .distinct()
                 .forEach(key -> keys.add(key.bytes()));
         return new LocalCopiesReport.Query(keys);
     }
 
-    private synchronized void take(
+    private synchronized void update(
             NodeId node, long requestedMillis, @Nullable LocalCopiesReport report, Status failure) {
         LatestNodeCopiesReport before = nodes.getOrDefault(node, LatestNodeCopiesReport.NONE);
         if (report == null) {
@@ -99,25 +99,28 @@ public final class CopyPoller {
         Map<NodeId, LatestNodeCopiesReport> reports = new LinkedHashMap<>();
         shown.forEach(
                 node -> reports.put(node, nodes.getOrDefault(node, LatestNodeCopiesReport.NONE)));
-        ClusterCopies all = new ClusterCopies(reports, List.of());
-        rows.update(observe(all, ring, nowMillis));
+        ClusterCopies unselected = new ClusterCopies(reports, List.of());
+        rowSelector.update(observe(unselected, ring, nowMillis));
         return new ClusterCopies(
-                reports, rows.keys().stream().map(key -> all.compare(key, ring)).toList());
+                reports,
+                rowSelector.keys().stream().map(key -> unselected.compare(key, ring)).toList());
     }
 
-    private RecentKeyRowSelector.Observation observe(ClusterCopies all, Ring ring, long nowMillis) {
+    private RecentKeyRowSelector.Observation observe(
+            ClusterCopies unselected, Ring ring, long nowMillis) {
         Map<Key, Long> changed = new LinkedHashMap<>();
-        for (LatestNodeCopiesReport node : all.nodes().values()) {
+        for (LatestNodeCopiesReport node : unselected.nodes().values()) {
             node.keys()
-                    .forEach(
-                            (key, held) -> changed.merge(key, node.changedMillis(held), Math::max));
+                    .forEach((key, state) ->
+                            changed.merge(key, node.changedMillis(state), Math::max));
         }
         Set<Key> unsettled = new HashSet<>();
         for (Key key : List.copyOf(changed.keySet())) {
-            KeyCopyComparison copies = all.compare(key, ring);
+            KeyCopyComparison copies = unselected.compare(key, ring);
             if (TrafficKeys.contains(key) && copies.isGone()) {
                 changed.remove(key);
-                rows.remove(key); // the end of the traffic would look like the effect of a fault
+                rowSelector.remove(
+                        key); // the end of the traffic would look like the effect of a fault
             } else if (copies.isNowhere()) {
                 changed.remove(key);
             } else if (copies.differs() || copies.hasHints()) {

@@ -66,14 +66,15 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
         List<CellPreview> cells = readableCells(key, nodes);
         List<Holding> holdings = new ArrayList<>();
         nodes.forEach((node, copies) -> {
-            KeyState held =
+            KeyState keyState =
                     copies.keys()
                             .getOrDefault(key, new KeyState(key.bytes(), null, null, List.of()));
             State state =
                     copies.knows(key)
-                            ? compare(held.copy(), owners.contains(node), cells)
+                            ? compare(keyState.copy(), owners.contains(node), cells)
                             : State.UNKNOWN;
-            holdings.add(new Holding(node, state, held.copy(), held.change(), held.hints()));
+            holdings.add(
+                    new Holding(node, state, keyState.copy(), keyState.change(), keyState.hints()));
         });
         KeyCopyComparison reported = new KeyCopyComparison(key, owners, holdings);
         return reported.hasHints() ? reported : reported.allowingForWriteUnderWay(nodes);
@@ -83,22 +84,27 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
     private KeyCopyComparison allowingForWriteUnderWay(Map<NodeId, LatestNodeCopiesReport> nodes) {
         long now =
                 nodes.values().stream().mapToLong(LatestNodeCopiesReport::atMillis).max().orElse(0);
-        if (holdings.stream().noneMatch(one -> isJustWritten(one, nodes, now))) {
+        if (holdings.stream().noneMatch(holding -> isJustWritten(holding, nodes, now))) {
             return this;
         }
-        List<Holding> judged = new ArrayList<>();
-        for (Holding one : holdings) {
-            long reportMillis = nodes.getOrDefault(one.node, NONE).atMillis();
+        List<Holding> adjusted = new ArrayList<>();
+        for (Holding holding : holdings) {
+            long reportMillis = nodes.getOrDefault(holding.node, NONE).atMillis();
             boolean pending =
-                    one.lacksWrite()
-                            && owners.contains(one.node)
+                    holding.lacksWrite()
+                            && owners.contains(holding.node)
                             && now - reportMillis < 2 * WRITE_MILLIS;
-            judged.add(
+            adjusted.add(
                     pending
-                            ? new Holding(one.node, State.PENDING, one.copy, one.change, one.hints)
-                            : one);
+                            ? new Holding(
+                                    holding.node,
+                                    State.PENDING,
+                                    holding.copy,
+                                    holding.change,
+                                    holding.hints)
+                            : holding);
         }
-        return new KeyCopyComparison(key, owners, judged);
+        return new KeyCopyComparison(key, owners, adjusted);
     }
 
     private static boolean isJustWritten(
@@ -114,12 +120,12 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
             Key key, Map<NodeId, LatestNodeCopiesReport> nodes) {
         List<CellPreview> cells = new ArrayList<>();
         for (LatestNodeCopiesReport node : nodes.values()) {
-            KeyState held = node.keys().get(key);
-            if (held != null) {
-                if (held.copy() != null) {
-                    cells.add(held.copy());
+            KeyState keyState = node.keys().get(key);
+            if (keyState != null) {
+                if (keyState.copy() != null) {
+                    cells.add(keyState.copy());
                 }
-                held.hints().forEach(hint -> cells.add(hint.cell()));
+                keyState.hints().forEach(hint -> cells.add(hint.cell()));
             }
         }
         cells.removeIf(CellPreview::unreadable);
@@ -151,21 +157,22 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
 
     /** Whether an owner is known to lack a write. */
     public boolean differs() {
-        return holdings.stream().anyMatch(one -> owners.contains(one.node) && one.lacksWrite());
+        return holdings.stream()
+                .anyMatch(holding -> owners.contains(holding.node) && holding.lacksWrite());
     }
 
     public boolean hasHints() {
-        return holdings.stream().anyMatch(one -> !one.hints.isEmpty());
+        return holdings.stream().anyMatch(holding -> !holding.hints.isEmpty());
     }
 
     /** Whether the newest known write of the key is a delete, or has expired. */
     boolean isGone() {
         List<CellPreview> cells =
                 holdings.stream()
-                        .flatMap(one ->
+                        .flatMap(holding ->
                                 Stream.concat(
-                                        Stream.ofNullable(one.copy),
-                                        one.hints.stream().map(Hint::cell)))
+                                        Stream.ofNullable(holding.copy),
+                                        holding.hints.stream().map(Hint::cell)))
                         .filter(cell -> !cell.unreadable())
                         .toList();
         return !cells.isEmpty() && cells.stream().noneMatch(cell -> hasValue(cell, cells));
@@ -173,6 +180,6 @@ public record KeyCopyComparison(Key key, List<NodeId> owners, List<Holding> hold
 
     /** Whether no node is known to have a copy or a hint. */
     boolean isNowhere() {
-        return !hasHints() && holdings.stream().allMatch(one -> one.copy == null);
+        return !hasHints() && holdings.stream().allMatch(holding -> holding.copy == null);
     }
 }

@@ -21,7 +21,7 @@ final class RecentKeyRowSelector {
     static final int MAX_ROWS = 12;
 
     /** The time for which a row stays at least, after it has appeared or its copies differed. */
-    static final long STAY_MILLIS = 5_000;
+    static final long MIN_STAY_MILLIS = 5_000;
 
     private final List<Row> rows = new ArrayList<>();
 
@@ -47,54 +47,55 @@ final class RecentKeyRowSelector {
         rows.removeIf(row -> row.key.equals(key));
     }
 
-    void update(Observation seen) {
-        rows.replaceAll(row -> refreshed(row, seen));
-        rows.removeIf(row -> mayGo(row, seen) && !seen.changedMillis.containsKey(row.key));
-        while (rows.size() > DEFAULT_ROWS && nextToGo(seen).isPresent()) {
-            nextToGo(seen).ifPresent(rows::remove);
+    void update(Observation observation) {
+        rows.replaceAll(row -> refreshed(row, observation));
+        rows.removeIf(row ->
+                isEvictable(row, observation) && !observation.changedMillis.containsKey(row.key));
+        while (rows.size() > DEFAULT_ROWS && nextToEvict(observation).isPresent()) {
+            nextToEvict(observation).ifPresent(rows::remove);
         }
         List<Key> shown = keys();
-        seen.changedMillis.entrySet().stream()
+        observation.changedMillis.entrySet().stream()
                 .filter(candidate -> !shown.contains(candidate.getKey()))
                 .sorted(Map.Entry.<Key, Long>comparingByValue().reversed())
-                .forEach(candidate -> admit(candidate.getKey(), candidate.getValue(), seen));
+                .forEach(candidate -> admit(candidate.getKey(), candidate.getValue(), observation));
     }
 
-    private static Row refreshed(Row row, Observation seen) {
+    private static Row refreshed(Row row, Observation observation) {
         return new Row(
                 row.key,
-                Math.max(row.changedMillis, seen.changedMillis.getOrDefault(row.key, 0L)),
-                seen.unsettled.contains(row.key)
-                        ? seen.nowMillis + STAY_MILLIS
+                Math.max(row.changedMillis, observation.changedMillis.getOrDefault(row.key, 0L)),
+                observation.unsettled.contains(row.key)
+                        ? observation.nowMillis + MIN_STAY_MILLIS
                         : row.staysUntilMillis);
     }
 
-    private void admit(Key key, long changedMillis, Observation seen) {
-        long staysUntil = changedMillis == 0 ? 0 : seen.nowMillis + STAY_MILLIS;
-        Row row = refreshed(new Row(key, changedMillis, staysUntil), seen);
+    private void admit(Key key, long changedMillis, Observation observation) {
+        long staysUntil = changedMillis == 0 ? 0 : observation.nowMillis + MIN_STAY_MILLIS;
+        Row row = refreshed(new Row(key, changedMillis, staysUntil), observation);
         if (rows.size() < DEFAULT_ROWS) {
             rows.add(row);
             return;
         }
-        Row replaced = nextToGo(seen).orElse(null);
+        Row replaced = nextToEvict(observation).orElse(null);
         if (replaced != null && replaced.changedMillis < changedMillis) {
             rows.set(rows.indexOf(replaced), row);
         } else if (rows.size() < MAX_ROWS
-                && seen.unsettled.containsAll(keys())
-                && seen.nowMillis - changedMillis < STAY_MILLIS) {
+                && observation.unsettled.containsAll(keys())
+                && observation.nowMillis - changedMillis < MIN_STAY_MILLIS) {
             rows.add(row);
         }
     }
 
-    private Optional<Row> nextToGo(Observation seen) {
+    private Optional<Row> nextToEvict(Observation observation) {
         return rows.stream()
-                .filter(row -> mayGo(row, seen))
+                .filter(row -> isEvictable(row, observation))
                 .min(
-                        Comparator.comparing((Row row) -> seen.chosen.contains(row.key))
+                        Comparator.comparing((Row row) -> observation.chosen.contains(row.key))
                                 .thenComparingLong(Row::changedMillis));
     }
 
-    private static boolean mayGo(Row row, Observation seen) {
-        return row.staysUntilMillis <= seen.nowMillis;
+    private static boolean isEvictable(Row row, Observation observation) {
+        return row.staysUntilMillis <= observation.nowMillis;
     }
 }

@@ -19,7 +19,7 @@ import java.util.Map;
 /** The data of the charts: the last five minutes, with one point per second. */
 public final class ChartSeries {
 
-    private static final long KEPT_MILLIS = 300_000;
+    private static final long MAX_AGE_MILLIS = 300_000;
 
     /**
      * One point: the requests per second of all nodes together, and the highest latencies of any
@@ -39,21 +39,21 @@ public final class ChartSeries {
 
     public record Mark(long t, String node, String what) {}
 
-    private final Map<String, NodeReport> before = new HashMap<>();
+    private final Map<String, NodeReport> previousReports = new HashMap<>();
     private final Deque<Sample> samples = new ArrayDeque<>();
     private final Deque<Mark> marks = new ArrayDeque<>();
     private final Map<String, String> lastMarks = new HashMap<>();
 
-    public synchronized Sample take(ClusterSnapshot snapshot) {
+    public synchronized Sample add(ClusterSnapshot snapshot) {
         long now = snapshot.atMillis();
-        Sample sample = of(snapshot);
+        Sample sample = sampleOf(snapshot);
         samples.addLast(sample);
-        samples.removeIf(old -> now - old.t() > KEPT_MILLIS);
-        marks.removeIf(old -> now - old.t() > KEPT_MILLIS);
+        samples.removeIf(old -> now - old.t() > MAX_AGE_MILLIS);
+        marks.removeIf(old -> now - old.t() > MAX_AGE_MILLIS);
         return sample;
     }
 
-    private Sample of(ClusterSnapshot snapshot) {
+    private Sample sampleOf(ClusterSnapshot snapshot) {
         double ops = 0;
         double errors = 0;
         long p50 = 0;
@@ -66,13 +66,14 @@ public final class ChartSeries {
             hints.put(id, snapshot.hintsFor(id));
             divergence += now.differing();
             if (node.condition().stopped()) {
-                before.remove(id); // otherwise its next rate would be averaged over the pause
+                previousReports.remove(
+                        id); // otherwise its next rate would be averaged over the pause
             } else if (node.answering()) {
-                NodeReport last = before.put(id, now);
-                if (last != null && isLater(now, last)) {
-                    long millis = now.clock().wallMillis() - last.clock().wallMillis();
-                    ops += (operations(now) - operations(last)) * 1000.0 / millis;
-                    errors += (errors(now) - errors(last)) * 1000.0 / millis;
+                NodeReport previous = previousReports.put(id, now);
+                if (previous != null && isLater(now, previous)) {
+                    long millis = now.clock().wallMillis() - previous.clock().wallMillis();
+                    ops += (operations(now) - operations(previous)) * 1000.0 / millis;
+                    errors += (errors(now) - errors(previous)) * 1000.0 / millis;
                 }
                 for (Latency latency : latencies(now)) {
                     p50 = Math.max(p50, latency.p50Micros());
@@ -93,9 +94,9 @@ public final class ChartSeries {
     }
 
     /** Whether both reports are from the same process, and {@code now} is the later one. */
-    private static boolean isLater(NodeReport now, NodeReport last) {
-        return last.startedMillis() == now.startedMillis()
-                && last.clock().wallMillis() < now.clock().wallMillis();
+    private static boolean isLater(NodeReport now, NodeReport previous) {
+        return previous.startedMillis() == now.startedMillis()
+                && previous.clock().wallMillis() < now.clock().wallMillis();
     }
 
     private static List<Latency> latencies(NodeReport node) {
@@ -107,31 +108,33 @@ public final class ChartSeries {
     }
 
     private static long errors(NodeReport node) {
-        CoordinatorStatus all = node.coordinator();
-        return all.rejected() + all.indeterminate() + all.readsUnavailable();
+        CoordinatorStatus coordinator = node.coordinator();
+        return coordinator.rejected()
+                + coordinator.indeterminate()
+                + coordinator.readsUnavailable();
     }
 
     /**
      * Records when a process comes up, pauses or ends. The points of the charts are a second apart
      * and could miss it.
      */
-    public synchronized void take(NodeProcessEvent event) {
+    public synchronized void add(NodeProcessEvent event) {
         String node = event.node().value();
-        String last = lastMarks.getOrDefault(node, "up");
+        String previous = lastMarks.getOrDefault(node, "up");
         String what =
                 switch (event.state()) {
                     case UP -> "up";
                     case PAUSED -> "paused";
                     case KILLED, CRASHED, STOPPED -> "down";
-                    case STARTING, UNKNOWN -> last;
+                    case STARTING, UNKNOWN -> previous;
                 };
-        if (!what.equals(last)) {
+        if (!what.equals(previous)) {
             lastMarks.put(node, what);
             marks.addLast(new Mark(event.atMillis(), node, what));
         }
     }
 
-    public synchronized List<Sample> all() {
+    public synchronized List<Sample> samples() {
         return List.copyOf(samples);
     }
 

@@ -17,13 +17,17 @@ import java.util.stream.Collectors;
 public record ClusterHeadline(ClusterSnapshot snapshot) {
 
     /** The time for which the headline says how a restarted node has caught up. */
-    private static final long BACK_MILLIS = 30_000;
+    private static final long JUST_RESTARTED_MILLIS = 30_000;
 
     String text() {
         List<String> faults = faults(ClusterHeadline::describeWithSides);
         String hints = hints();
         if (faults.isEmpty() && hints.isEmpty()) {
-            return back().orElseGet(() -> allUp() + ", and " + service("reads and writes succeed"))
+            return describeRestart()
+                            .orElseGet(() ->
+                                    allUp()
+                                            + ", and "
+                                            + describeFailingRequests("reads and writes succeed"))
                     + ".";
         }
         String state =
@@ -31,7 +35,7 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
                         ? allUp()
                         : DisplayFormat.list(faults)
                                 + (isServing() ? ", but " : ", so ")
-                                + service(writesGoOn());
+                                + describeFailingRequests(writesGoOn());
         return sentence(state + (hints.isEmpty() ? "" : "; " + hints));
     }
 
@@ -39,7 +43,7 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
     public String brief() {
         List<String> faults = faults(ClusterHeadline::describe);
         String state = faults.isEmpty() ? allUp() : DisplayFormat.list(faults);
-        String failing = service("");
+        String failing = describeFailingRequests("");
         return sentence(
                 failing.isEmpty()
                         ? state
@@ -75,22 +79,22 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
                                 snapshot.nodes().stream()
                                         .filter(n -> n.condition() == condition)
                                         .toList());
-                clause(faults, nodes, phrase(condition));
+                addClause(faults, nodes, phrase(condition));
             }
         }
         if (split.isEmpty()) {
             links(faults, true);
         }
         links(faults, false);
-        clause(faults, snapshot.onAnotherRing(), "on a different ring than this page");
-        clause(faults, snapshot.shortOfMemory(), "almost out of memory for keys");
-        List<NodeSnapshot> late =
+        addClause(faults, snapshot.onAnotherRing(), "on a different ring than this page");
+        addClause(faults, snapshot.shortOfMemory(), "almost out of memory for keys");
+        List<NodeSnapshot> catchingUp =
                 snapshot.catchingUp().stream().filter(NodeSnapshot::healthy).toList();
-        clause(
+        addClause(
                 faults,
-                ids(late.stream().filter(node -> node.awaited().isEmpty()).toList()),
+                ids(catchingUp.stream().filter(node -> node.awaited().isEmpty()).toList()),
                 "catching up");
-        for (NodeSnapshot node : late) {
+        for (NodeSnapshot node : catchingUp) {
             if (!node.awaited().isEmpty()) {
                 faults.add(
                         node.id()
@@ -111,7 +115,7 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
         };
     }
 
-    private static void clause(List<String> faults, List<String> nodes, String phrase) {
+    private static void addClause(List<String> faults, List<String> nodes, String phrase) {
         if (!nodes.isEmpty()) {
             faults.add(DisplayFormat.list(nodes) + (nodes.size() == 1 ? " is " : " are ") + phrase);
         }
@@ -151,7 +155,7 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
     }
 
     /** Says which requests fail; returns {@code otherwise} if none do. */
-    private String service(String otherwise) {
+    private String describeFailingRequests(String otherwise) {
         if (!snapshot.takesWrites()) {
             return snapshot.answersReads() ? "writes are refused" : "reads and writes are refused";
         }
@@ -187,14 +191,14 @@ public record ClusterHeadline(ClusterSnapshot snapshot) {
     }
 
     /** Describes a node that has just started and has received hints. */
-    private Optional<String> back() {
+    private Optional<String> describeRestart() {
         for (NodeSnapshot node : snapshot.nodes()) {
             LocalCopiesReport report = snapshot.copies().of(node.view().id()).report();
             if (report != null
                     && report.hintsReceived() > 0
                     && report.start().foundData()
                     && report.startedMillis() == node.report().startedMillis()
-                    && node.uptimeMillis() < BACK_MILLIS) {
+                    && node.uptimeMillis() < JUST_RESTARTED_MILLIS) {
                 return Optional.of(
                         "%s is back: it %sreplayed %s from its disk, then received %s"
                                 .formatted(

@@ -27,22 +27,22 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
         if (snapshot.spare() < 0) {
             return "lost";
         }
-        boolean whole =
+        boolean healthy =
                 snapshot.up() == snapshot.nodes().size()
                         && snapshot.links().isEmpty()
                         && snapshot.hints() == 0
                         && snapshot.shortOfMemory().isEmpty()
                         && snapshot.onAnotherRing().isEmpty()
-                        && snapshot.spare() >= snapshot.spareThen();
-        return whole ? "ok" : "degraded";
+                        && snapshot.spare() >= snapshot.spareAfterCatchUp();
+        return healthy ? "ok" : "degraded";
     }
 
-    private List<String> parts(boolean moving) {
+    private List<String> parts(boolean withFigures) {
         List<String> parts = new ArrayList<>();
         parts.add(snapshot.up() + " of " + snapshot.nodes().size() + " nodes up");
-        List<String> strangers = snapshot.onAnotherRing();
-        if (!strangers.isEmpty()) {
-            parts.add(String.join(", ", strangers) + " on a different ring than this page");
+        List<String> onAnotherRing = snapshot.onAnotherRing();
+        if (!onAnotherRing.isEmpty()) {
+            parts.add(String.join(", ", onAnotherRing) + " on a different ring than this page");
         }
         parts.add(writes() + " (W=" + snapshot.config().w() + ")");
         if (!snapshot.answersReads()) {
@@ -52,20 +52,20 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
         }
         for (NodeSnapshot node : snapshot.nodes()) {
             if (!node.healthy()) {
-                String words = node.id() + " " + node.condition().word();
-                long lasted = snapshot.atMillis() - node.sinceMillis();
-                parts.add(moving ? words + " " + DisplayFormat.duration(lasted) : words);
+                String state = node.id() + " " + node.condition().word();
+                long ageMillis = snapshot.atMillis() - node.sinceMillis();
+                parts.add(withFigures ? state + " " + DisplayFormat.duration(ageMillis) : state);
             }
         }
-        List<String> full = snapshot.shortOfMemory();
-        if (!full.isEmpty()) {
-            parts.add(DisplayFormat.list(full) + " almost out of memory for keys");
+        List<String> shortOfMemory = snapshot.shortOfMemory();
+        if (!shortOfMemory.isEmpty()) {
+            parts.add(DisplayFormat.list(shortOfMemory) + " almost out of memory for keys");
         }
         int disturbed = snapshot.links().size();
         if (disturbed > 0) {
             parts.add(DisplayFormat.count(disturbed, "link") + " cut or slow");
         }
-        String hints = moving ? DisplayFormat.count(snapshot.hints(), "hint") : "hints";
+        String hints = withFigures ? DisplayFormat.count(snapshot.hints(), "hint") : "hints";
         parts.add((snapshot.hints() == 0 ? "no hints" : hints) + " waiting");
         parts.add(spare());
         return parts;
@@ -86,13 +86,13 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
      * spare} nodes after that, or else an empty text.
      */
     private String until(int spare) {
-        List<String> late = snapshot.catchingUp().stream().map(NodeSnapshot::id).toList();
-        if (late.isEmpty() || snapshot.spareThen() <= spare) {
+        List<String> catchingUp = snapshot.catchingUp().stream().map(NodeSnapshot::id).toList();
+        if (catchingUp.isEmpty() || snapshot.spareAfterCatchUp() <= spare) {
             return "";
         }
         return " until "
-                + DisplayFormat.list(late)
-                + (late.size() == 1 ? " has" : " have")
+                + DisplayFormat.list(catchingUp)
+                + (catchingUp.size() == 1 ? " has" : " have")
                 + " caught up";
     }
 
@@ -100,7 +100,7 @@ public record ClusterHealthFacts(ClusterSnapshot snapshot) {
         int spare = snapshot.spare();
         if (spare < 0) {
             return "needs "
-                    + DisplayFormat.count(snapshot.missing(), "more node")
+                    + DisplayFormat.count(snapshot.missingNodes(), "more node")
                     + " to serve all keys";
         }
         String node = snapshot.up() < snapshot.nodes().size() ? "more node" : "node";

@@ -39,14 +39,14 @@ public final class EventStreamHub {
 
     static final int MAX_PAGES = 100;
 
-    static final int QUEUE = 256;
+    static final int MAX_QUEUED_EVENTS = 256;
 
     private final ClusterPoller poller;
     private final EventTimeline timeline;
     private final TrafficGenerator traffic;
-    private final ChartSeries samples = new ChartSeries();
-    private final Map<String, String> pending = new TreeMap<>();
-    private final Map<String, Long> parts = new TreeMap<>();
+    private final ChartSeries charts = new ChartSeries();
+    private final Map<String, String> actionsInProgress = new TreeMap<>();
+    private final Map<String, Long> partVersions = new TreeMap<>();
     private final List<Page> pages = new CopyOnWriteArrayList<>();
     private Map<String, String> values;
 
@@ -65,46 +65,46 @@ public final class EventStreamHub {
         this.timeline = timeline;
         this.traffic = traffic;
         this.values = valuesOf(poller.snapshot());
-        poller.onSnapshot(this::take);
+        poller.onSnapshot(this::onSnapshot);
         timeline.onEvent(event -> publish("timeline", event));
-        supervisor.onEvent(samples::take);
+        supervisor.onEvent(charts::add);
     }
 
     /** Shows the action in progress on a node; an empty text removes it. */
-    public synchronized void doing(String node, String words) {
-        pending.put(node, words);
+    public synchronized void showAction(String node, String text) {
+        actionsInProgress.put(node, text);
         refresh(poller.snapshot(), null);
     }
 
     /** Makes every open page reload one of its parts, such as {@code scenario/handoff}. */
-    public synchronized void changed(String part) {
-        parts.put(part, ++lastVersion);
+    public synchronized void reloadPart(String part) {
+        partVersions.put(part, ++lastVersion);
         publish("changed", Map.of("part", part, "version", lastVersion));
     }
 
-    private synchronized void take(ClusterSnapshot snapshot) {
-        timeline.take(snapshot);
-        refresh(snapshot, samples.take(snapshot));
+    private synchronized void onSnapshot(ClusterSnapshot snapshot) {
+        timeline.addEventsOf(snapshot);
+        refresh(snapshot, charts.add(snapshot));
     }
 
     private Map<String, String> valuesOf(ClusterSnapshot snapshot) {
-        Map<String, String> all = LivePageTexts.of(snapshot, pending);
+        Map<String, String> all = LivePageTexts.of(snapshot, actionsInProgress);
         all.putAll(traffic.values());
-        boolean empty = snapshot.keys() <= traffic.keys();
+        boolean empty = snapshot.keys() <= traffic.keyCount();
         all.put("store.empty", empty ? "true" : "");
         return all;
     }
 
     private void refresh(ClusterSnapshot snapshot, ChartSeries.@Nullable Sample sample) {
-        Map<String, String> now = valuesOf(snapshot);
-        Map<String, String> changes = new TreeMap<>(now);
+        Map<String, String> current = valuesOf(snapshot);
+        Map<String, String> changes = new TreeMap<>(current);
         changes.entrySet().removeAll(values.entrySet());
-        values = now;
+        values = current;
         Map<String, Object> delta = new LinkedHashMap<>();
         delta.put("values", changes);
         if (sample != null) {
             delta.put("sample", sample);
-            delta.put("marks", samples.marks());
+            delta.put("marks", charts.marks());
         }
         publish("delta", delta);
     }
@@ -114,13 +114,13 @@ public final class EventStreamHub {
      * does not work.
      */
     @GetMapping("/events/state")
-    public synchronized Map<String, Object> snapshot() {
+    public synchronized Map<String, Object> state() {
         return Map.of(
                 "values", values,
-                "samples", samples.all(),
-                "marks", samples.marks(),
+                "samples", charts.samples(),
+                "marks", charts.marks(),
                 "timeline", timeline.newestFirst(),
-                "parts", new TreeMap<>(parts));
+                "parts", new TreeMap<>(partVersions));
     }
 
     /** Returns the current texts of {@link LivePageTexts} and of the traffic, by name. */
@@ -149,7 +149,7 @@ public final class EventStreamHub {
 
     /** Ends all streams, so that they do not delay the shutdown. */
     @EventListener(ContextClosedEvent.class)
-    public void closing() {
+    public void closeStreams() {
         for (Page page : pages) {
             page.forget();
             page.emitter.complete();
@@ -163,7 +163,8 @@ public final class EventStreamHub {
     private final class Page {
 
         private final SseEmitter emitter = new SseEmitter(0L);
-        private final BlockingQueue<SseEventBuilder> queue = new ArrayBlockingQueue<>(QUEUE);
+        private final BlockingQueue<SseEventBuilder> queue =
+                new ArrayBlockingQueue<>(MAX_QUEUED_EVENTS);
         private final Thread sender =
                 Thread.ofPlatform().daemon().name("event-stream").unstarted(this::send);
 
@@ -180,7 +181,7 @@ public final class EventStreamHub {
         }
 
         private void tellAll() {
-            tell("snapshot", JsonMapper.shared().writeValueAsString(snapshot()));
+            tell("snapshot", JsonMapper.shared().writeValueAsString(state()));
         }
 
         void tell(String name, String data) {

@@ -38,7 +38,8 @@ public record HintsAndDiskColumn(
     private static HintsAndDiskColumn of(
             ClusterSnapshot snapshot, NodeSnapshot node, long sliceBytes) {
         LatestNodeCopiesReport copies = snapshot.copies().of(node.view().id());
-        long silentMillis = node.answering() ? 0 : snapshot.atMillis() - node.told().atMillis();
+        long silentMillis =
+                node.answering() ? 0 : snapshot.atMillis() - node.lastReport().atMillis();
         List<KeptHints> kept =
                 node.report().hints().targets().stream()
                         .filter(target -> target.count() > 0)
@@ -76,7 +77,7 @@ public record HintsAndDiskColumn(
 
     private static String note(NodeSnapshot node, LatestNodeCopiesReport copies, boolean none) {
         LocalCopiesReport report = copies.report();
-        if (node.told().atMillis() == 0) {
+        if (node.lastReport().atMillis() == 0) {
             return none ? "unknown" : "";
         }
         if (node.report().hints().paused()) {

@@ -144,14 +144,17 @@ public record KeyCopiesTable(
         return last;
     }
 
-    /** Builds the row of a key, whose label differs from those of the keys {@code beside} it. */
-    public static KeyRow row(ClusterSnapshot snapshot, KeyCopyComparison key, List<String> beside) {
-        EncodedKey typed = EncodedKey.of(key.key());
+    /** Builds the row of a key, whose label differs from those of {@code otherKeys}. */
+    public static KeyRow row(
+            ClusterSnapshot snapshot, KeyCopyComparison key, List<String> otherKeys) {
+        EncodedKey encodedKey = EncodedKey.of(key.key());
         return new KeyRow(
-                typed,
-                KeyLabels.of(typed.text(), beside),
+                encodedKey,
+                KeyLabels.of(encodedKey.text(), otherKeys),
                 RingGeometry.degrees(key.key().token()),
-                key.holdings().stream().map(one -> cell(snapshot, key.owners(), one)).toList());
+                key.holdings().stream()
+                        .map(holding -> cell(snapshot, key.owners(), holding))
+                        .toList());
     }
 
     private static CopyCell cell(ClusterSnapshot snapshot, List<NodeId> owners, Holding holding) {
@@ -209,7 +212,7 @@ public record KeyCopiesTable(
                 Stream.concat(
                                 Stream.of(new Arrival(holding.change(), holding.copy())),
                                 holding.hints().stream()
-                                        .map(h -> new Arrival(h.change(), h.cell())))
+                                        .map(hint -> new Arrival(hint.change(), hint.cell())))
                         .toList();
         List<Delivery> deliveries = new ArrayList<>();
         for (Arrival arrival : node.isCurrent() ? arrivals : List.<Arrival>of()) {

@@ -21,25 +21,25 @@ public final class KeyLabels {
     private KeyLabels() {}
 
     /**
-     * Returns a key with its middle left out. If another one of {@code all} would look the same,
+     * Returns a key with its middle left out. If another one of {@code keys} would look the same,
      * returns its beginning and the places at which these keys differ.
      */
-    public static String of(String key, List<String> all) {
-        if (!isAmbiguous(key, all)) {
+    public static String of(String key, List<String> keys) {
+        if (!isAmbiguous(key, keys)) {
             return DisplayFormat.shortened(key, MAX_LENGTH);
         }
         List<int[]> ambiguous =
-                all.stream()
+                keys.stream()
                         .distinct()
-                        .filter(other -> isAmbiguous(other, all))
+                        .filter(other -> isAmbiguous(other, keys))
                         .map(other -> other.codePoints().toArray())
                         .toList();
         return excerpt(key.codePoints().toArray(), differences(ambiguous));
     }
 
-    private static boolean isAmbiguous(String key, List<String> all) {
+    private static boolean isAmbiguous(String key, List<String> keys) {
         String label = DisplayFormat.shortened(key, MAX_LENGTH);
-        return all.stream()
+        return keys.stream()
                 .filter(other -> !other.equals(key))
                 .anyMatch(other -> DisplayFormat.shortened(other, MAX_LENGTH).equals(label));
     }
@@ -50,8 +50,8 @@ public final class KeyLabels {
         kept.set(0, HEAD);
         for (int i = 0; i < keys.size(); i++) {
             for (int[] earlier : keys.subList(0, i)) {
-                int at = Arrays.mismatch(keys.get(i), earlier);
-                kept.set(Math.max(0, at - BEFORE_DIFFERENCE), at + FROM_DIFFERENCE);
+                int position = Arrays.mismatch(keys.get(i), earlier);
+                kept.set(Math.max(0, position - BEFORE_DIFFERENCE), position + FROM_DIFFERENCE);
             }
         }
         return kept;

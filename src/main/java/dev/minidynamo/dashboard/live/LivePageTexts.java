@@ -42,14 +42,15 @@ final class LivePageTexts {
     /**
      * Returns the texts and states that the page shows for a snapshot, by names such as "n2.keys".
      *
-     * @param pending the actions in progress by node, such as "killing…"
+     * @param actionsInProgress the actions in progress by node, such as "killing…"
      */
-    static Map<String, String> of(ClusterSnapshot snapshot, Map<String, String> pending) {
+    static Map<String, String> of(ClusterSnapshot snapshot, Map<String, String> actionsInProgress) {
         LivePageTexts live = new LivePageTexts(snapshot);
         long page = snapshot.ring().fingerprint() + snapshot.shown().hashCode();
         live.values.put("page", Long.toHexString(page));
         live.health();
-        snapshot.nodes().forEach(node -> live.node(node, pending.getOrDefault(node.id(), "")));
+        snapshot.nodes()
+                .forEach(node -> live.node(node, actionsInProgress.getOrDefault(node.id(), "")));
         live.links();
         live.sides();
         return live.values;
@@ -69,12 +70,12 @@ final class LivePageTexts {
         values.put("faults", faults == 0 ? "" : String.valueOf(faults));
     }
 
-    private void node(NodeSnapshot node, String doing) {
+    private void node(NodeSnapshot node, String action) {
         String id = node.id() + ".";
         NodeCondition condition = node.condition();
         values.put(id + "condition", condition.key());
         values.put(id + "icon", "#icon-" + condition.key());
-        values.put(id + "word", doing.isEmpty() ? condition.word() : doing);
+        values.put(id + "word", action.isEmpty() ? condition.word() : action);
         values.put(id + "detail", detail(node));
         values.put(id + "state", state(node));
         values.put(id + "asof", asOf(node));
@@ -82,18 +83,18 @@ final class LivePageTexts {
         values.put(id + "confirm", flag(snapshot.losesWritesWithout(node.id())));
 
         ProcessState state = node.view().state();
-        boolean free = doing.isEmpty() && node.view().controllable();
-        values.put(id + "no-kill", flag(!free || !state.running()));
-        boolean pausable = free && node.view().pausable();
+        boolean controllable = action.isEmpty() && node.view().controllable();
+        values.put(id + "no-kill", flag(!controllable || !state.running()));
+        boolean pausable = controllable && node.view().pausable();
         values.put(id + "no-pause", flag(!pausable || state != ProcessState.UP));
-        values.put(id + "no-resume", flag(!free || state != ProcessState.PAUSED));
-        values.put(id + "no-restart", flag(!free || state == ProcessState.STARTING));
+        values.put(id + "no-resume", flag(!controllable || state != ProcessState.PAUSED));
+        values.put(id + "no-restart", flag(!controllable || state == ProcessState.STARTING));
         boolean stays = snapshot.ring().members().staying().contains(node.view().id());
-        values.put(id + "no-remove", flag(!stays || !doing.isEmpty()));
+        values.put(id + "no-remove", flag(!stays || !action.isEmpty()));
         values.put(id + "awaited", RingGeometry.awaited(snapshot.ring(), node));
 
         NodeReport report = node.report();
-        long reportedAt = node.answering() ? snapshot.atMillis() : node.told().atMillis();
+        long reportedAt = node.answering() ? snapshot.atMillis() : node.lastReport().atMillis();
         Map<String, String> figures = figures(report, reportedAt);
         figures.forEach(
                 (name, text) -> values.put(id + name, reportedAt > 0 ? text : DisplayFormat.NONE));
@@ -122,21 +123,22 @@ final class LivePageTexts {
     /** Returns the short line below a node's name: its progress, or else the age of its state. */
     private String detail(NodeSnapshot node) {
         String remark = remark(node);
-        return !remark.isEmpty() && remark.equals(moving(node))
+        return !remark.isEmpty() && remark.equals(transferProgress(node))
                 ? remark
-                : joined(lasted(node), remark);
+                : joined(ageOfCondition(node), remark);
     }
 
     /** Returns the state of a node with all that is known about it, for the row "State". */
     private String state(NodeSnapshot node) {
-        return joined(node.condition().word() + " " + lasted(node), remark(node), received(node));
+        return joined(
+                node.condition().word() + " " + ageOfCondition(node), remark(node), received(node));
     }
 
     private static String joined(String... parts) {
         return Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(" · "));
     }
 
-    private String lasted(NodeSnapshot node) {
+    private String ageOfCondition(NodeSnapshot node) {
         return "for " + DisplayFormat.duration(snapshot.atMillis() - node.sinceMillis());
     }
 
@@ -150,9 +152,9 @@ final class LivePageTexts {
         if (node.condition() == NodeCondition.DISK_FULL) {
             return "reads only";
         }
-        String moving = moving(node);
-        if (!moving.isEmpty()) {
-            return moving;
+        String progress = transferProgress(node);
+        if (!progress.isEmpty()) {
+            return progress;
         }
         if (node.view().controllable() && !node.view().pausable()) {
             return "cannot be paused, because its system has no SIGSTOP";
@@ -184,7 +186,7 @@ final class LivePageTexts {
      * Returns the progress of a node that receives or hands over data, or an empty text if all its
      * data has moved.
      */
-    private String moving(NodeSnapshot node) {
+    private String transferProgress(NodeSnapshot node) {
         Ring ring = snapshot.ring();
         NodeId id = node.view().id();
         if (id.equals(ring.members().leaving())) {
@@ -194,20 +196,20 @@ final class LivePageTexts {
         if (!node.awaited().isEmpty()) {
             return "waits for " + DisplayFormat.list(node.awaited());
         }
-        int pending = node.report().pending().cardinality();
+        int actionsInProgress = node.report().pending().cardinality();
         double owned = ring.ownership(id) * Ring.PARTITIONS * snapshot.config().n();
-        return pending == 0 || owned == 0 || ring.members().epoch() == 0
+        return actionsInProgress == 0 || owned == 0 || ring.members().epoch() == 0
                 ? ""
-                : (int) (100 - 100 * pending / owned) + " % caught up";
+                : (int) (100 - 100 * actionsInProgress / owned) + " % caught up";
     }
 
     private String asOf(NodeSnapshot node) {
         if (node.answering()) {
             return "";
         }
-        return node.told().atMillis() == 0
+        return node.lastReport().atMillis() == 0
                 ? "has not answered yet"
-                : "as of " + DisplayFormat.ago(node.told().atMillis(), snapshot.atMillis());
+                : "as of " + DisplayFormat.ago(node.lastReport().atMillis(), snapshot.atMillis());
     }
 
     private static String hints(HintStatus hints) {
@@ -220,29 +222,31 @@ final class LivePageTexts {
         return (waiting.isEmpty() ? "none" : waiting) + (hints.paused() ? "; delivery paused" : "");
     }
 
-    private static String antiEntropy(AntiEntropyStatus done, long now) {
-        if (!done.enabled()) {
+    private static String antiEntropy(AntiEntropyStatus status, long now) {
+        if (!status.enabled()) {
             return "paused";
         }
-        if (done.lastRunMillis() <= 0) {
+        if (status.lastRunMillis() <= 0) {
             return "not yet";
         }
-        return DisplayFormat.ago(done.lastRunMillis(), now)
-                + (done.lastPeer() == null ? "" : " with " + done.lastPeer())
+        return DisplayFormat.ago(status.lastRunMillis(), now)
+                + (status.lastPeer() == null ? "" : " with " + status.lastPeer())
                 + ", "
-                + DisplayFormat.number(done.totalPulled())
+                + DisplayFormat.number(status.totalPulled())
                 + " pulled";
     }
 
     /** Names the side of each node in a split, and marks the columns at which a side begins. */
     private void sides() {
         Optional<NetworkSplit> split = NetworkSplit.of(snapshot);
-        int before = 0;
+        int previousSide = 0;
         for (NodeSnapshot node : snapshot.nodes()) {
             int side = split.map(sides -> sides.sideOf(node.id())).orElse(0);
             values.put(node.id() + ".side", side == 0 ? "" : "side " + side);
-            values.put(node.id() + ".divided", flag(side != 0 && before != 0 && side != before));
-            before = side == 0 ? before : side;
+            values.put(
+                    node.id() + ".divided",
+                    flag(side != 0 && previousSide != 0 && side != previousSide));
+            previousSide = side == 0 ? previousSide : side;
         }
     }
 

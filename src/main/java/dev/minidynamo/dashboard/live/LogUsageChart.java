@@ -60,7 +60,7 @@ public record LogUsageChart(
         List<String> problems = problems(store, report);
         if (report == null) {
             String size =
-                    node.told().atMillis() == 0
+                    node.lastReport().atMillis() == 0
                             ? "unknown"
                             : "Log: %s, of which %s are dead."
                                     .formatted(

@@ -45,7 +45,7 @@ public final class TrafficGenerator {
 
     static final String CONTENT_TYPE = "text/plain; charset=utf-8; writer=traffic";
 
-    private static final Duration PAUSE = Duration.ofMillis(500);
+    private static final Duration INTERVAL = Duration.ofMillis(500);
     private static final int WRITES_IN_TEN_MINUTES = 1_200;
 
     /** A key, and the words that it gets in turn. */
@@ -79,26 +79,26 @@ public final class TrafficGenerator {
     static final Duration TTL = Duration.ofHours(1);
 
     /** The time for which a failed delete is repeated. After it, the key is left to expire. */
-    private static final Duration DELETE_PATIENCE = Duration.ofMinutes(1);
+    private static final Duration DELETE_RETRY_TIMEOUT = Duration.ofMinutes(1);
 
     private final ClusterPoller poller;
     private final NodeClient http;
-    private final int writes;
-    private final Duration pause;
+    private final int maxWrites;
+    private final Duration interval;
     private @Nullable Run run;
     private volatile boolean closing;
 
     @Autowired
     public TrafficGenerator(ClusterPoller poller, NodeClient http, ProcessSupervisor supervisor) {
-        this(poller, http, WRITES_IN_TEN_MINUTES, PAUSE);
+        this(poller, http, WRITES_IN_TEN_MINUTES, INTERVAL);
         supervisor.beforeClose(this::close);
     }
 
-    TrafficGenerator(ClusterPoller poller, NodeClient http, int writes, Duration pause) {
+    TrafficGenerator(ClusterPoller poller, NodeClient http, int maxWrites, Duration interval) {
         this.poller = poller;
         this.http = http;
-        this.writes = writes;
-        this.pause = pause;
+        this.maxWrites = maxWrites;
+        this.interval = interval;
     }
 
     /** Switches the traffic on, unless it is on already. */
@@ -106,7 +106,7 @@ public final class TrafficGenerator {
         if (run == null || !run.on) {
             run = new Run();
             run.thread.start();
-            poller.lookSoon();
+            poller.pollSoon();
         }
     }
 
@@ -114,7 +114,7 @@ public final class TrafficGenerator {
     public synchronized void stop() {
         if (run != null) {
             run.on = false;
-            poller.lookSoon();
+            poller.pollSoon();
         }
     }
 
@@ -123,7 +123,7 @@ public final class TrafficGenerator {
      */
     public void stopAndWait() {
         stop();
-        Run last = last();
+        Run last = lastRun();
         try {
             if (last != null) {
                 last.thread.join(TIMEOUT.multipliedBy(2));
@@ -138,13 +138,13 @@ public final class TrafficGenerator {
         stopAndWait();
     }
 
-    private synchronized @Nullable Run last() {
+    private synchronized @Nullable Run lastRun() {
         return run;
     }
 
     /** Returns how many keys the traffic may have in the store now. */
-    int keys() {
-        Run last = last();
+    int keyCount() {
+        Run last = lastRun();
         return last != null && last.thread.isAlive() ? SUBJECTS.size() : 0;
     }
 
@@ -152,7 +152,7 @@ public final class TrafficGenerator {
      * Returns the texts about the traffic that the page shows, by name, like {@link LivePageTexts}.
      */
     Map<String, String> values() {
-        Run last = last();
+        Run last = lastRun();
         boolean on = last != null && last.on;
         return Map.of(
                 "traffic.on",
@@ -186,10 +186,10 @@ public final class TrafficGenerator {
         private void go() {
             try {
                 try (ExecutorService threads = Executors.newCachedThreadPool()) {
-                    for (int i = 0; on && i < writes; i++) {
+                    for (int i = 0; on && i < maxWrites; i++) {
                         int number = i;
                         threads.execute(() -> readAndWrite(number));
-                        Thread.sleep(pause);
+                        Thread.sleep(interval);
                     }
                     on = false;
                 } // waits for every answer, so that no write follows the deletes
@@ -208,7 +208,7 @@ public final class TrafficGenerator {
             try {
                 Response read = send(index, "GET", path, null, "");
                 succeeded.incrementAndGet();
-                if (read.status() != HttpStatus.NOT_FOUND.value() && !isOwn(read)) {
+                if (read.status() != HttpStatus.NOT_FOUND.value() && !isWrittenByTraffic(read)) {
                     numbers.put(subject, number + 1);
                     return;
                 }
@@ -223,18 +223,18 @@ public final class TrafficGenerator {
         }
 
         /**
-         * Deletes the keys. Repeats a failed delete for {@link #DELETE_PATIENCE}, or until another
-         * run has taken the keys over.
+         * Deletes the keys. Repeats a failed delete for {@link #DELETE_RETRY_TIMEOUT}, or until
+         * another run has taken the keys over.
          */
         private void removeKeys() throws InterruptedException {
-            long deadline = System.nanoTime() + DELETE_PATIENCE.toNanos();
+            long deadline = System.nanoTime() + DELETE_RETRY_TIMEOUT.toNanos();
             int turn = 0;
-            while (turn < SUBJECTS.size() && System.nanoTime() < deadline && equals(last())) {
+            while (turn < SUBJECTS.size() && System.nanoTime() < deadline && equals(lastRun())) {
                 Subject subject = SUBJECTS.get(turn);
                 String path = path(key(subject, numbers.getOrDefault(subject, 1)));
                 try {
                     Response read = send(turn, "GET", path, null, "");
-                    if (isOwn(read)) {
+                    if (isWrittenByTraffic(read)) {
                         send(turn, "DELETE", path, null, context(read));
                     }
                     turn++;
@@ -242,7 +242,7 @@ public final class TrafficGenerator {
                     if (closing) {
                         return;
                     }
-                    Thread.sleep(pause.multipliedBy(2));
+                    Thread.sleep(interval.multipliedBy(2));
                 }
             }
         }
@@ -258,21 +258,21 @@ public final class TrafficGenerator {
 
     /** Skips the words that nodes have now, because an old copy would then look like a new one. */
     private String nextWord(String key, Subject subject, int round) {
-        ClusterSnapshot now = poller.snapshot();
+        ClusterSnapshot snapshot = poller.snapshot();
         List<String> words = new ArrayList<>(subject.words);
         Collections.rotate(words, -round);
-        List<String> held =
-                now.copies().compare(Key.utf8(key), now.ring()).holdings().stream()
+        List<String> storedWords =
+                snapshot.copies().compare(Key.utf8(key), snapshot.ring()).holdings().stream()
                         .flatMap(holding -> Stream.ofNullable(holding.copy()))
                         .map(copy -> ValueLabel.newest(copy).text())
                         .toList();
         return words.stream()
-                .filter(word -> !held.contains(word))
+                .filter(word -> !storedWords.contains(word))
                 .findFirst()
                 .orElse(words.getFirst());
     }
 
-    private static boolean isOwn(Response read) {
+    private static boolean isWrittenByTraffic(Response read) {
         return read.ok() && String.valueOf(read.header("Content-Type")).endsWith("writer=traffic");
     }
 
@@ -293,16 +293,16 @@ public final class TrafficGenerator {
                         .toList();
         for (int i = 0; i < nodes.size(); i++) {
             NodeSnapshot node = nodes.get((turn + i) % nodes.size());
-            Response answer;
+            Response response;
             try {
-                answer = http.send(method, node.view().address(), path, body, context, TIMEOUT);
+                response = http.send(method, node.view().address(), path, body, context, TIMEOUT);
             } catch (IOException e) {
                 continue;
             }
-            if (answer.status() >= 400 && answer.status() != HttpStatus.NOT_FOUND.value()) {
-                throw new IOException(answer.refusal(node.id()));
+            if (response.status() >= 400 && response.status() != HttpStatus.NOT_FOUND.value()) {
+                throw new IOException(response.refusal(node.id()));
             }
-            return answer;
+            return response;
         }
         throw new IOException("No node answers.");
     }

@@ -49,10 +49,11 @@ public record ValueLabel(String text, boolean literal) {
         return of(value.getBytes(StandardCharsets.UTF_8), null);
     }
 
-    private static List<ValueLabel> firstOf(List<ValueLabel> all) {
-        List<ValueLabel> labels = new ArrayList<>(all.subList(0, Math.min(MAX_VALUES, all.size())));
-        if (all.size() > MAX_VALUES) {
-            labels.add(new ValueLabel(all.size() - MAX_VALUES + " more", false));
+    private static List<ValueLabel> firstOf(List<ValueLabel> allLabels) {
+        List<ValueLabel> labels =
+                new ArrayList<>(allLabels.subList(0, Math.min(MAX_VALUES, allLabels.size())));
+        if (allLabels.size() > MAX_VALUES) {
+            labels.add(new ValueLabel(allLabels.size() - MAX_VALUES + " more", false));
         }
         return labels;
     }

@@ -39,7 +39,7 @@ import java.util.function.Function;
 public final class ControlAccessFilter extends OncePerRequestFilter {
 
     /** The kind of process that is protected. */
-    public enum Guarded {
+    public enum ServerKind {
         /** An agent. If a secret is set, all requests need it. */
         AGENT,
         /** A dashboard that only this machine can reach, or that was started with --insecure. */
@@ -51,13 +51,13 @@ public final class ControlAccessFilter extends OncePerRequestFilter {
         LOCKED_DASHBOARD
     }
 
-    private static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS");
+    private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD", "OPTIONS");
 
     private static final String UNKNOWN_HOST =
             "The Host header has an unknown name. It must be localhost, an IP address, a host of"
                     + " the cluster, or a name in DYNAMO_HOSTS or --hosts.";
 
-    private final Guarded guarded;
+    private final ServerKind kind;
     private final List<String> secrets;
     private final HostAndOriginCheck hosts;
 
@@ -67,8 +67,8 @@ public final class ControlAccessFilter extends OncePerRequestFilter {
      *
      * @param secrets those that are accepted; without any, no secret is needed
      */
-    public ControlAccessFilter(Guarded guarded, List<String> secrets, Set<String> hosts) {
-        this.guarded = guarded;
+    public ControlAccessFilter(ServerKind kind, List<String> secrets, Set<String> hosts) {
+        this.kind = kind;
         this.secrets = secrets;
         this.hosts = new HostAndOriginCheck(hosts);
     }
@@ -107,7 +107,7 @@ public final class ControlAccessFilter extends OncePerRequestFilter {
         }
         if (!needsSecret()) {
             checkHost(sentHost);
-        } else if (guarded == Guarded.AGENT) {
+        } else if (kind == ServerKind.AGENT) {
             throw new ProblemException(401, "Send the secret as a bearer token.")
                     .header("WWW-Authenticate", "Bearer");
         } else if (!hasPassword(authorization)) {
@@ -124,12 +124,12 @@ public final class ControlAccessFilter extends OncePerRequestFilter {
 
     /** Whether requests with this method change nothing. */
     public static boolean isSafe(String method) {
-        return SAFE.contains(method);
+        return SAFE_METHODS.contains(method);
     }
 
     /** Whether every request needs the secret. */
     public boolean needsSecret() {
-        return !secrets.isEmpty() && guarded != Guarded.OPEN_DASHBOARD;
+        return !secrets.isEmpty() && kind != ServerKind.OPEN_DASHBOARD;
     }
 
     /** Returns the header that was sent. A page of another site could set X-Forwarded-Host. */
@@ -151,12 +151,13 @@ public final class ControlAccessFilter extends OncePerRequestFilter {
 
     /** Whether the password is the secret; the user name is ignored. */
     private boolean hasPassword(@Nullable String authorization) {
-        String given = AuthorizationHeader.of(authorization, "Basic");
-        if (given == null) {
+        String credentials = AuthorizationHeader.of(authorization, "Basic");
+        if (credentials == null) {
             return false;
         }
         try {
-            String pair = new String(Base64.getDecoder().decode(given), StandardCharsets.UTF_8);
+            String pair =
+                    new String(Base64.getDecoder().decode(credentials), StandardCharsets.UTF_8);
             return AuthorizationHeader.match(secrets, pair.substring(pair.indexOf(':') + 1));
         } catch (IllegalArgumentException e) {
             return false;
@@ -170,7 +171,7 @@ public final class ControlAccessFilter extends OncePerRequestFilter {
     private boolean isSameOrigin(Function<String, @Nullable String> header) {
         String origin = header.apply("Origin");
         return origin == null
-                ? guarded == Guarded.AGENT
+                ? kind == ServerKind.AGENT
                 : HostAndOriginCheck.isSameOrigin(
                         origin, header.apply("Sec-Fetch-Site"), header.apply("Host"));
     }

@@ -15,15 +15,15 @@ public record LinkFaultRequest(
         if (a.equals(b)) {
             throw new IllegalArgumentException("a and b must be two different nodes.");
         }
-        require("delayMillis", delayMillis, 0, 60_000);
-        require("lossPercent", lossPercent, 0, 100);
-        require("seconds", seconds, 1, MAX_SECONDS);
+        requireInRange("delayMillis", delayMillis, 0, 60_000);
+        requireInRange("lossPercent", lossPercent, 0, 100);
+        requireInRange("seconds", seconds, 1, MAX_SECONDS);
     }
 
-    private static void require(String name, int value, int least, int most) {
-        if (value < least || value > most) {
+    private static void requireInRange(String name, int value, int min, int max) {
+        if (value < min || value > max) {
             throw new IllegalArgumentException(
-                    name + " is " + value + "; it must be " + least + " to " + most + ".");
+                    name + " is " + value + "; it must be " + min + " to " + max + ".");
         }
     }
 

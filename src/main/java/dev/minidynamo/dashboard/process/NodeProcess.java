@@ -33,17 +33,17 @@ import java.util.function.Predicate;
 public final class NodeProcess implements NodeProcessControl {
 
     static final long FIRST_BACKOFF_MILLIS = 500;
-    static final long LAST_BACKOFF_MILLIS = 30_000;
+    static final long MAX_BACKOFF_MILLIS = 30_000;
     static final Duration MAX_PAUSE = Duration.ofMinutes(10);
     private static final long STABLE_MILLIS = 30_000;
 
     /** Exit statuses above this value mean that a signal ended the process. */
-    private static final int SIGNALS = 128;
+    private static final int SIGNAL_STATUS_BASE = 128;
 
     /** The time that a node has to stop after its drain. */
-    private static final Duration GRACE = Duration.ofSeconds(8);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(8);
 
-    private static final Duration OBSERVE = Duration.ofSeconds(5);
+    private static final Duration SIGNAL_TIMEOUT = Duration.ofSeconds(5);
 
     /** The objects that a process needs; {@code log} receives each line of its output. */
     record Dependencies(
@@ -53,15 +53,15 @@ public final class NodeProcess implements NodeProcessControl {
             BiConsumer<NodeId, String> log,
             Consumer<NodeProcessEvent> events) {}
 
-    private final NodeLaunchSpec plan;
-    private final Dependencies around;
-    private final OsProcessOperations system;
+    private final NodeLaunchSpec launchSpec;
+    private final Dependencies dependencies;
+    private final OsProcessOperations os;
     private volatile NodeProcessView view;
     private @Nullable Process process;
     private @Nullable ProcessOutput output;
 
     /** The state that the user wants: up, stopped or killed. */
-    private ProcessState wish = ProcessState.STOPPED;
+    private ProcessState desiredState = ProcessState.STOPPED;
 
     private long startedMillis;
     private long backoffMillis = FIRST_BACKOFF_MILLIS;
@@ -76,10 +76,10 @@ public final class NodeProcess implements NodeProcessControl {
 
     private @Nullable Integer exitStatus;
 
-    NodeProcess(NodeLaunchSpec plan, Dependencies around) {
-        this.plan = plan;
-        this.around = around;
-        this.system = around.system();
+    NodeProcess(NodeLaunchSpec launchSpec, Dependencies dependencies) {
+        this.launchSpec = launchSpec;
+        this.dependencies = dependencies;
+        this.os = dependencies.system();
         this.view = viewOf(ProcessState.STOPPED, "");
     }
 
@@ -90,26 +90,26 @@ public final class NodeProcess implements NodeProcessControl {
 
     private NodeProcessView viewOf(ProcessState state, String note) {
         return new NodeProcessView(
-                plan.id(),
-                plan.address(),
+                launchSpec.id(),
+                launchSpec.address(),
                 state,
                 process == null ? null : Long.valueOf(process.pid()),
                 System.currentTimeMillis(),
                 exitStatus,
                 restarts,
                 note,
-                system.canPause());
+                os.canPause());
     }
 
     private void enter(ProcessState next, String note, String text) {
         view = viewOf(next, note);
         resumeAtMillis = Long.MAX_VALUE;
-        around.events().accept(new NodeProcessEvent(view.sinceMillis(), id(), next, text));
+        dependencies.events().accept(new NodeProcessEvent(view.sinceMillis(), id(), next, text));
     }
 
     @Override
     public synchronized void start() {
-        wish = ProcessState.UP;
+        desiredState = ProcessState.UP;
         if (process == null) {
             spawn();
         }
@@ -118,14 +118,14 @@ public final class NodeProcess implements NodeProcessControl {
     /** Stops the process cleanly, or with SIGKILL if it is paused or does not end in time. */
     @Override
     public synchronized void stop() {
-        wish = ProcessState.STOPPED;
+        desiredState = ProcessState.STOPPED;
         Process current = process;
         if (current != null) {
             if (view.state() != ProcessState.PAUSED) {
-                askToEnd(current);
-                boolean _ = hasEnded(current, plan.drain().plus(GRACE));
+                terminate(current);
+                boolean _ = awaitExit(current, launchSpec.drain().plus(STOP_TIMEOUT));
             }
-            endForcibly(current);
+            kill(current);
         }
     }
 
@@ -133,7 +133,7 @@ public final class NodeProcess implements NodeProcessControl {
      * Asks the process to end. On systems without SIGTERM, such as Windows, closes the standard
      * input of the node instead; the node then ends.
      */
-    private static void askToEnd(Process current) {
+    private static void terminate(Process current) {
         try {
             if (current.supportsNormalTermination()) {
                 current.toHandle().destroy(); // Process.destroy() would also close the pipes
@@ -149,9 +149,9 @@ public final class NodeProcess implements NodeProcessControl {
     public synchronized NodeProcessView act(Action action) {
         switch (action) {
             case KILL -> {
-                Process current = expectRunning("killed");
-                wish = ProcessState.KILLED;
-                endForcibly(current);
+                Process current = requireRunning("killed");
+                desiredState = ProcessState.KILLED;
+                kill(current);
             }
             case RESTART -> {
                 stop();
@@ -159,59 +159,60 @@ public final class NodeProcess implements NodeProcessControl {
                 start();
             }
             case PAUSE -> {
-                Process current = expectRunning("paused");
-                if (!system.canPause()) {
+                Process current = requireRunning("paused");
+                if (!os.canPause()) {
                     throw new ControlException(
                             id() + " cannot be paused, because this system has no SIGSTOP.");
                 }
                 signal(current, ProcessState.PAUSED);
-                resumeAtMillis = System.currentTimeMillis() + around.longestPause().toMillis();
+                resumeAtMillis =
+                        System.currentTimeMillis() + dependencies.longestPause().toMillis();
             }
             case RESUME -> {
                 if (process == null || view.state() != ProcessState.PAUSED) {
-                    throw new ControlException(is() + ", not paused.");
+                    throw new ControlException(describeState() + ", not paused.");
                 }
-                signal(process, runningOn());
+                signal(process, stateAfterResume());
             }
         }
         return view;
     }
 
-    private String is() {
+    private String describeState() {
         return id() + " is " + view.state().word();
     }
 
-    private Process expectRunning(String verb) {
+    private Process requireRunning(String verb) {
         if (process == null) {
-            throw new ControlException(is() + ", so it cannot be " + verb + ".");
+            throw new ControlException(describeState() + ", so it cannot be " + verb + ".");
         }
         return process;
     }
 
     /** Pauses or resumes the process with a signal, and waits until the process has reacted. */
-    private void signal(Process current, ProcessState goal) {
-        boolean stop = goal == ProcessState.PAUSED;
+    private void signal(Process current, ProcessState target) {
+        boolean stop = target == ProcessState.PAUSED;
         String name = stop ? "STOP" : "CONT";
         try {
-            system.signal(name, current.pid());
+            os.signal(name, current.pid());
         } catch (IOException e) {
             throw new ControlException(
                     id() + " could not be sent SIG" + name + ": " + e.getMessage(), e);
         }
-        long deadline = System.nanoTime() + OBSERVE.toNanos();
-        while (system.stopped(current.pid()).orElse(stop) != stop) {
+        long deadline = System.nanoTime() + SIGNAL_TIMEOUT.toNanos();
+        while (os.stopped(current.pid()).orElse(stop) != stop) {
             if (System.nanoTime() > deadline) {
                 throw new ControlException(id() + " did not react to the signal in time.");
             }
             LockSupport.parkNanos(5_000_000);
         }
-        if (view.state() != goal) {
-            enter(goal, "", stop ? "was paused" : "was resumed");
+        if (view.state() != target) {
+            enter(target, "", stop ? "was paused" : "was resumed");
         }
     }
 
     /** Returns the state of a resumed process: starting if it has never answered, otherwise up. */
-    private ProcessState runningOn() {
+    private ProcessState stateAfterResume() {
         return answered ? ProcessState.UP : ProcessState.STARTING;
     }
 
@@ -221,18 +222,18 @@ public final class NodeProcess implements NodeProcessControl {
         if (current == null) {
             restartIfDue();
         } else if (!current.isAlive()) {
-            ended(current);
+            onExit(current);
         } else if (view.state() == ProcessState.PAUSED) {
             // macOS does not report whether a process is paused. There, an answer shows that
             // it runs again.
-            if (!system.stopped(current.pid()).orElseGet(() -> !answers())) {
-                enter(runningOn(), "", "was resumed");
+            if (!os.stopped(current.pid()).orElseGet(() -> !isHealthy())) {
+                enter(stateAfterResume(), "", "was resumed");
             } else if (System.currentTimeMillis() >= resumeAtMillis) {
-                signal(current, runningOn());
+                signal(current, stateAfterResume());
             }
-        } else if (system.stopped(current.pid()).orElse(false)) {
+        } else if (os.stopped(current.pid()).orElse(false)) {
             enter(ProcessState.PAUSED, "", "was paused");
-        } else if (view.state() == ProcessState.STARTING && answers()) {
+        } else if (view.state() == ProcessState.STARTING && isHealthy()) {
             answered = true;
             everUp = true;
             double seconds = (System.currentTimeMillis() - startedMillis) / 1000.0;
@@ -241,16 +242,16 @@ public final class NodeProcess implements NodeProcessControl {
         }
     }
 
-    private boolean answers() {
-        return around.answers().test(plan.address());
+    private boolean isHealthy() {
+        return dependencies.answers().test(launchSpec.address());
     }
 
     private void restartIfDue() {
         long waited = System.currentTimeMillis() - view.sinceMillis();
         if (view.state() == ProcessState.CRASHED
-                && wish == ProcessState.UP
+                && desiredState == ProcessState.UP
                 && waited >= backoffMillis) {
-            backoffMillis = Math.min(backoffMillis * 2, LAST_BACKOFF_MILLIS);
+            backoffMillis = Math.min(backoffMillis * 2, MAX_BACKOFF_MILLIS);
             restarts++;
             spawn();
         }
@@ -260,12 +261,12 @@ public final class NodeProcess implements NodeProcessControl {
         startedMillis = System.currentTimeMillis();
         answered = false;
         try {
-            Process fresh = system.spawn(plan.command().get());
-            process = fresh;
-            enter(ProcessState.STARTING, "", "is starting, pid " + fresh.pid());
+            Process started = os.spawn(launchSpec.command().get());
+            process = started;
+            enter(ProcessState.STARTING, "", "is starting, pid " + started.pid());
             output =
                     new ProcessOutput(
-                            fresh, "log-" + id(), line -> around.log().accept(id(), line));
+                            started, "log-" + id(), line -> dependencies.log().accept(id(), line));
         } catch (IOException e) {
             enter(
                     ProcessState.CRASHED,
@@ -274,45 +275,45 @@ public final class NodeProcess implements NodeProcessControl {
         }
     }
 
-    private void endForcibly(Process current) {
+    private void kill(Process current) {
         current.destroyForcibly();
-        if (!hasEnded(current, OBSERVE)) {
+        if (!awaitExit(current, SIGNAL_TIMEOUT)) {
             throw new ControlException(id() + " did not end after SIGKILL.");
         }
-        ended(current);
+        onExit(current);
     }
 
-    private static boolean hasEnded(Process current, Duration atMost) {
+    private static boolean awaitExit(Process current, Duration timeout) {
         try {
-            return current.waitFor(atMost);
+            return current.waitFor(timeout);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }
     }
 
-    private void ended(Process current) {
+    private void onExit(Process current) {
         process = null;
         int status = current.exitValue();
         exitStatus = status;
         String cause = "ended by itself, exit status " + status;
-        String why = status >= SIGNALS || output == null ? "" : output.reason();
+        String reason = status >= SIGNAL_STATUS_BASE || output == null ? "" : output.reason();
         if (System.currentTimeMillis() - startedMillis >= STABLE_MILLIS) {
             backoffMillis = FIRST_BACKOFF_MILLIS;
         }
-        if (wish == ProcessState.KILLED) {
+        if (desiredState == ProcessState.KILLED) {
             enter(ProcessState.KILLED, "", "was killed");
-        } else if (wish == ProcessState.STOPPED) {
+        } else if (desiredState == ProcessState.STOPPED) {
             enter(ProcessState.STOPPED, "", "is stopped");
         } else if (status == 0) {
-            wish = ProcessState.STOPPED;
+            desiredState = ProcessState.STOPPED;
             enter(ProcessState.STOPPED, "It has left the ring.", "has left the ring and ended");
         } else if (!everUp && (status == 1 || status == 2)) {
-            wish = ProcessState.STOPPED;
-            String detail = why.isEmpty() ? ". See its log for the reason." : ": " + why;
+            desiredState = ProcessState.STOPPED;
+            String detail = reason.isEmpty() ? ". See its log for the reason." : ": " + reason;
             enter(ProcessState.CRASHED, "It could not start" + detail, cause);
         } else {
-            String detail = why.isEmpty() ? "; it is" : ": " + why + " It is";
+            String detail = reason.isEmpty() ? "; it is" : ": " + reason + " It is";
             enter(ProcessState.CRASHED, "It " + cause + detail + " started again.", cause);
         }
     }

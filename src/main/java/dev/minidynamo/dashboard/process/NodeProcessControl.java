@@ -22,13 +22,13 @@ public interface NodeProcessControl {
         RESUME("resuming…", " was resumed");
 
         /** The text that is shown during the action. */
-        public final String doing;
+        public final String progressText;
 
-        public final String done;
+        public final String resultText;
 
-        Action(String doing, String done) {
-            this.doing = doing;
-            this.done = done;
+        Action(String progressText, String resultText) {
+            this.progressText = progressText;
+            this.resultText = resultText;
         }
 
         public static Action of(String name) {

@@ -34,7 +34,7 @@ public final class NonBlockingStdout extends OutputStream {
     private long acceptedBytes;
     private long writtenBytes;
     private long lostBytes;
-    private boolean standsStill;
+    private boolean stalled;
 
     NonBlockingStdout(OutputStream terminal, String name) {
         this.terminal = terminal;
@@ -54,8 +54,8 @@ public final class NonBlockingStdout extends OutputStream {
     }
 
     @Override
-    public void write(int single) {
-        write(new byte[] {(byte) single}, 0, 1);
+    public void write(int oneByte) {
+        write(new byte[] {(byte) oneByte}, 0, 1);
     }
 
     @Override
@@ -73,9 +73,9 @@ public final class NonBlockingStdout extends OutputStream {
     private void awaitWritten(long end) {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS);
         try {
-            while (!standsStill && writtenBytes < end) {
+            while (!stalled && writtenBytes < end) {
                 long left = deadline - System.nanoTime();
-                standsStill = left <= 0;
+                stalled = left <= 0;
                 TimeUnit.NANOSECONDS.timedWait(this, left);
             }
         } catch (InterruptedException e) {
@@ -114,7 +114,7 @@ public final class NonBlockingStdout extends OutputStream {
     private synchronized void written(int length) {
         writtenBytes += length;
         if (waiting.isEmpty()) {
-            standsStill = false;
+            stalled = false;
             if (lostBytes > 0) {
                 String note = "(%,d bytes of output are missing here.)%n".formatted(lostBytes);
                 lostBytes = 0;

@@ -37,20 +37,20 @@ class OsProcessOperations {
             List.of("setsid", "setpriv", "--pdeathsig", "KILL");
 
     private final List<String> prefix = diesWithParent() ? DIES_WITH_PARENT : List.of();
-    private final ExecutorService thread =
+    private final ExecutorService spawner =
             Executors.newSingleThreadExecutor(
                     Thread.ofPlatform().name("node-spawner").daemon().factory());
 
     /** Whether this system has {@code setsid} and {@code setpriv}; macOS and Windows do not. */
     static boolean diesWithParent() {
         try {
-            return run(with(DIES_WITH_PARENT, List.of("true")));
+            return run(concat(DIES_WITH_PARENT, List.of("true")));
         } catch (IOException e) {
             return false;
         }
     }
 
-    private static List<String> with(List<String> prefix, List<String> command) {
+    private static List<String> concat(List<String> prefix, List<String> command) {
         return Stream.concat(prefix.stream(), command.stream()).toList();
     }
 
@@ -59,10 +59,11 @@ class OsProcessOperations {
      * error.
      */
     Process spawn(List<String> command) throws IOException {
-        ProcessBuilder full = new ProcessBuilder(with(prefix, command)).redirectErrorStream(true);
-        JavaOptionVariables.prepare(full.environment());
+        ProcessBuilder builder =
+                new ProcessBuilder(concat(prefix, command)).redirectErrorStream(true);
+        JavaOptionVariables.prepare(builder.environment());
         try {
-            return thread.submit(full::start).get();
+            return spawner.submit(builder::start).get();
         } catch (ExecutionException e) {
             throw new IOException(e.getCause());
         } catch (InterruptedException e) {

@@ -35,8 +35,8 @@ final class ProcessOutput {
         try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
             lines.lines()
                     .forEach(line -> {
-                        Matcher given = REASON.matcher(line);
-                        reason = given.matches() ? given.group(1) : reason;
+                        Matcher matcher = REASON.matcher(line);
+                        reason = matcher.matches() ? matcher.group(1) : reason;
                         log.accept(line);
                     });
         } catch (IOException | UncheckedIOException e) {

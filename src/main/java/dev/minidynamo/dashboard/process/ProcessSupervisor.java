@@ -23,25 +23,25 @@ import java.util.function.Consumer;
 
 /**
  * All nodes that this process observes and controls: its own child processes, or those of remote
- * agents. {@link #follow} updates the fleet when members join or leave the ring.
+ * agents. {@link #updateMembers} updates the list of nodes when members join or leave the ring.
  */
 public final class ProcessSupervisor implements AutoCloseable {
 
-    private static final Duration TICK = Duration.ofMillis(200);
+    private static final Duration TICK_INTERVAL = Duration.ofMillis(200);
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
-    private static final int EVENTS_KEPT = 500;
+    private static final int MAX_EVENTS = 500;
 
     private final List<NodeProcessControl> nodes = new CopyOnWriteArrayList<>();
-    private final List<NodeProcessControl> dismissed = new CopyOnWriteArrayList<>();
+    private final List<NodeProcessControl> removed = new CopyOnWriteArrayList<>();
     private final Deque<NodeProcessEvent> events = new ArrayDeque<>();
     private final List<Consumer<NodeProcessEvent>> listeners = new ArrayList<>();
     private final NodeClient http;
-    private final NodeProcess.@Nullable Dependencies processes;
+    private final NodeProcess.@Nullable Dependencies processDependencies;
     private final @Nullable NewNodePlanner planner;
     private final List<Runnable> beforeClose = new CopyOnWriteArrayList<>();
     private final List<Consumer<NodeProcessView>> beforeEnd = new CopyOnWriteArrayList<>();
     private List<NodeId> members;
-    private volatile boolean watching;
+    private volatile boolean supervising;
 
     private ProcessSupervisor(
             ClusterConfig cluster,
@@ -51,7 +51,7 @@ public final class ProcessSupervisor implements AutoCloseable {
         this.http = http;
         this.members = cluster.ids();
         this.planner = planner;
-        this.processes =
+        this.processDependencies =
                 log == null
                         ? null
                         : new NodeProcess.Dependencies(
@@ -63,58 +63,58 @@ public final class ProcessSupervisor implements AutoCloseable {
     }
 
     /**
-     * Creates a fleet of child processes. {@code log} receives each line of their output. Without a
-     * planner, no nodes can be added later.
+     * Creates a supervisor of child processes. {@code log} receives each line of their output.
+     * Without a planner, no nodes can be added later.
      */
     public static ProcessSupervisor ofProcesses(
             ClusterConfig cluster,
-            List<NodeLaunchSpec> plans,
+            List<NodeLaunchSpec> launchSpecs,
             NodeClient http,
             BiConsumer<NodeId, String> log,
             @Nullable NewNodePlanner planner) {
         ProcessSupervisor supervisor = new ProcessSupervisor(cluster, http, log, planner);
-        plans.forEach(plan -> supervisor.nodes.add(supervisor.process(plan)));
+        launchSpecs.forEach(launchSpec -> supervisor.nodes.add(supervisor.newProcess(launchSpec)));
         return supervisor;
     }
 
-    /** Creates a fleet of nodes that are controlled by the agents in nodes.json. */
+    /** Creates a supervisor of nodes that are controlled by the agents in nodes.json. */
     public static ProcessSupervisor ofAgents(ClusterConfig cluster, NodeClient http) {
         ProcessSupervisor supervisor = new ProcessSupervisor(cluster, http, null, null);
-        supervisor.follow(cluster);
+        supervisor.updateMembers(cluster);
         return supervisor;
     }
 
-    private NodeProcessControl process(NodeLaunchSpec plan) {
-        return new NodeProcess(plan, Objects.requireNonNull(processes));
+    private NodeProcessControl newProcess(NodeLaunchSpec launchSpec) {
+        return new NodeProcess(launchSpec, Objects.requireNonNull(processDependencies));
     }
 
     /** Starts the nodes that belong to this process, and observes all nodes. */
     public synchronized void start() {
         nodes.forEach(NodeProcessControl::start);
-        watching = true;
-        nodes.forEach(this::watch);
+        supervising = true;
+        nodes.forEach(this::startSupervising);
     }
 
-    private void watch(NodeProcessControl node) {
-        if (watching) {
-            Thread.ofPlatform().name("watch-" + node.id()).daemon().start(() -> lookAfter(node));
+    private void startSupervising(NodeProcessControl node) {
+        if (supervising) {
+            Thread.ofPlatform().name("watch-" + node.id()).daemon().start(() -> supervise(node));
         }
     }
 
     /**
-     * Observes a node until it is removed from the fleet. A node that has left the ring usually
-     * ends by itself; if its process still runs after {@link #SHUTDOWN_TIMEOUT}, stops it.
+     * Observes a node until it is removed. A node that has left the ring usually ends by itself; if
+     * its process still runs after {@link #SHUTDOWN_TIMEOUT}, stops it.
      */
-    private void lookAfter(NodeProcessControl node) {
+    private void supervise(NodeProcessControl node) {
         try {
-            while (watching && nodes.contains(node)) {
-                look(node);
-                Thread.sleep(TICK);
+            while (supervising && nodes.contains(node)) {
+                tick(node);
+                Thread.sleep(TICK_INTERVAL);
             }
-            if (watching) {
+            if (supervising) {
                 Thread.sleep(SHUTDOWN_TIMEOUT);
                 node.stop();
-                dismissed.remove(node);
+                removed.remove(node);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -124,7 +124,7 @@ public final class ProcessSupervisor implements AutoCloseable {
     /**
      * Observes a node once. Publishes an exception as an event, so that the observation continues.
      */
-    private void look(NodeProcessControl node) {
+    private void tick(NodeProcessControl node) {
         try {
             node.tick();
         } catch (RuntimeException | Error e) {
@@ -138,7 +138,7 @@ public final class ProcessSupervisor implements AutoCloseable {
         List<Consumer<NodeProcessEvent>> toNotify;
         synchronized (events) {
             events.addLast(event);
-            if (events.size() > EVENTS_KEPT) {
+            if (events.size() > MAX_EVENTS) {
                 events.removeFirst();
             }
             toNotify = List.copyOf(listeners);
@@ -176,38 +176,38 @@ public final class ProcessSupervisor implements AutoCloseable {
         if (find(id).isPresent()) {
             throw new ControlException("The node " + id + " already exists.");
         }
-        NodeProcessControl node = process(planner().plan(cluster, id));
+        NodeProcessControl node = newProcess(planner().plan(cluster, id));
         nodes.add(node);
         node.start();
-        watch(node);
+        startSupervising(node);
         return node;
     }
 
     /** Adds nodes that have joined the ring, and removes nodes that have left it. */
-    public synchronized void follow(ClusterConfig cluster) {
+    public synchronized void updateMembers(ClusterConfig cluster) {
         for (ClusterConfig.Member member : cluster.nodes()) {
             if (find(member.id()).isEmpty()) {
                 NodeProcessControl node = new RemoteNodeControl(member, http, this::publish);
                 nodes.add(node);
-                watch(node);
+                startSupervising(node);
             }
         }
         List<NodeId> left = new ArrayList<>(members);
         members = cluster.ids();
         left.removeAll(members);
-        left.forEach(id -> find(id).ifPresent(this::dismiss));
+        left.forEach(id -> find(id).ifPresent(this::remove));
     }
 
-    public synchronized void dismiss(NodeProcessControl node) {
-        dismissed.add(node);
+    public synchronized void remove(NodeProcessControl node) {
+        removed.add(node);
         nodes.remove(node);
     }
 
     /**
      * Waits until all nodes are up; returns false after the timeout, or if a node is not running.
      */
-    public boolean awaitUp(Duration atMost) {
-        long deadline = System.nanoTime() + atMost.toNanos();
+    public boolean awaitUp(Duration timeout) {
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (System.nanoTime() < deadline) {
             List<NodeProcessView> views = views();
             if (views.stream().allMatch(view -> view.state() == ProcessState.UP)) {
@@ -260,8 +260,8 @@ public final class ProcessSupervisor implements AutoCloseable {
      * Registers a task that {@link #close} runs before it stops the nodes. If several threads call
      * {@code close} at once, each of them runs the task.
      */
-    public void beforeClose(Runnable last) {
-        beforeClose.add(last);
+    public void beforeClose(Runnable task) {
+        beforeClose.add(task);
     }
 
     /**
@@ -271,11 +271,11 @@ public final class ProcessSupervisor implements AutoCloseable {
     public void close() {
         beforeClose.forEach(Runnable::run);
         synchronized (this) { // waits until no node is being started
-            watching = false;
+            supervising = false;
         }
         try (var stops = Executors.newCachedThreadPool()) {
             nodes.forEach(node -> stops.execute(node::stop));
-            dismissed.forEach(node -> stops.execute(node::stop));
+            removed.forEach(node -> stops.execute(node::stop));
         }
     }
 }

@@ -18,62 +18,62 @@ import java.util.function.Consumer;
  */
 final class RemoteNodeControl implements NodeProcessControl {
 
-    private static final Duration LOOK = Duration.ofSeconds(2);
-    private static final Duration ACT = Duration.ofSeconds(20);
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration ACTION_TIMEOUT = Duration.ofSeconds(20);
 
     private final ClusterConfig.Member member;
     private final NodeClient http;
     private final Consumer<NodeProcessEvent> events;
-    private volatile NodeProcessView last;
+    private volatile NodeProcessView view;
 
     RemoteNodeControl(
             ClusterConfig.Member member, NodeClient http, Consumer<NodeProcessEvent> events) {
         this.member = member;
         this.http = http;
         this.events = events;
-        this.last = unsteered(ProcessState.UNKNOWN, System.currentTimeMillis(), "");
+        this.view = viewWithoutAgent(ProcessState.UNKNOWN, System.currentTimeMillis(), "");
     }
 
-    private NodeProcessView unsteered(ProcessState state, long since, String note) {
+    private NodeProcessView viewWithoutAgent(ProcessState state, long since, String note) {
         return new NodeProcessView(
                 member.id(), member.address(), state, null, since, null, 0, note, false);
     }
 
     @Override
     public NodeProcessView view() {
-        return last;
+        return view;
     }
 
     @Override
     public void tick() {
         String problem;
         try {
-            Response answer = ask("GET", "", LOOK);
-            if (answer.ok()) {
-                seen(parse(answer));
+            Response response = sendToAgent("GET", "", STATUS_TIMEOUT);
+            if (response.ok()) {
+                update(parse(response));
                 return;
             }
-            problem = unexpected(answer);
+            problem = describeStatus(response);
         } catch (ControlException e) {
             problem = String.valueOf(e.getMessage());
         }
         ProcessState state =
                 http.isHealthy(member.address()) ? ProcessState.UP : ProcessState.UNKNOWN;
-        seen(unsteered(state, last.sinceMillis(), problem));
+        update(viewWithoutAgent(state, view.sinceMillis(), problem));
     }
 
     @Override
     public NodeProcessView act(Action action) {
-        Response answer = ask("POST", "/" + action.word(), ACT);
-        if (!answer.ok()) {
-            String why = answer.detail();
-            throw new ControlException(why.isEmpty() ? unexpected(answer) : why);
+        Response response = sendToAgent("POST", "/" + action.word(), ACTION_TIMEOUT);
+        if (!response.ok()) {
+            String detail = response.detail();
+            throw new ControlException(detail.isEmpty() ? describeStatus(response) : detail);
         }
-        seen(parse(answer));
-        return last;
+        update(parse(response));
+        return view;
     }
 
-    private Response ask(String method, String rest, Duration timeout) {
+    private Response sendToAgent(String method, String subpath, Duration timeout) {
         String agent = member.agent();
         if (agent == null) {
             throw new ControlException(
@@ -82,14 +82,14 @@ final class RemoteNodeControl implements NodeProcessControl {
                             + ", so the dashboard cannot control it.");
         }
         try {
-            return http.send(method, agent, "/agent/nodes/" + id() + rest, null, timeout);
+            return http.send(method, agent, "/agent/nodes/" + id() + subpath, null, timeout);
         } catch (IOException e) {
             boolean mayBeBusy = e instanceof HttpTimeoutException && method.equals("POST");
-            String what =
+            String problem =
                     mayBeBusy
                             ? " has not answered yet. It may be waiting for the drain of its node."
                             : " does not answer.";
-            throw new ControlException("The agent of " + id() + " at " + agent + what, e);
+            throw new ControlException("The agent of " + id() + " at " + agent + problem, e);
         }
     }
 
@@ -97,32 +97,32 @@ final class RemoteNodeControl implements NodeProcessControl {
      * Parses the agent's answer. Keeps the node's address that this process uses, because the agent
      * may use a different one.
      */
-    private NodeProcessView parse(Response answer) {
-        NodeProcessView view = answer.as(NodeProcessView.class);
-        if (view == null) {
+    private NodeProcessView parse(Response response) {
+        NodeProcessView reported = response.as(NodeProcessView.class);
+        if (reported == null) {
             throw new ControlException(
                     "The server at " + member.agent() + " is not an agent of " + id() + ".");
         }
         return new NodeProcessView(
                 member.id(),
                 member.address(),
-                view.state(),
-                view.pid(),
-                view.sinceMillis(),
-                view.exitStatus(),
-                view.restarts(),
-                view.note(),
-                view.pausable());
+                reported.state(),
+                reported.pid(),
+                reported.sinceMillis(),
+                reported.exitStatus(),
+                reported.restarts(),
+                reported.note(),
+                reported.pausable());
     }
 
-    private static String unexpected(Response answer) {
-        return "Its agent answered with status " + answer.status() + ".";
+    private static String describeStatus(Response response) {
+        return "Its agent answered with status " + response.status() + ".";
     }
 
-    private synchronized void seen(NodeProcessView next) {
+    private synchronized void update(NodeProcessView next) {
         ProcessState state = next.state();
-        boolean changed = last.state() != state;
-        last = next;
+        boolean changed = view.state() != state;
+        view = next;
         if (changed) {
             long now = System.currentTimeMillis();
             events.accept(new NodeProcessEvent(now, id(), state, "is " + state.word()));

@@ -21,63 +21,65 @@ final class FailureScenarios {
 
     private FailureScenarios() {}
 
-    static void handoff(ScenarioOperations run) throws InterruptedException {
-        boolean fallback = run.nodes().size() > run.config().n() || addStandIn(run);
-        awaitKeys(run);
-        String writer = run.nodes().get(0);
-        String victim = run.nodes().get(1);
-        ScenarioKeySet keys = ScenarioKeySet.of(run, victim);
+    static void handoff(ScenarioOperations cluster) throws InterruptedException {
+        boolean fallback = cluster.nodes().size() > cluster.config().n() || addFallback(cluster);
+        awaitKeys(cluster);
+        String writer = cluster.nodes().get(0);
+        String victim = cluster.nodes().get(1);
+        ScenarioKeySet keys = ScenarioKeySet.of(cluster, victim);
 
-        run.step("Pause anti-entropy, kill " + victim);
-        run.antiEntropy(false);
-        run.kill(victim);
+        cluster.step("Pause anti-entropy, kill " + victim);
+        cluster.setAntiEntropyEnabled(false);
+        cluster.kill(victim);
 
-        run.step("Continue to write");
+        cluster.step("Continue to write");
         keys.put(writer, "soup");
 
-        run.step("Check that a hint is stored for each write");
-        run.await("a hint for each key", () -> run.hintsFor(victim) >= KEYS);
-        String keeper = run.keeperOfHints(victim);
-        run.evidence(run.hintsFor(victim) + " hints for " + victim + " are stored on " + keeper);
-        run.evidence(
+        cluster.step("Check that a hint is stored for each write");
+        cluster.await("a hint for each key", () -> cluster.hintsFor(victim) >= KEYS);
+        String keeper = cluster.keeperOfHints(victim);
+        cluster.evidence(
+                cluster.hintsFor(victim) + " hints for " + victim + " are stored on " + keeper);
+        cluster.evidence(
                 fallback
                         ? keeper + " is next on the ring and stands in for " + victim
                         : "no other node can stand in for "
                                 + victim
                                 + ", so the coordinator keeps the hints");
 
-        run.step("Kill and restart " + keeper + ", which stores the hints");
-        run.kill(keeper);
-        run.start(keeper);
-        run.await("the hints on disk", () -> run.hintsFor(victim) >= KEYS);
-        run.evidence(run.hintsFor(victim) + " hints for " + victim + " were on its disk");
+        cluster.step("Kill and restart " + keeper + ", which stores the hints");
+        cluster.kill(keeper);
+        cluster.start(keeper);
+        cluster.await("the hints on disk", () -> cluster.hintsFor(victim) >= KEYS);
+        cluster.evidence(cluster.hintsFor(victim) + " hints for " + victim + " were on its disk");
 
-        run.step("Start " + victim + " and wait for the hints");
-        run.cutOff(victim); // so that anti-entropy cannot run before start() disables it
-        run.start(victim);
-        run.mendLinks();
-        long took = run.await("all hints to be delivered", () -> run.hintsFor(victim) == 0);
-        run.evidence("all hints were delivered after " + took + " ms");
+        cluster.step("Start " + victim + " and wait for the hints");
+        cluster.cutOff(victim); // so that anti-entropy cannot run before start() disables it
+        cluster.start(victim);
+        cluster.clearLinkFaults();
+        long tookMillis =
+                cluster.await("all hints to be delivered", () -> cluster.hintsFor(victim) == 0);
+        cluster.evidence("all hints were delivered after " + tookMillis + " ms");
 
-        run.step("Check the data of " + victim);
-        run.await(victim + " to hold every version", () -> keys.missingOn(victim, writer) == 0);
-        run.evidence(victim + " has the acknowledged version of all " + KEYS + " keys");
-        long pulled = run.report(victim).antiEntropy().totalPulled();
-        run.check(
+        cluster.step("Check the data of " + victim);
+        cluster.await(victim + " to hold every version", () -> keys.missingOn(victim, writer) == 0);
+        cluster.evidence(victim + " has the acknowledged version of all " + KEYS + " keys");
+        long pulled = cluster.report(victim).antiEntropy().totalPulled();
+        cluster.check(
                 pulled == 0,
                 "Anti-entropy brought it " + pulled + " keys, so the hints were not enough.");
-        run.evidence("anti-entropy brought it none of them");
+        cluster.evidence("anti-entropy brought it none of them");
     }
 
     /**
      * Waits until every node has received the keys that it owns. A node that lacks keys would fetch
      * them after its next start, together with the writes that it misses in the scenario.
      */
-    private static void awaitKeys(ScenarioOperations run) throws InterruptedException {
-        run.await(
+    private static void awaitKeys(ScenarioOperations cluster) throws InterruptedException {
+        cluster.await(
                 "every node to have its keys",
                 () ->
-                        run.reports().values().stream()
+                        cluster.reports().values().stream()
                                 .allMatch(node -> node.synchronised() && node.pending().isEmpty()));
     }
 
@@ -85,133 +87,138 @@ final class FailureScenarios {
      * Adds a node to a cluster that has no fallbacks, because every node is a replica of every key.
      * Returns false if no node can be added.
      */
-    private static boolean addStandIn(ScenarioOperations run) throws InterruptedException {
-        run.step("Add a node that can stand in for others");
+    private static boolean addFallback(ScenarioOperations cluster) throws InterruptedException {
+        cluster.step("Add a node that can stand in for others");
         try {
-            run.evidence(run.join() + " has joined and leaves at the end");
+            cluster.evidence(cluster.join() + " has joined and leaves at the end");
             return true;
         } catch (ScenarioFailedException e) {
-            run.evidence(String.valueOf(e.getMessage()));
+            cluster.evidence(String.valueOf(e.getMessage()));
             return false;
         }
     }
 
-    static void tombstone(ScenarioOperations run) throws InterruptedException {
-        String other = run.nodes().get(0);
-        String victim = run.nodes().get(1);
-        ScenarioKeySet keys = ScenarioKeySet.of(run, victim);
+    static void tombstone(ScenarioOperations cluster) throws InterruptedException {
+        String other = cluster.nodes().get(0);
+        String victim = cluster.nodes().get(1);
+        ScenarioKeySet keys = ScenarioKeySet.of(cluster, victim);
 
-        run.step("Write keys and wait until " + victim + " has them");
+        cluster.step("Write keys and wait until " + victim + " has them");
         keys.put(other, "to be deleted");
-        run.await(victim + " to hold them", () -> keys.missingOn(victim, other) == 0);
-        run.evidence(victim + " holds all " + KEYS + " values");
+        cluster.await(victim + " to hold them", () -> keys.missingOn(victim, other) == 0);
+        cluster.evidence(victim + " holds all " + KEYS + " values");
 
-        run.step("Kill " + victim + " and delete the keys");
-        run.kill(victim);
+        cluster.step("Kill " + victim + " and delete the keys");
+        cluster.kill(victim);
         keys.delete(other);
 
-        run.step("Start " + victim + " with its old values and read at once");
-        run.start(victim);
-        keys.readNothing();
+        cluster.step("Start " + victim + " with its old values and read at once");
+        cluster.start(victim);
+        keys.checkAllDeleted();
 
-        run.step("Wait for handoff and anti-entropy");
-        run.antiEntropy(true);
-        long took = run.await("every replica to hold the delete", () -> keys.onAllOwners(other));
-        run.evidence("every replica holds the acknowledged delete after " + took + " ms");
-        run.await("all hints to be delivered", () -> run.hintsFor(victim) == 0);
-        long rounds = comparisons(run, victim);
-        run.await("another comparison by " + victim, () -> comparisons(run, victim) > rounds);
-        run.evidence(victim + " compared its data with another replica once more");
+        cluster.step("Wait for handoff and anti-entropy");
+        cluster.setAntiEntropyEnabled(true);
+        long tookMillis =
+                cluster.await("every replica to hold the delete", () -> keys.onAllOwners(other));
+        cluster.evidence("every replica holds the acknowledged delete after " + tookMillis + " ms");
+        cluster.await("all hints to be delivered", () -> cluster.hintsFor(victim) == 0);
+        long rounds = comparisons(cluster, victim);
+        cluster.await(
+                "another comparison by " + victim, () -> comparisons(cluster, victim) > rounds);
+        cluster.evidence(victim + " compared its data with another replica once more");
 
-        run.step("Read again through every node");
-        keys.readNothing();
-        run.check(keys.onAllOwners(other), "A replica no longer holds the delete.");
+        cluster.step("Read again through every node");
+        keys.checkAllDeleted();
+        cluster.check(keys.onAllOwners(other), "A replica no longer holds the delete.");
     }
 
-    private static long comparisons(ScenarioOperations run, String node) {
-        return run.report(node).antiEntropy().peers().stream().mapToLong(p -> p.rounds()).sum();
+    private static long comparisons(ScenarioOperations cluster, String node) {
+        return cluster.report(node).antiEntropy().peers().stream()
+                .mapToLong(peer -> peer.rounds())
+                .sum();
     }
 
-    static void coldKeys(ScenarioOperations run) throws InterruptedException {
-        String other = run.nodes().get(0);
-        String victim = run.nodes().get(1);
-        ScenarioKeySet keys = miss(run, victim, other);
+    static void coldKeys(ScenarioOperations cluster) throws InterruptedException {
+        String other = cluster.nodes().get(0);
+        String victim = cluster.nodes().get(1);
+        ScenarioKeySet keys = makeMissWrites(cluster, victim, other);
 
-        run.step("Let anti-entropy run");
-        run.antiEntropy(true);
-        long took =
-                run.await("every key to be on " + victim, () -> keys.missingOn(victim, other) == 0);
-        run.evidence("no key is missing after " + took + " ms");
-        run.evidence(
-                victim + " pulled " + run.report(victim).antiEntropy().totalPulled() + " keys");
-        run.check(
-                run.hintsFor(victim) == 0,
+        cluster.step("Let anti-entropy run");
+        cluster.setAntiEntropyEnabled(true);
+        long tookMillis =
+                cluster.await(
+                        "every key to be on " + victim, () -> keys.missingOn(victim, other) == 0);
+        cluster.evidence("no key is missing after " + tookMillis + " ms");
+        cluster.evidence(
+                victim + " pulled " + cluster.report(victim).antiEntropy().totalPulled() + " keys");
+        cluster.check(
+                cluster.hintsFor(victim) == 0,
                 "A hint was stored, so this does not prove that anti-entropy is enough.");
     }
 
-    static void readRepair(ScenarioOperations run) throws InterruptedException {
-        String other = run.nodes().get(0);
-        String victim = run.nodes().get(1);
-        ScenarioKeySet keys = miss(run, victim, other);
+    static void readRepair(ScenarioOperations cluster) throws InterruptedException {
+        String other = cluster.nodes().get(0);
+        String victim = cluster.nodes().get(1);
+        ScenarioKeySet keys = makeMissWrites(cluster, victim, other);
 
-        run.step("Read every key through " + other + " until " + victim + " is repaired");
-        long took =
-                run.await(
+        cluster.step("Read every key through " + other + " until " + victim + " is repaired");
+        long tookMillis =
+                cluster.await(
                         "the repairs",
                         () -> {
-                            keys.readAll(other, MISSED);
+                            keys.checkAllReadable(other, MISSED);
                             return keys.missingOn(victim, other) == 0;
                         });
-        run.evidence("no key is missing " + took + " ms after the first read");
+        cluster.evidence("no key is missing " + tookMillis + " ms after the first read");
     }
 
     /**
      * Makes a node miss writes for which there are no hints. It is cut off rather than killed,
      * because a node that starts can catch up even while anti-entropy is paused.
      */
-    private static ScenarioKeySet miss(ScenarioOperations run, String victim, String other)
-            throws InterruptedException {
-        awaitKeys(run);
-        ScenarioKeySet keys = ScenarioKeySet.of(run, victim);
+    private static ScenarioKeySet makeMissWrites(
+            ScenarioOperations cluster, String victim, String other) throws InterruptedException {
+        awaitKeys(cluster);
+        ScenarioKeySet keys = ScenarioKeySet.of(cluster, victim);
 
-        run.step("Pause anti-entropy and handoff, cut off " + victim + " and write");
-        run.antiEntropy(false);
-        run.hintDelivery(false);
-        run.cutOff(victim);
+        cluster.step("Pause anti-entropy and handoff, cut off " + victim + " and write");
+        cluster.setAntiEntropyEnabled(false);
+        cluster.setHintDeliveryEnabled(false);
+        cluster.cutOff(victim);
         keys.put(other, MISSED);
 
-        run.step("Drop the hints");
-        run.await("a hint for each key", () -> run.hintsFor(victim) >= KEYS);
-        long dropped = run.hintsFor(victim);
-        run.dropHints(victim);
-        run.await("the hints to be gone", () -> run.hintsFor(victim) == 0);
-        run.evidence(
+        cluster.step("Drop the hints");
+        cluster.await("a hint for each key", () -> cluster.hintsFor(victim) >= KEYS);
+        long dropped = cluster.hintsFor(victim);
+        cluster.dropHints(victim);
+        cluster.await("the hints to be gone", () -> cluster.hintsFor(victim) == 0);
+        cluster.evidence(
                 dropped + " hints were dropped. No node knows which writes " + victim + " missed");
 
-        run.step("Connect " + victim + " again");
-        run.mendLinks();
-        run.await(
+        cluster.step("Connect " + victim + " again");
+        cluster.clearLinkFaults();
+        cluster.await(
                 "all keys to be missing on " + victim, () -> keys.missingOn(victim, other) == KEYS);
-        run.evidence("all " + KEYS + " keys are missing on it");
+        cluster.evidence("all " + KEYS + " keys are missing on it");
         return keys;
     }
 
-    static void durability(ScenarioOperations run) throws InterruptedException {
-        String[] all = run.nodes().toArray(String[]::new);
+    static void durability(ScenarioOperations cluster) throws InterruptedException {
+        String[] all = cluster.nodes().toArray(String[]::new);
         Map<String, String> acknowledged = new ConcurrentHashMap<>();
         AtomicBoolean writing = new AtomicBoolean(true);
         AtomicInteger tried = new AtomicInteger();
 
-        run.step("Kill all nodes while clients write through them");
+        cluster.step("Kill all nodes while clients write through them");
         ExecutorService writers = Executors.newCachedThreadPool();
         for (int i = 0; i < 2 * all.length; i++) {
-            String through = all[i % all.length];
+            String coordinator = all[i % all.length];
             writers.execute(() -> {
                 Write write;
                 do {
-                    String key = run.key(tried.incrementAndGet());
-                    String value = "written through " + through;
-                    write = run.write(through, key, value);
+                    String key = cluster.key(tried.incrementAndGet());
+                    String value = "written through " + coordinator;
+                    write = cluster.write(coordinator, key, value);
                     if (write.acknowledged()) {
                         acknowledged.put(key, value);
                     }
@@ -219,125 +226,134 @@ final class FailureScenarios {
             });
         }
         try {
-            run.await("200 acknowledged writes", () -> acknowledged.size() >= 200);
-            run.kill(all);
+            cluster.await("200 acknowledged writes", () -> acknowledged.size() >= 200);
+            cluster.kill(all);
         } finally {
             writing.set(false);
             writers.close();
         }
-        run.evidence(acknowledged.size() + " of " + tried + " writes were acknowledged before");
+        cluster.evidence(acknowledged.size() + " of " + tried + " writes were acknowledged before");
 
-        run.step("Start all nodes");
-        run.start(all);
+        cluster.step("Start all nodes");
+        cluster.start(all);
 
-        run.step("Read every acknowledged write");
+        cluster.step("Read every acknowledged write");
         int next = 0;
         for (Map.Entry<String, String> write : acknowledged.entrySet()) {
-            String through = all[next++ % all.length];
-            run.await(
-                    write.getKey() + " to be readable through " + through,
-                    () -> write.getValue().equals(run.get(through, write.getKey())));
+            String coordinator = all[next++ % all.length];
+            cluster.await(
+                    write.getKey() + " to be readable through " + coordinator,
+                    () -> write.getValue().equals(cluster.get(coordinator, write.getKey())));
         }
-        run.evidence("all " + acknowledged.size() + " acknowledged writes are readable");
+        cluster.evidence("all " + acknowledged.size() + " acknowledged writes are readable");
     }
 
-    static void quorumLoss(ScenarioOperations run) throws InterruptedException {
-        int all = run.nodes().size();
-        int needed = run.config().w();
-        String survivor = run.nodes().getFirst();
-        String[] victims = run.nodes().subList(Math.max(1, needed - 1), all).toArray(String[]::new);
-        run.check(needed > 1, "This scenario needs a cluster with W=2 or more.");
+    static void quorumLoss(ScenarioOperations cluster) throws InterruptedException {
+        int all = cluster.nodes().size();
+        int needed = cluster.config().w();
+        String survivor = cluster.nodes().getFirst();
+        String[] victims =
+                cluster.nodes().subList(Math.max(1, needed - 1), all).toArray(String[]::new);
+        cluster.check(needed > 1, "This scenario needs a cluster with W=2 or more.");
 
-        run.step("Write while all nodes are up");
-        Write before = run.write(survivor, run.key("before"), "before");
-        run.check(before.acknowledged(), "The write was answered with " + before.status() + ".");
-        run.evidence("the write was answered with " + before.status());
+        cluster.step("Write while all nodes are up");
+        Write before = cluster.write(survivor, cluster.key("before"), "before");
+        cluster.check(
+                before.acknowledged(), "The write was answered with " + before.status() + ".");
+        cluster.evidence("the write was answered with " + before.status());
 
-        run.step("Kill " + String.join(" and ", victims));
-        run.kill(victims);
-        run.evidence(needed - 1 + " of " + all + " nodes up; a write needs " + needed);
+        cluster.step("Kill " + String.join(" and ", victims));
+        cluster.kill(victims);
+        cluster.evidence(needed - 1 + " of " + all + " nodes up; a write needs " + needed);
 
-        run.step("Write while too few nodes are up");
-        Supplier<Write> during = () -> run.write(survivor, run.key("during"), "during");
-        refused(run, during.get());
-        run.await(
+        cluster.step("Write while too few nodes are up");
+        Supplier<Write> during = () -> cluster.write(survivor, cluster.key("during"), "during");
+        checkRefused(cluster, during.get());
+        cluster.await(
                 "a write to be refused before it is sent to any replica",
                 () -> during.get().outcome().equals("rejected"));
-        refused(run, during.get());
+        checkRefused(cluster, during.get());
 
-        run.step("Start one node and write again");
-        run.start(victims[0]);
-        long took =
-                run.await(
+        cluster.step("Start one node and write again");
+        cluster.start(victims[0]);
+        long tookMillis =
+                cluster.await(
                         "a write to succeed",
-                        () -> run.write(survivor, run.key("after"), "after").acknowledged());
-        run.evidence("writes succeed again " + took + " ms after " + victims[0] + " was up");
+                        () ->
+                                cluster.write(survivor, cluster.key("after"), "after")
+                                        .acknowledged());
+        cluster.evidence(
+                "writes succeed again " + tookMillis + " ms after " + victims[0] + " was up");
     }
 
-    private static void refused(ScenarioOperations run, Write write) {
-        run.check(
+    private static void checkRefused(ScenarioOperations cluster, Write write) {
+        cluster.check(
                 write.status() == 503,
                 "The write was answered with " + write.status() + " instead of 503.");
         boolean sent = !write.outcome().equals("rejected");
         String counts = sent ? write.counts() + " acknowledged" : "nothing was sent";
-        run.evidence("503, " + counts + ", after " + DisplayFormat.micros(write.micros()));
+        cluster.evidence("503, " + counts + ", after " + DisplayFormat.micros(write.micros()));
     }
 
-    static void grayFailure(ScenarioOperations run) throws InterruptedException {
-        String other = run.nodes().get(0);
-        String victim = run.nodes().get(1);
-        ScenarioKeySet keys = ScenarioKeySet.of(run, victim);
+    static void grayFailure(ScenarioOperations cluster) throws InterruptedException {
+        String other = cluster.nodes().get(0);
+        String victim = cluster.nodes().get(1);
+        ScenarioKeySet keys = ScenarioKeySet.of(cluster, victim);
 
-        run.step("Measure writes while all nodes are up");
-        medianOfWrites(run, other, "warm-up");
-        long usual = medianOfWrites(run, other, "usual");
+        cluster.step("Measure writes while all nodes are up");
+        medianOfWrites(cluster, other, "warm-up");
+        long usualMicros = medianOfWrites(cluster, other, "usual");
 
-        run.step("Pause " + victim + " (SIGSTOP)");
-        run.node(victim).act(Action.PAUSE);
-        medianOfWrites(run, other, "first");
-        long took =
-                run.await(
-                        other + " to suspect " + victim, () -> run.report(other).suspects(victim));
-        run.evidence(other + " suspects " + victim + " after " + took + " ms");
+        cluster.step("Pause " + victim + " (SIGSTOP)");
+        cluster.node(victim).act(Action.PAUSE);
+        medianOfWrites(cluster, other, "first");
+        long tookMillis =
+                cluster.await(
+                        other + " to suspect " + victim,
+                        () -> cluster.report(other).suspects(victim));
+        cluster.evidence(other + " suspects " + victim + " after " + tookMillis + " ms");
 
-        run.step("Measure writes while " + victim + " is paused");
-        long gray = medianOfWrites(run, other, "gray");
+        cluster.step("Measure writes while " + victim + " is paused");
+        long pausedMicros = medianOfWrites(cluster, other, "gray");
         // An increase of up to 20 ms is allowed, because the operating system's scheduler can cause
         // it.
-        long bound = Math.max(2 * usual, usual + 20_000);
-        run.check(
-                gray <= bound,
+        long maxMicros = Math.max(2 * usualMicros, usualMicros + 20_000);
+        cluster.check(
+                pausedMicros <= maxMicros,
                 "The median is "
-                        + DisplayFormat.micros(gray)
+                        + DisplayFormat.micros(pausedMicros)
                         + ", but must be at most "
-                        + DisplayFormat.micros(bound)
+                        + DisplayFormat.micros(maxMicros)
                         + ".");
         keys.put(other, "soup");
 
-        run.step("Resume " + victim + " and wait until it has caught up");
-        run.node(victim).act(Action.RESUME);
-        long caught =
-                run.await(
+        cluster.step("Resume " + victim + " and wait until it has caught up");
+        cluster.node(victim).act(Action.RESUME);
+        long caughtUpMillis =
+                cluster.await(
                         victim + " to hold every version",
                         () -> keys.missingOn(victim, other) == 0);
-        run.evidence(victim + " holds all " + KEYS + " keys after " + caught + " ms");
-        run.await(
-                other + " to stop suspecting " + victim, () -> !run.report(other).suspects(victim));
-        run.evidence(other + " no longer suspects " + victim);
+        cluster.evidence(victim + " holds all " + KEYS + " keys after " + caughtUpMillis + " ms");
+        cluster.await(
+                other + " to stop suspecting " + victim,
+                () -> !cluster.report(other).suspects(victim));
+        cluster.evidence(other + " no longer suspects " + victim);
     }
 
     /** Writes sixty keys one after the other; returns the median latency in microseconds. */
-    private static long medianOfWrites(ScenarioOperations run, String through, String name) {
+    private static long medianOfWrites(
+            ScenarioOperations cluster, String coordinator, String name) {
         long[] micros = new long[60];
         for (int i = 0; i < micros.length; i++) {
-            Write write = run.write(through, run.key(name + i), name);
-            run.check(write.acknowledged(), "A write was answered with " + write.status() + ".");
+            Write write = cluster.write(coordinator, cluster.key(name + i), name);
+            cluster.check(
+                    write.acknowledged(), "A write was answered with " + write.status() + ".");
             micros[i] = write.micros();
         }
         Arrays.sort(micros);
         long median = micros[micros.length / 2];
         String longest = DisplayFormat.micros(micros[micros.length - 1]);
-        run.evidence(
+        cluster.evidence(
                 "writes take "
                         + DisplayFormat.micros(median)
                         + " (median), "

@@ -19,73 +19,77 @@ final class GrowAndShrinkScenario {
 
     private GrowAndShrinkScenario() {}
 
-    static void run(ScenarioOperations run) throws InterruptedException {
-        String through = run.nodes().getFirst();
-        ScenarioKeySet keys = ScenarioKeySet.anywhere(run, KEYS);
-        run.step("Write keys, count them on each node");
-        keys.put(through, VALUE);
-        settle(run, keys, through);
+    static void run(ScenarioOperations cluster) throws InterruptedException {
+        String coordinator = cluster.nodes().getFirst();
+        ScenarioKeySet keys = ScenarioKeySet.anywhere(cluster, KEYS);
+        cluster.step("Write keys, count them on each node");
+        keys.put(coordinator, VALUE);
+        awaitPlacement(cluster, keys, coordinator);
 
         AtomicInteger requests = new AtomicInteger();
-        AtomicBoolean going = new AtomicBoolean(true);
-        List<String> staying = run.nodes();
-        Supplier<String> load = () -> load(run, staying, requests, going);
+        AtomicBoolean running = new AtomicBoolean(true);
+        List<String> staying = cluster.nodes();
+        Supplier<String> load = () -> load(cluster, staying, requests, running);
         CompletableFuture<String> failure =
                 CompletableFuture.supplyAsync(load, Thread.ofPlatform().daemon()::start);
         try {
-            run.step("Add a node under load");
-            String newcomer = run.join();
-            run.evidence(newcomer + " has joined");
-            settle(run, keys, through);
-            keys.readAll(newcomer, VALUE);
-            run.evidence("all " + KEYS + " keys can be read through " + newcomer);
+            cluster.step("Add a node under load");
+            String newcomer = cluster.join();
+            cluster.evidence(newcomer + " has joined");
+            awaitPlacement(cluster, keys, coordinator);
+            keys.checkAllReadable(newcomer, VALUE);
+            cluster.evidence("all " + KEYS + " keys can be read through " + newcomer);
 
-            run.step("Remove " + newcomer + " again");
-            run.leave(newcomer);
-            run.await(newcomer + " to leave", () -> !run.nodes().contains(newcomer));
-            settle(run, keys, through);
-            keys.readAll(through, VALUE);
-            run.evidence("all " + KEYS + " keys can be read through " + through);
+            cluster.step("Remove " + newcomer + " again");
+            cluster.leave(newcomer);
+            cluster.await(newcomer + " to leave", () -> !cluster.nodes().contains(newcomer));
+            awaitPlacement(cluster, keys, coordinator);
+            keys.checkAllReadable(coordinator, VALUE);
+            cluster.evidence("all " + KEYS + " keys can be read through " + coordinator);
 
-            run.step("Check the requests of the load");
+            cluster.step("Check the requests of the load");
         } finally {
-            going.set(false);
+            running.set(false);
         }
-        run.check(failure.join().isEmpty(), failure.join());
-        run.evidence("clients sent " + requests + " requests meanwhile, and none failed");
+        cluster.check(failure.join().isEmpty(), failure.join());
+        cluster.evidence("clients sent " + requests + " requests meanwhile, and none failed");
     }
 
     /** Waits until every key is exactly on the nodes that the ring assigns to it. */
-    private static void settle(ScenarioOperations run, ScenarioKeySet keys, String through)
+    private static void awaitPlacement(
+            ScenarioOperations cluster, ScenarioKeySet keys, String coordinator)
             throws InterruptedException {
-        List<String> words = new ArrayList<>();
-        long took =
-                run.await(
+        List<String> counts = new ArrayList<>();
+        long tookMillis =
+                cluster.await(
                         "every key to be on the nodes that the ring assigns to it",
                         () -> {
-                            keys.countByNode(through)
-                                    .forEach((node, count) -> words.add(node + " holds " + count));
+                            keys.countByNode(coordinator)
+                                    .forEach((node, count) -> counts.add(node + " holds " + count));
                             return true;
                         });
-        run.evidence(
-                DisplayFormat.list(words) + ", as the ring assigns them, after " + took + " ms");
+        cluster.evidence(
+                DisplayFormat.list(counts)
+                        + ", as the ring assigns them, after "
+                        + tookMillis
+                        + " ms");
     }
 
     /**
-     * Writes and reads keys until {@code going} is false. Returns a sentence about the first
+     * Writes and reads keys until {@code running} is false. Returns a sentence about the first
      * failure, or "" if there was none.
      */
     private static String load(
-            ScenarioOperations run,
+            ScenarioOperations cluster,
             List<String> nodes,
             AtomicInteger requests,
-            AtomicBoolean going) {
-        while (going.get()) {
+            AtomicBoolean running) {
+        while (running.get()) {
             int i = requests.getAndAdd(2) / 2;
-            String key = run.key("load" + i);
+            String key = cluster.key("load" + i);
             try {
-                Write write = run.write(nodes.get(i % nodes.size()), key, "value " + i);
-                String read = run.get(nodes.get((i + 1) % nodes.size()), key);
+                Write write = cluster.write(nodes.get(i % nodes.size()), key, "value " + i);
+                String read = cluster.get(nodes.get((i + 1) % nodes.size()), key);
                 if (!write.acknowledged()) {
                     return "A write was answered with " + write.status() + ".";
                 }

@@ -31,8 +31,8 @@ import java.util.stream.Stream;
 /** The requests of scenarios to the nodes of a running cluster. */
 class ScenarioClient {
 
-    private static final Duration ASK = Duration.ofSeconds(2);
-    private static final Duration OPERATION = Duration.ofSeconds(10);
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
     /** The result of a write; the status is 0 if there was no answer. */
     record Write(int status, String version, String outcome, String counts, long micros) {
@@ -80,20 +80,20 @@ class ScenarioClient {
     }
 
     /** Reads all values of a key with the default quorum. */
-    Read read(String through, String key) {
+    Read read(String coordinator, String key) {
         String path = "/kv?explain=true&key=" + EncodedKey.encode(key);
         Response answer;
         try {
-            answer = http.send("GET", address(through), path, null, OPERATION);
+            answer = http.send("GET", address(coordinator), path, null, REQUEST_TIMEOUT);
         } catch (IOException e) {
             throw new ScenarioFailedException(
-                    through + " did not answer a request to " + path + ".");
+                    coordinator + " did not answer a request to " + path + ".");
         }
         ExplainResponse response = answer.as(ExplainResponse.class);
         if (response == null
                 || response.outcome() == null
                 || response.outcome().equals("unavailable")) {
-            throw new ScenarioFailedException(answer.refusal(through));
+            throw new ScenarioFailedException(answer.refusal(coordinator));
         }
         Stream<byte[]> values =
                 response.siblings().isEmpty()
@@ -105,14 +105,14 @@ class ScenarioClient {
     }
 
     /** Reads the value of a key with the default quorum; returns null if there is none. */
-    final @Nullable String get(String through, String key) {
-        List<String> values = read(through, key).values();
+    final @Nullable String get(String coordinator, String key) {
+        List<String> values = read(coordinator, key).values();
         return values.isEmpty() ? null : values.getFirst();
     }
 
     /** Writes a value, or deletes the key if {@code value} is null. */
-    final Write write(String through, String key, @Nullable String value) {
-        return write(through, key, value, "", 0);
+    final Write write(String coordinator, String key, @Nullable String value) {
+        return write(coordinator, key, value, "", 0);
     }
 
     /**
@@ -121,7 +121,7 @@ class ScenarioClient {
      * @param context the context of an earlier read whose values the write replaces, or ""
      * @param w the number of replicas that must acknowledge the write, or 0 for the default
      */
-    Write write(String through, String key, @Nullable String value, String context, int w) {
+    Write write(String coordinator, String key, @Nullable String value, String context, int w) {
         String method = value == null ? "DELETE" : "PUT";
         NodeClient.Body body = value == null ? null : NodeClient.Body.of("text/plain", value);
         String quorum = w == 0 ? "" : "&w=" + w;
@@ -129,7 +129,8 @@ class ScenarioClient {
         String path = "/kv?explain=true&key=" + EncodedKey.encode(key) + quorum + ttl;
         long start = System.nanoTime();
         try {
-            Response answer = http.send(method, address(through), path, body, context, OPERATION);
+            Response answer =
+                    http.send(method, address(coordinator), path, body, context, REQUEST_TIMEOUT);
             long micros = (System.nanoTime() - start) / 1000;
             ExplainResponse response = answer.as(ExplainResponse.class);
             if (response == null) {
@@ -140,19 +141,20 @@ class ScenarioClient {
             String counts = response.acknowledged() + " of " + response.required();
             return new Write(answer.status(), version, String.valueOf(outcome), counts, micros);
         } catch (IOException e) {
-            return new Write(0, "", through + " did not answer", "", 0);
+            return new Write(0, "", coordinator + " did not answer", "", 0);
         }
     }
 
     /** Returns what each node stores for a key. Unlike a read, this repairs no replica. */
-    List<KeyReplicasReport.Replica> inspect(String through, String key) {
+    List<KeyReplicasReport.Replica> inspect(String coordinator, String key) {
         String path = "/debug/explain?key=" + EncodedKey.encode(key);
         try {
-            return http.getJson(address(through), path, KeyReplicasReport.class, OPERATION)
+            return http.getJson(
+                            address(coordinator), path, KeyReplicasReport.class, REQUEST_TIMEOUT)
                     .replicas();
         } catch (IOException e) {
             throw new ScenarioFailedException(
-                    through + " did not say which replicas hold " + key + ".");
+                    coordinator + " did not say which replicas hold " + key + ".");
         }
     }
 
@@ -161,7 +163,7 @@ class ScenarioClient {
         Map<String, NodeReport> reports = new LinkedHashMap<>();
         for (NodeProcessView node : supervisor.views()) {
             boolean asked = node.state() == ProcessState.UP || node.state() == ProcessState.UNKNOWN;
-            NodeReport report = asked ? http.status(node.address(), ASK) : null;
+            NodeReport report = asked ? http.status(node.address(), STATUS_TIMEOUT) : null;
             if (report != null) {
                 reports.put(node.id().value(), report);
             }
@@ -178,7 +180,7 @@ class ScenarioClient {
     }
 
     final long hintsFor(String target) {
-        return reports().values().stream().mapToLong(r -> r.hintsFor(target)).sum();
+        return reports().values().stream().mapToLong(report -> report.hintsFor(target)).sum();
     }
 
     /** Returns the node that keeps the most hints for {@code target}. */

@@ -24,34 +24,35 @@ final class ScenarioKeySet {
 
     static final int OF_ONE_NODE = 30;
 
-    private static final int TRIES = 1000 * OF_ONE_NODE;
+    private static final int MAX_CANDIDATES = 1000 * OF_ONE_NODE;
 
-    private final ScenarioOperations run;
+    private final ScenarioOperations cluster;
     private final List<String> all;
     private final Map<String, String> versions = new LinkedHashMap<>();
 
-    private ScenarioKeySet(ScenarioOperations run, List<String> all) {
-        this.run = run;
+    private ScenarioKeySet(ScenarioOperations cluster, List<String> all) {
+        this.cluster = cluster;
         this.all = all;
     }
 
     /** Chooses any keys, without writing them. */
-    static ScenarioKeySet anywhere(ScenarioOperations run, int count) {
-        return new ScenarioKeySet(run, IntStream.range(0, count).mapToObj(run::key).toList());
+    static ScenarioKeySet anywhere(ScenarioOperations cluster, int count) {
+        return new ScenarioKeySet(
+                cluster, IntStream.range(0, count).mapToObj(cluster::key).toList());
     }
 
     /** Chooses keys that a node owns and that have the same fallback, without writing them. */
-    static ScenarioKeySet of(ScenarioOperations run, String owner) {
+    static ScenarioKeySet of(ScenarioOperations cluster, String owner) {
         Map<List<NodeId>, List<String>> byFallback = new HashMap<>();
-        for (int i = 0; i < TRIES; i++) {
-            String key = run.key(i);
-            PreferenceList places = places(run, key);
-            if (places.isPrimary(new NodeId(owner))) {
-                List<NodeId> fallback = places.fallbacks().stream().limit(1).toList();
+        for (int i = 0; i < MAX_CANDIDATES; i++) {
+            String key = cluster.key(i);
+            PreferenceList preferenceList = preferenceList(cluster, key);
+            if (preferenceList.isPrimary(new NodeId(owner))) {
+                List<NodeId> fallback = preferenceList.fallbacks().stream().limit(1).toList();
                 List<String> keys = byFallback.computeIfAbsent(fallback, _ -> new ArrayList<>());
                 keys.add(key);
                 if (keys.size() == OF_ONE_NODE) {
-                    return new ScenarioKeySet(run, keys);
+                    return new ScenarioKeySet(cluster, keys);
                 }
             }
         }
@@ -60,93 +61,98 @@ final class ScenarioKeySet {
     }
 
     /** Returns a key with this prefix whose replicas include the first two nodes. */
-    static String ofTwoNodes(ScenarioOperations run, String beginning) {
-        List<NodeId> two = run.ring().nodes().stream().limit(2).toList();
-        return IntStream.range(0, TRIES)
-                .mapToObj(i -> beginning + run.key("cart" + i))
-                .filter(key -> places(run, key).primaries().containsAll(two))
+    static String ofTwoNodes(ScenarioOperations cluster, String prefix) {
+        List<NodeId> two = cluster.ring().nodes().stream().limit(2).toList();
+        return IntStream.range(0, MAX_CANDIDATES)
+                .mapToObj(i -> prefix + cluster.key("cart" + i))
+                .filter(key -> preferenceList(cluster, key).primaries().containsAll(two))
                 .findFirst()
                 .orElseThrow(() ->
                         new ScenarioFailedException(
                                 "This scenario needs keys with at least two replicas."));
     }
 
-    private static PreferenceList places(ScenarioOperations run, String key) {
-        return run.ring().preferenceList(Key.utf8(key));
+    private static PreferenceList preferenceList(ScenarioOperations cluster, String key) {
+        return cluster.ring().preferenceList(Key.utf8(key));
     }
 
     /** Writes every key through one node; fails if a write is not acknowledged. */
-    void put(String through, String value) {
-        write(through, value, "write");
+    void put(String coordinator, String value) {
+        write(coordinator, value, "write");
     }
 
-    void delete(String through) {
-        write(through, null, "delete");
+    void delete(String coordinator) {
+        write(coordinator, null, "delete");
     }
 
-    private void write(String through, @Nullable String value, String what) {
+    private void write(String coordinator, @Nullable String value, String operation) {
         for (String key : all) {
-            Write write = run.write(through, key, value);
-            run.check(
+            Write write = cluster.write(coordinator, key, value);
+            cluster.check(
                     write.acknowledged(),
                     key + " was answered with " + write.status() + ": " + write.outcome());
             versions.put(key, write.version());
         }
-        run.evidence(DisplayFormat.count(all.size(), what) + " acknowledged through " + through);
+        cluster.evidence(
+                DisplayFormat.count(all.size(), operation)
+                        + " acknowledged through "
+                        + coordinator);
     }
 
     /**
      * Returns the nodes that store the last acknowledged version of a key, which may be a delete.
      */
-    private Set<NodeId> holders(String key, String through) {
-        return run.inspect(through, key).stream()
-                .filter(held -> Objects.equals(versions.get(key), held.version()))
-                .map(held -> new NodeId(held.node()))
+    private Set<NodeId> holders(String key, String coordinator) {
+        return cluster.inspect(coordinator, key).stream()
+                .filter(replica -> Objects.equals(versions.get(key), replica.version()))
+                .map(replica -> new NodeId(replica.node()))
                 .collect(Collectors.toSet());
     }
 
     /** Returns the number of keys whose last acknowledged version a node does not have. */
-    long missingOn(String node, String through) {
+    long missingOn(String node, String coordinator) {
         return all.stream()
-                .filter(key -> !holders(key, through).contains(new NodeId(node)))
+                .filter(key -> !holders(key, coordinator).contains(new NodeId(node)))
                 .count();
     }
 
     /** Whether all owners of each key have its last acknowledged version. */
-    boolean onAllOwners(String through) {
+    boolean onAllOwners(String coordinator) {
         return all.stream()
-                .allMatch(key -> holders(key, through).containsAll(places(run, key).primaries()));
+                .allMatch(key ->
+                        holders(key, coordinator)
+                                .containsAll(preferenceList(cluster, key).primaries()));
     }
 
     /**
      * Returns the number of keys on each node. Fails if an owner lacks a key, or if another node
      * stores it.
      */
-    Map<NodeId, Integer> countByNode(String through) {
+    Map<NodeId, Integer> countByNode(String coordinator) {
         Map<NodeId, Integer> counts = new TreeMap<>();
         for (String key : all) {
-            Set<NodeId> holders = holders(key, through);
-            run.check(
-                    holders.equals(Set.copyOf(places(run, key).primaries())),
+            Set<NodeId> holders = holders(key, coordinator);
+            cluster.check(
+                    holders.equals(Set.copyOf(preferenceList(cluster, key).primaries())),
                     key + " is not on the nodes that the ring assigns to it.");
             holders.forEach(node -> counts.merge(node, 1, Integer::sum));
         }
         return counts;
     }
 
-    void readAll(String through, String value) {
+    void checkAllReadable(String coordinator, String value) {
         for (String key : all) {
-            run.check(value.equals(run.get(through, key)), key + " was lost.");
+            cluster.check(value.equals(cluster.get(coordinator, key)), key + " was lost.");
         }
     }
 
-    void readNothing() {
-        for (String node : run.nodes()) {
+    void checkAllDeleted() {
+        for (String node : cluster.nodes()) {
             for (String key : all) {
-                String value = run.get(node, key);
-                run.check(value == null, key + " came back through " + node + ": " + value);
+                String value = cluster.get(node, key);
+                cluster.check(value == null, key + " came back through " + node + ": " + value);
             }
         }
-        run.evidence("no key can be read through any node");
+        cluster.evidence("no key can be read through any node");
     }
 }

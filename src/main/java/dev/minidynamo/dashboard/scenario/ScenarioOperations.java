@@ -35,7 +35,7 @@ class ScenarioOperations extends ScenarioClient {
      * The time after which nodes end the temporary settings of a scenario, even if the dashboard is
      * gone.
      */
-    private static final int ORDERED_SECONDS = 600;
+    private static final int SETTING_SECONDS = 600;
 
     /** Receives the steps of a scenario, and the facts that it observes as evidence. */
     interface Log {
@@ -50,12 +50,12 @@ class ScenarioOperations extends ScenarioClient {
     private final Log log;
 
     /** The temporary settings of this scenario: the JSON that every node gets, by path. */
-    private final Map<String, String> orders = new LinkedHashMap<>();
+    private final Map<String, String> settings = new LinkedHashMap<>();
 
     private final String prefix =
             "scenario:" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX) + ":";
 
-    private String newcomer = "";
+    private String addedNode = "";
 
     /** The maximum time to wait for a condition. */
     Duration timeout = Duration.ofSeconds(90);
@@ -96,11 +96,11 @@ class ScenarioOperations extends ScenarioClient {
      */
     long await(String what, BooleanSupplier condition) throws InterruptedException {
         long start = System.nanoTime();
-        for (String why = whyNot(condition); why != null; why = whyNot(condition)) {
+        for (String reason = whyNot(condition); reason != null; reason = whyNot(condition)) {
             if (System.nanoTime() - start > timeout.toNanos()) {
                 String time = DisplayFormat.duration(timeout.toMillis());
                 throw new ScenarioFailedException(
-                        "After " + time + ", still waiting for " + what + "." + why);
+                        "After " + time + ", still waiting for " + what + "." + reason);
             }
             Thread.sleep(50);
         }
@@ -123,7 +123,7 @@ class ScenarioOperations extends ScenarioClient {
     /** Ends all faults, and enables the delivery of hints for the time of the scenario. */
     void begin() throws InterruptedException {
         heal();
-        hintDelivery(true);
+        setHintDeliveryEnabled(true);
     }
 
     /**
@@ -131,22 +131,22 @@ class ScenarioOperations extends ScenarioClient {
      * added. Ends the settings twice, because nodes that are down do not receive the first request.
      */
     void heal() throws InterruptedException {
-        orders.clear();
+        settings.clear();
         List<String> _ = control.endFaults();
-        long took = await("every node to be up", () -> up(nodes()));
-        insist(control::endFaults);
-        if (nodes().contains(newcomer)) {
-            await(newcomer + " to be told to leave", () -> leave(newcomer));
-            await(newcomer + " to leave", () -> !nodes().contains(newcomer));
+        long tookMillis = await("every node to be up", () -> areUp(nodes()));
+        retry(control::endFaults);
+        if (nodes().contains(addedNode)) {
+            await(addedNode + " to be told to leave", () -> leave(addedNode));
+            await(addedNode + " to leave", () -> !nodes().contains(addedNode));
         }
-        evidence("all nodes are up after " + took + " ms, and all faults have ended");
+        evidence("all nodes are up after " + tookMillis + " ms, and all faults have ended");
     }
 
     /**
      * Repeats an attempt until it returns no failures. Throws {@link ScenarioFailedException} if
      * there are still failures after {@link #RETRY_TIMEOUT}.
      */
-    private static void insist(Supplier<List<String>> attempt) throws InterruptedException {
+    private static void retry(Supplier<List<String>> attempt) throws InterruptedException {
         long deadline = System.nanoTime() + RETRY_TIMEOUT.toNanos();
         for (List<String> failures = attempt.get(); !failures.isEmpty(); failures = attempt.get()) {
             if (System.nanoTime() > deadline) {
@@ -157,32 +157,32 @@ class ScenarioOperations extends ScenarioClient {
     }
 
     /** Enables or disables anti-entropy on all nodes, for the time of the scenario. */
-    void antiEntropy(boolean on) throws InterruptedException {
-        order(ControlService.ANTI_ENTROPY, "\"enabled\":" + on);
+    void setAntiEntropyEnabled(boolean enabled) throws InterruptedException {
+        order(ControlService.ANTI_ENTROPY, "\"enabled\":" + enabled);
     }
 
     /** Enables or disables the delivery of hints on all nodes, for the time of the scenario. */
-    void hintDelivery(boolean on) throws InterruptedException {
-        order(ControlService.HINTS, "\"paused\":" + !on);
+    void setHintDeliveryEnabled(boolean enabled) throws InterruptedException {
+        order(ControlService.HINTS, "\"paused\":" + !enabled);
     }
 
     private void order(String path, String setting) throws InterruptedException {
-        orders.put(path, "{" + setting + ",\"seconds\":" + ORDERED_SECONDS + "}");
-        repeatOrders();
+        settings.put(path, "{" + setting + ",\"seconds\":" + SETTING_SECONDS + "}");
+        resendSettings();
     }
 
     /**
      * Sends the temporary settings again, because nodes that were started in the meantime do not
-     * have them, and because the settings end after {@link #ORDERED_SECONDS}.
+     * have them, and because the settings end after {@link #SETTING_SECONDS}.
      */
-    void repeatOrders() throws InterruptedException {
-        for (Map.Entry<String, String> order : orders.entrySet()) {
-            insist(() -> control.tellNodes("POST", order.getKey(), order.getValue()));
+    void resendSettings() throws InterruptedException {
+        for (Map.Entry<String, String> order : settings.entrySet()) {
+            retry(() -> control.tellNodes("POST", order.getKey(), order.getValue()));
         }
     }
 
     void dropHints(String target) throws InterruptedException {
-        insist(() -> control.tellNodes("DELETE", ControlService.HINTS + "?target=" + target, ""));
+        retry(() -> control.tellNodes("DELETE", ControlService.HINTS + "?target=" + target, ""));
     }
 
     /**
@@ -190,19 +190,19 @@ class ScenarioOperations extends ScenarioClient {
      * join.
      */
     String join() {
-        return change(() -> {
-            newcomer = control.nextName();
-            control.add(newcomer);
-            return newcomer;
+        return changeRing(() -> {
+            addedNode = control.nextName();
+            control.add(addedNode);
+            return addedNode;
         });
     }
 
     /** Makes a node leave the ring. Its process ends when it has handed over its data. */
     boolean leave(String node) {
-        return !change(() -> control.remove(node, false)).isEmpty();
+        return !changeRing(() -> control.remove(node, false)).isEmpty();
     }
 
-    private static String change(Supplier<String> change) {
+    private static String changeRing(Supplier<String> change) {
         try {
             return change.get();
         } catch (ControlException e) {
@@ -217,32 +217,32 @@ class ScenarioOperations extends ScenarioClient {
     void cutOff(String node) {
         nodes().stream()
                 .filter(other -> !other.equals(node))
-                .forEach(other -> control.disturb(LinkFaultRequest.cut(node, other)));
+                .forEach(other -> control.injectLinkFault(LinkFaultRequest.cut(node, other)));
     }
 
-    void mendLinks() throws InterruptedException {
-        insist(control::mendLinks);
+    void clearLinkFaults() throws InterruptedException {
+        retry(control::clearLinkFaults);
     }
 
     void kill(String... nodes) {
-        together(Action.KILL, nodes);
+        actInParallel(Action.KILL, nodes);
         evidence(String.join(" and ", nodes) + (nodes.length == 1 ? " is down" : " are down"));
     }
 
     void start(String... nodes) throws InterruptedException {
-        together(Action.RESTART, nodes);
+        actInParallel(Action.RESTART, nodes);
         String all = String.join(" and ", nodes);
-        long took = await(all + " to be up", () -> up(List.of(nodes)));
-        repeatOrders();
-        evidence(all + (nodes.length == 1 ? " is" : " are") + " up after " + took + " ms");
+        long tookMillis = await(all + " to be up", () -> areUp(List.of(nodes)));
+        resendSettings();
+        evidence(all + (nodes.length == 1 ? " is" : " are") + " up after " + tookMillis + " ms");
     }
 
-    private boolean up(List<String> nodes) {
+    private boolean areUp(List<String> nodes) {
         return nodes.stream().allMatch(node -> node(node).view().state() == ProcessState.UP);
     }
 
     /** Carries out an action on several nodes at the same time. */
-    private void together(Action action, String... nodes) {
+    private void actInParallel(Action action, String... nodes) {
         try {
             Stream.of(nodes)
                     .map(name ->
@@ -251,8 +251,8 @@ class ScenarioOperations extends ScenarioClient {
                     .toList()
                     .forEach(CompletableFuture::join);
         } catch (CompletionException e) {
-            Throwable why = Objects.requireNonNullElse(e.getCause(), e);
-            throw new ControlException(String.valueOf(why.getMessage()), e);
+            Throwable reason = Objects.requireNonNullElse(e.getCause(), e);
+            throw new ControlException(String.valueOf(reason.getMessage()), e);
         }
     }
 }

@@ -62,27 +62,28 @@ public final class ScenarioRun implements ScenarioOperations.Log {
     public volatile @Nullable String verdict;
 
     private final Scenario.Script script;
-    private final boolean waits;
-    private final Runnable changed;
+    private final boolean waitsForUser;
+    private final Runnable onChange;
     private final ScenarioOperations cluster;
     private final Semaphore next = new Semaphore(0);
-    private final Thread thread = Thread.ofPlatform().daemon().name("scenario").unstarted(this::go);
+    private final Thread thread =
+            Thread.ofPlatform().daemon().name("scenario").unstarted(this::execute);
     private volatile boolean aborted;
 
-    /** With {@code waits}, the run waits before each step until {@link #next} is called. */
+    /** With {@code waitsForUser}, the run waits before each step until {@link #next} is called. */
     ScenarioRun(
             Scenario scenario,
-            boolean waits,
-            Runnable changed,
-            Function<ScenarioOperations.Log, ScenarioOperations> drivers) {
+            boolean waitsForUser,
+            Runnable onChange,
+            Function<ScenarioOperations.Log, ScenarioOperations> operationsFactory) {
         this.scenario = scenario.name();
         this.title = scenario.title();
         this.proves = scenario.proves();
         this.promises = scenario.promises();
         this.script = scenario.script();
-        this.waits = waits;
-        this.changed = changed;
-        this.cluster = drivers.apply(this);
+        this.waitsForUser = waitsForUser;
+        this.onChange = onChange;
+        this.cluster = operationsFactory.apply(this);
     }
 
     void start() {
@@ -106,20 +107,20 @@ public final class ScenarioRun implements ScenarioOperations.Log {
     @Override
     public void step(String title) throws InterruptedException {
         endStep(State.PASSED);
-        if (waits) {
+        if (waitsForUser) {
             next.drainPermits();
             waiting = true;
-            changed.run();
+            onChange.run();
             boolean _ = next.tryAcquire(MAX_WAIT_MINUTES, TimeUnit.MINUTES);
             waiting = false;
-            cluster.repeatOrders();
+            cluster.resendSettings();
         }
         begin(title);
     }
 
     private void begin(String title) {
         steps.add(new Step(title));
-        changed.run();
+        onChange.run();
     }
 
     private void endStep(State end) {
@@ -133,38 +134,38 @@ public final class ScenarioRun implements ScenarioOperations.Log {
     @Override
     public void evidence(String fact) {
         steps.getLast().evidence.add(fact);
-        changed.run();
+        onChange.run();
     }
 
-    private void go() {
+    private void execute() {
         State end = State.FAILED;
-        String words;
+        String summary;
         try {
             begin("Heal the cluster");
             cluster.begin();
             script.run(cluster);
             end = State.PASSED;
-            words = "Passed: " + proves;
+            summary = "Passed: " + proves;
         } catch (ScenarioFailedException | InterruptedException e) {
-            words = "Failed: " + e.getMessage();
+            summary = "Failed: " + e.getMessage();
         } catch (RuntimeException | Error e) { // otherwise the state would stay "running"
             LOG.warn("The scenario {} could not run.", scenario, e);
-            words = "Failed: the scenario could not run: " + e.getMessage();
+            summary = "Failed: the scenario could not run: " + e.getMessage();
         }
         // An abort interrupts the current step, whose error then says nothing about the scenario.
         if (aborted && end != State.PASSED) {
             end = State.ABORTED;
-            words = "Aborted.";
+            summary = "Aborted.";
         }
         endStep(end);
         waiting = false;
-        State judged = end;
-        String judgement = words;
-        Thread.ofPlatform().daemon().name("healing").start(() -> heal(judged, judgement));
+        State finalState = end;
+        String finalSummary = summary;
+        Thread.ofPlatform().daemon().name("healing").start(() -> heal(finalState, finalSummary));
     }
 
     /** Heals the cluster, and then publishes the verdict. */
-    private void heal(State end, String words) {
+    private void heal(State end, String summary) {
         begin("Heal the cluster again");
         State healed = State.PASSED;
         String failure = "";
@@ -176,8 +177,8 @@ public final class ScenarioRun implements ScenarioOperations.Log {
         }
         endStep(healed);
         tookMillis = System.currentTimeMillis() - startedMillis;
-        verdict = words + failure;
+        verdict = summary + failure;
         state = (end == State.PASSED ? healed : end).name().toLowerCase(Locale.ROOT);
-        changed.run();
+        onChange.run();
     }
 }

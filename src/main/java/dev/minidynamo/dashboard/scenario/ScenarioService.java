@@ -26,8 +26,8 @@ public class ScenarioService {
     public record Entry(@JsonUnwrapped Scenario scenario, @Nullable ScenarioRun last) {}
 
     private final List<Scenario> scenarios;
-    private final Function<ScenarioOperations.Log, ScenarioOperations> drivers;
-    private final Consumer<String> changed;
+    private final Function<ScenarioOperations.Log, ScenarioOperations> operationsFactory;
+    private final Consumer<String> onChange;
     private final Map<String, ScenarioRun> runs = new HashMap<>();
     private @Nullable ScenarioRun current;
 
@@ -41,21 +41,23 @@ public class ScenarioService {
         this(
                 ScenarioCatalog.ALL,
                 log -> new ScenarioOperations(poller, supervisor, http, control, log),
-                name -> hub.changed("scenario/" + name));
+                name -> hub.reloadPart("scenario/" + name));
     }
 
-    /** {@code changed} receives the name of a scenario whenever its run has changed. */
+    /** {@code onChange} receives the name of a scenario whenever its run has changed. */
     ScenarioService(
             List<Scenario> scenarios,
-            Function<ScenarioOperations.Log, ScenarioOperations> drivers,
-            Consumer<String> changed) {
+            Function<ScenarioOperations.Log, ScenarioOperations> operationsFactory,
+            Consumer<String> onChange) {
         this.scenarios = scenarios;
-        this.drivers = drivers;
-        this.changed = changed;
+        this.operationsFactory = operationsFactory;
+        this.onChange = onChange;
     }
 
     public synchronized List<Entry> all() {
-        return scenarios.stream().map(one -> new Entry(one, runs.get(one.name()))).toList();
+        return scenarios.stream()
+                .map(scenario -> new Entry(scenario, runs.get(scenario.name())))
+                .toList();
     }
 
     public synchronized Entry find(String name) {
@@ -72,18 +74,20 @@ public class ScenarioService {
      * the first one of the list.
      */
     public synchronized Entry shown(@Nullable String name) {
-        String usual = current == null ? scenarios.getFirst().name() : current.scenario;
+        String defaultName = current == null ? scenarios.getFirst().name() : current.scenario;
         return all().stream()
                 .filter(entry -> entry.scenario().name().equals(name))
                 .findFirst()
-                .orElseGet(() -> find(usual));
+                .orElseGet(() -> find(defaultName));
     }
 
     /** Starts a run and returns immediately; throws an exception if another one is running. */
-    public synchronized ScenarioRun start(String name, boolean waits) {
+    public synchronized ScenarioRun start(String name, boolean waitsForUser) {
         Scenario scenario = find(name).scenario();
         requireNoneRunning();
-        current = new ScenarioRun(scenario, waits, () -> changed.accept(name), drivers);
+        current =
+                new ScenarioRun(
+                        scenario, waitsForUser, () -> onChange.accept(name), operationsFactory);
         runs.put(name, current);
         current.start();
         return current;

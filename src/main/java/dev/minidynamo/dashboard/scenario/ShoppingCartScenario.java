@@ -12,68 +12,69 @@ final class ShoppingCartScenario {
 
     private ShoppingCartScenario() {}
 
-    static void run(ScenarioOperations run) throws InterruptedException {
-        List<String> prefixes = run.config().siblings();
-        run.check(
+    static void run(ScenarioOperations cluster) throws InterruptedException {
+        List<String> prefixes = cluster.config().siblings();
+        cluster.check(
                 !prefixes.isEmpty(),
                 "This cluster has no keys that keep both values. Configure some in nodes.json:"
                         + " \"siblings\": [\"cart/\"].");
-        String cart = ScenarioKeySet.ofTwoNodes(run, prefixes.getFirst());
-        split(run, cart);
-        String here = run.nodes().get(0);
-        String there = run.nodes().get(1);
-        await(run, cart, List.of("bread", "milk"));
-        run.evidence("nothing was lost: the cart has both values, bread and milk");
+        String cart = ScenarioKeySet.ofTwoNodes(cluster, prefixes.getFirst());
+        split(cluster, cart);
+        String first = cluster.nodes().get(0);
+        String second = cluster.nodes().get(1);
+        await(cluster, cart, List.of("bread", "milk"));
+        cluster.evidence("nothing was lost: the cart has both values, bread and milk");
 
-        run.step("Merge them");
-        ScenarioClient.Read both = run.read(here, cart);
-        Write merged = run.write(here, cart, "bread, milk", both.context(), 0);
-        run.check(merged.acknowledged(), "The merge was answered with " + merged.status() + ".");
-        await(run, cart, List.of("bread, milk"));
-        run.evidence("the merged value has replaced both");
+        cluster.step("Merge them");
+        ScenarioClient.Read both = cluster.read(first, cart);
+        Write merged = cluster.write(first, cart, "bread, milk", both.context(), 0);
+        cluster.check(
+                merged.acknowledged(), "The merge was answered with " + merged.status() + ".");
+        await(cluster, cart, List.of("bread, milk"));
+        cluster.evidence("the merged value has replaced both");
 
-        String ordinary = ScenarioKeySet.ofTwoNodes(run, "");
-        split(run, ordinary);
-        await(run, ordinary, List.of("bread"));
-        run.evidence(
+        String ordinary = ScenarioKeySet.ofTwoNodes(cluster, "");
+        split(cluster, ordinary);
+        await(cluster, ordinary, List.of("bread"));
+        cluster.evidence(
                 "milk was lost: for an ordinary key, the last write wins, here the bread through "
-                        + there);
+                        + second);
     }
 
     /** Adds milk through the first node, which is cut off, and then bread through the second. */
-    private static void split(ScenarioOperations run, String key) throws InterruptedException {
-        List<String> nodes = run.nodes();
+    private static void split(ScenarioOperations cluster, String key) throws InterruptedException {
+        List<String> nodes = cluster.nodes();
         String alone = nodes.getFirst();
         List<String> others = nodes.subList(1, nodes.size());
 
-        run.step("Cut " + alone + " off from " + DisplayFormat.list(others));
-        run.cutOff(alone);
-        run.evidence(alone + " and the others cannot exchange messages");
+        cluster.step("Cut " + alone + " off from " + DisplayFormat.list(others));
+        cluster.cutOff(alone);
+        cluster.evidence(alone + " and the others cannot exchange messages");
 
-        run.step("Add milk on one side and bread on the other side of " + key);
-        add(run, alone, key, "milk");
-        add(run, others.getFirst(), key, "bread");
+        cluster.step("Add milk on one side and bread on the other side of " + key);
+        add(cluster, alone, key, "milk");
+        add(cluster, others.getFirst(), key, "bread");
 
-        run.step("Heal the network");
-        run.mendLinks();
+        cluster.step("Heal the network");
+        cluster.clearLinkFaults();
     }
 
-    private static void add(ScenarioOperations run, String through, String key, String thing)
+    private static void add(ScenarioOperations cluster, String coordinator, String key, String item)
             throws InterruptedException {
-        Write write = run.write(through, key, thing, "", 1);
-        run.check(write.acknowledged(), thing + " was answered with " + write.status() + ".");
-        run.evidence(thing + " was added through " + through + ", with w=1");
+        Write write = cluster.write(coordinator, key, item, "", 1);
+        cluster.check(write.acknowledged(), item + " was answered with " + write.status() + ".");
+        cluster.evidence(item + " was added through " + coordinator + ", with w=1");
     }
 
-    private static void await(ScenarioOperations run, String key, List<String> values)
+    private static void await(ScenarioOperations cluster, String key, List<String> values)
             throws InterruptedException {
-        String words =
+        String quoted =
                 values.stream().map("\"%s\""::formatted).collect(Collectors.joining(" and "));
-        Predicate<String> answers = node -> run.read(node, key).values().equals(values);
-        long took =
-                run.await(
-                        "every node to answer " + words,
-                        () -> run.nodes().stream().allMatch(answers));
-        run.evidence("every node answers " + words + " after " + took + " ms");
+        Predicate<String> answers = node -> cluster.read(node, key).values().equals(values);
+        long tookMillis =
+                cluster.await(
+                        "every node to answer " + quoted,
+                        () -> cluster.nodes().stream().allMatch(answers));
+        cluster.evidence("every node answers " + quoted + " after " + tookMillis + " ms");
     }
 }

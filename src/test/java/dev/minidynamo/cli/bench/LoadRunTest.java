@@ -54,7 +54,7 @@ class LoadRunTest {
     }
 
     @Test
-    void aHostThatNobodyKnowsEndsTheRun() throws Exception {
+    void anUnknownHostEndsTheRun() throws Exception {
         try (KeyValueStub one = new KeyValueStub(n -> 0)) {
             URI nowhere = URI.create("http://nowhere.invalid:9001");
 
@@ -100,7 +100,7 @@ class LoadRunTest {
     }
 
     @Test
-    void aTargetThatDoesNotAnswerIsAnErrorAndHoldsNobody() throws Exception {
+    void aSilentTargetIsAnErrorAndDoesNotDelayTheEnd() throws Exception {
         try (KeyValueStub one = new KeyValueStub(n -> 0);
                 ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             URI nobody = URI.create("http://127.0.0.1:" + silent.getLocalPort());
@@ -115,7 +115,7 @@ class LoadRunTest {
 
     /** A server may close what has rested for long; that is no error of a request. */
     @Test
-    void aConnectionThatWasClosedWhileItRestedIsMadeAnew() throws Exception {
+    void aConnectionThatWasClosedWhileIdleIsReopened() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             Thread.ofPlatform().daemon().start(() -> answerUntilTheyRest(server));
             URI uri = URI.create("http://127.0.0.1:" + server.getLocalPort());

@@ -21,7 +21,7 @@ class FailoverClientTest {
         "[::1]:9001, http://[::1]:9001",
         "https://store.example/a/, https://store.example/a",
     })
-    void anAddressIsReadAsItIsMeant(String given, String url) {
+    void shortFormsOfAnAddressAreCompleted(String given, String url) {
         assertThat(FailoverClient.url(given)).hasToString(url);
     }
 
@@ -42,7 +42,7 @@ class FailoverClientTest {
                 "",
                 "a b",
             })
-    void whatIsNoWholeAddressIsRefused(String given) {
+    void anIncompleteAddressIsRefused(String given) {
         assertThatThrownBy(() -> FailoverClient.url(given))
                 .isInstanceOf(CommandException.class)
                 .hasMessageStartingWith("url is \"" + given + "\"");

@@ -34,7 +34,7 @@ class ProgressLineTest {
     }
 
     @Test
-    void workThatIsMoreThanDoneFillsTheBarAndNoMore() {
+    void progressAboveOneIsShownAsAFullBar() {
         progress(true).bar(1.7, "late");
         assertThat(printed()).endsWith("[####################] late");
     }

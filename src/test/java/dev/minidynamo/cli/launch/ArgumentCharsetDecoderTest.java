@@ -66,7 +66,7 @@ class ArgumentCharsetDecoderTest {
     }
 
     @Test
-    void aQuestionIsNoLostLetterWhereTheSystemDoesNotTellTheCommandLine() {
+    void aSingleQuestionMarkIsKeptIfTheRawCommandLineIsUnknown() {
         assertThat(typed("are you there?", "windows-1252")).isEqualTo("are you there?");
     }
 
@@ -91,7 +91,7 @@ class ArgumentCharsetDecoderTest {
     }
 
     @Test
-    void numbersAreOfTheLanguageOfTheWordsAroundThem() throws Exception {
+    void numbersAreFormattedInEnglishInEveryLocale() throws Exception {
         try (KeyValueStub stub = new KeyValueStub(n -> 0)) {
             String bench = "bench --keys=1000 --connections=2 --warm-up=0 --duration=100ms --url=";
             assertThat(main(bench + stub.uri()))

@@ -69,7 +69,7 @@ class ClientCommandsTest extends CommandLineFixture {
     /** A web server that says 404, or 200, to everything; it has no key to speak of. */
     @ParameterizedTest
     @ValueSource(ints = {200, 404, 502})
-    void aServerThatIsNoNodeIsToldApart(int status) throws IOException {
+    void aServerThatIsNoNodeIsRecognised(int status) throws IOException {
         try (KeyValueStub stub = new KeyValueStub(n -> status)) {
             stub.answerWith("<html>");
             for (String command : List.of("get", "put", "delete", "explain")) {
@@ -83,7 +83,7 @@ class ClientCommandsTest extends CommandLineFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"--token=ключ", "--content-type=text/ключ"})
-    void whatNoHeaderCanCarryIsRefused(String flag) throws IOException {
+    void aValueThatIsInvalidInAHeaderIsRefused(String flag) throws IOException {
         try (KeyValueStub stub = new KeyValueStub(n -> 0)) {
             assertThat(run("put", "--url=" + stub.uri(), flag, "k", "v")).isEqualTo(2);
         }

@@ -142,7 +142,7 @@ class CommandLineTest extends CommandLineFixture {
     }
 
     @Test
-    void aDashboardIsReadOnlyOrNotAndNothingBetween() throws IOException {
+    void readOnlyAcceptsOnlyTrueOrFalse() throws IOException {
         assertThat(run("console", cluster("127.0.0.1:9001"), "--read-only=maybe")).isEqualTo(2);
         assertOneSentence("read-only is \"maybe\"; it must be true or false.");
     }
@@ -178,7 +178,7 @@ class CommandLineTest extends CommandLineFixture {
                 "--tls-client-auth=want|tls-client-auth is \"want\"; it must be none or need.",
                 "--tls-client-auth=need|tls-client-auth is \"need\", but tls is not set.",
             })
-    void tlsThatCannotBeHadEndsTheStart(String flag, String sentence) throws IOException {
+    void invalidTlsSettingsEndTheStart(String flag, String sentence) throws IOException {
         assertThat(run("--id=n1", cluster("127.0.0.1:9001"), flag)).isEqualTo(2);
         assertOneSentence(sentence);
     }
@@ -212,7 +212,7 @@ class CommandLineTest extends CommandLineFixture {
     /** Older scripts and images call them. */
     @ParameterizedTest
     @ValueSource(strings = {"--start-cache", "--start-cache=false"})
-    void whatOnceMadeAStartCacheIsTakenAndDoesNothing(String flag) throws IOException {
+    void theOldStartCacheCommandIsAcceptedAndDoesNothing(String flag) throws IOException {
         assertThat(run("start-cache")).isZero();
         assertThat(run("start-cache", "--help")).isZero();
         assertThat(run("--id=n9", cluster("127.0.0.1:9001"), flag)).isEqualTo(2);
@@ -297,7 +297,7 @@ class CommandLineTest extends CommandLineFixture {
 
     @Test
     @ExtendWith(OutputCaptureExtension.class)
-    void aDataDirectoryThatCannotBeHadIsOneSentence(CapturedOutput output) throws IOException {
+    void anUnusableDataDirectoryIsReportedInOneSentence(CapturedOutput output) throws IOException {
         String config = cluster(freeAddress());
         Path file = Files.createFile(folder.resolve("file"));
         assertThat(run("--id=n1", config, "--data-dir=" + file)).isEqualTo(2);
@@ -367,7 +367,7 @@ class CommandLineTest extends CommandLineFixture {
     }
 
     @Test
-    void aHostThatIsUnknownIsSaidToBeSo() throws IOException {
+    void anUnknownHostIsReported() throws IOException {
         assertThat(run("--id=n1", cluster("no-such-host.invalid:9001"))).isEqualTo(2);
         assertOneSentence("node n1 cannot listen on no-such-host.invalid:9001: unknown host.");
     }

@@ -63,7 +63,7 @@ class ExportIT extends CommandLineFixture {
     }
 
     @Test
-    void whatOneClusterHasAnotherGetsByteForByte() throws IOException {
+    void exportAndImportKeepEveryByte() throws IOException {
         String lines =
                 """
                 {"key":"all/","value":""}
@@ -91,7 +91,7 @@ class ExportIT extends CommandLineFixture {
     }
 
     @Test
-    void aCartGetsBackWhatOthersHaveReplacedSince() throws IOException {
+    void anImportRestoresSiblingsThatWereReplacedAfterTheExport() throws IOException {
         String milk = "{\"key\":\"cart/eve\",\"value\":\"milk\"}\n";
         String url = from.url("n1") + "/kv/cart/eve";
         assertThat(take(from, milk)).isZero();
@@ -105,7 +105,7 @@ class ExportIT extends CommandLineFixture {
     }
 
     @Test
-    void siblingsStaySiblingsHoweverOftenTheyAreTaken() throws IOException {
+    void repeatedImportsKeepTheSameSiblings() throws IOException {
         String line =
                 """
                 {"key":"cart/ann","values":[{"value":"milk"},{"value":"bread","contentType":"a/b"}]}
@@ -125,7 +125,7 @@ class ExportIT extends CommandLineFixture {
     }
 
     @Test
-    void aValueIsGoneInTheOtherClusterWhenItWouldHaveBeenGoneHere() throws IOException {
+    void anImportedValueKeepsItsExpiryTime() throws IOException {
         from.send("PUT", from.url("n1") + "/kv?key=brief/1&ttl=1000", "x");
         String line = exported(from, "brief/");
         long expires = JsonMapper.shared().readTree(line).path("expiresAtMillis").asLong();

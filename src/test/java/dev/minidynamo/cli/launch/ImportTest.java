@@ -89,7 +89,7 @@ class ImportTest extends CommandLineFixture {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("files")
-    void whatOtherProgramsHaveMadeOfTheFileIsReadToo(String program, byte[] file)
+    void anExportThatOtherProgramsHaveConvertedIsReadToo(String program, byte[] file)
             throws IOException {
         try (KeyValueStub stub = new KeyValueStub(n -> 0)) {
             System.setIn(new ByteArrayInputStream(file));

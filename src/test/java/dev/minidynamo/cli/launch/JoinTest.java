@@ -37,7 +37,7 @@ class JoinTest extends CommandLineFixture {
     }
 
     @Test
-    void nobodyAnswersThere() {
+    void aJoinFailsIfNoSeedAnswers() {
         assertThat(join("n4", "127.0.0.1:1,127.0.0.1:2")).isEqualTo(1);
         assertOneSentence(
                 "no cluster to join was found: no answer from 127.0.0.1:1, no answer from"
@@ -51,7 +51,7 @@ class JoinTest extends CommandLineFixture {
         "404,MEMBER is not a node or runs an older version",
         "401,MEMBER requires the secret (DYNAMO_SECRET)"
     })
-    void whoAnswersTellsNoCluster(int status, String reason) throws IOException {
+    void aJoinFailsIfTheSeedReturnsNoRing(int status, String reason) throws IOException {
         try (KeyValueStub stub = new KeyValueStub(n -> status)) {
             String member = stub.uri().getAuthority();
             assertThat(join("n4", member)).isEqualTo(1);
@@ -71,7 +71,8 @@ class JoinTest extends CommandLineFixture {
                 "n4|0.0.0.0:9004|listen is \"0.0.0.0:9004\"; it must be an address at which the"
                         + " other nodes can reach this one, such as 127.0.0.1:9004.",
             })
-    void aNameOrAddressThatCannotBe(String id, String listen, String sentence) throws IOException {
+    void anInvalidNameOrAddressIsRefused(String id, String listen, String sentence)
+            throws IOException {
         try (KeyValueStub stub = new KeyValueStub(n -> 200)) {
             stub.answerWith(RING);
             assertThat(join(id, stub.uri().getAuthority(), "--listen=" + listen)).isEqualTo(2);
@@ -81,7 +82,7 @@ class JoinTest extends CommandLineFixture {
 
     /** What ends this start comes after the node knows its place. */
     @Test
-    void whereNobodyAnswersANodeThatIsNamedInTheFileBeginsTheCluster() throws IOException {
+    void aNodeInTheFileStartsTheClusterIfNoSeedAnswers() throws IOException {
         try (ServerSocket taken = new ServerSocket(0)) {
             String own = "127.0.0.1:" + taken.getLocalPort();
             assertThat(join("n1", "127.0.0.1:1", cluster(own))).isEqualTo(1);

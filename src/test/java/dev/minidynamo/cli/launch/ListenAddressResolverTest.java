@@ -102,7 +102,7 @@ class ListenAddressResolverTest {
     }
 
     @Test
-    void theUserCanOpenItToOthers() {
+    void theUserCanOpenTheManagementPortToOtherMachines() {
         environment.setProperty("management.server.port", "9990");
         environment.setProperty("management.server.address", "0.0.0.0");
         ListenAddressResolver.set(application, USUAL, new TlsSettings(null, false, null));
@@ -111,7 +111,7 @@ class ListenAddressResolverTest {
 
     /** Spring Boot refuses an address for management that has no port of its own. */
     @Test
-    void withoutSuchAPortThereIsNoSuchAddress() {
+    void withoutAManagementPortNoManagementAddressIsSet() {
         environment.setProperty("management.server.port", "8080");
         ListenAddressResolver.set(application, USUAL, new TlsSettings(null, false, null));
         assertThat(environment.getProperty("management.server.address")).isNull();

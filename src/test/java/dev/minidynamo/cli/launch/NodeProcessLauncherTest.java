@@ -86,8 +86,8 @@ class NodeProcessLauncherTest {
         NodeProcessLauncher nodes =
                 new NodeProcessLauncher(
                         new CommandLineFlags(Map.of(), List.of()), settings(), cluster);
-        nodes.tellOf("a", "one");
-        nodes.tellOf(longName, "two");
+        nodes.printFrom("a", "one");
+        nodes.printFrom(longName, "two");
         assertThat(output.getOut().lines())
                 .containsSubsequence("a" + " ".repeat(31) + " | one", longName + " | two");
     }

@@ -95,7 +95,7 @@ class NodesCommandTest extends CommandLineFixture {
     }
 
     @Test
-    void theUsualAddressIsNotTakenForTheClusterOfAnotherOne() {
+    void aDefaultAddressIsNotCombinedWithAGivenOne() {
         assertThat(nodes("add")).isEqualTo(2);
         assertOneSentence(
                 "--url is given without --dashboard; add --dashboard=URL, the dashboard of the same"
@@ -105,7 +105,7 @@ class NodesCommandTest extends CommandLineFixture {
     }
 
     @Test
-    void theNodesThatTheDashboardNamesTellWhenAllHasMoved() {
+    void progressIsReadFromTheNodesThatTheDashboardLists() {
         stub.answerWith(
                 "{\"settled\":true,\"addresses\":[\"%s\"]}".formatted(stub.uri().getAuthority()));
         assertThat(run("nodes", "add", "--dashboard=" + stub.uri())).isZero();
@@ -113,7 +113,7 @@ class NodesCommandTest extends CommandLineFixture {
     }
 
     @Test
-    void aTrialShowsWhatWouldMove() {
+    void aDryRunShowsWhatWouldMove() {
         assertThat(nodes("add", "--dry-run")).isZero();
         assertThat(nodes("remove", "n1", "--dry-run")).isZero();
         assertThat(stub.asked()).last().asString().contains("dry-run=true");
@@ -136,7 +136,7 @@ class NodesCommandTest extends CommandLineFixture {
     }
 
     @Test
-    void whatCannotBeDoneNowIsTheSentenceOfTheServer() {
+    void aConflictIsReportedWithTheSentenceOfTheServer() {
         status = 409;
         stub.answerWith("{\"detail\":\"n2 has yet to compare 5 partitions\"}");
         assertThat(nodes("remove", "n1")).isEqualTo(1);

@@ -29,7 +29,7 @@ class SettingWarningsTest {
     }
 
     @Test
-    void soIsOneAmongTheOptionsOfJava() {
+    void aSecretAmongTheOptionsOfJavaIsNamedToo() {
         assertThat(SettingWarnings.of(environment, List.of("-Ddynamo.api-token=hush", "-jar")))
                 .singleElement()
                 .asString()
@@ -37,7 +37,7 @@ class SettingWarningsTest {
     }
 
     @Test
-    void oneInAFileIsNot() {
+    void aSecretInAFileCausesNoWarning() {
         environment.setProperty("dynamo.secret", "hush");
         assertThat(SettingWarnings.of(environment, List.of())).isEmpty();
     }

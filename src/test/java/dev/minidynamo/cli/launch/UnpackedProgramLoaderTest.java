@@ -21,7 +21,7 @@ class UnpackedProgramLoaderTest {
     }
 
     @Test
-    void soDoesAClusterOrANode() {
+    void aClusterOrANodeRunsFromACopy() {
         assertThat(UnpackedProgramLoader.startsServer()).isTrue();
         assertThat(UnpackedProgramLoader.startsServer("--id=n1")).isTrue();
         assertThat(UnpackedProgramLoader.startsServer("-id", "n1")).isTrue();
@@ -29,7 +29,7 @@ class UnpackedProgramLoaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"-h", "--help", "-V", "--version"})
-    void anAnswerNeedsNoCopy(String flag) {
+    void helpAndVersionNeedNoCopy(String flag) {
         assertThat(UnpackedProgramLoader.startsServer(flag)).isFalse();
         assertThat(UnpackedProgramLoader.startsServer("agent", flag)).isFalse();
     }

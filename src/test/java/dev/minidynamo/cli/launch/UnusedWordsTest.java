@@ -57,7 +57,7 @@ class UnusedWordsTest extends CommandLineFixture {
                 "start-cache now|unexpected argument \"now\"; see mini-dynamo start-cache --help.",
                 "nodes add n4 n5|unexpected argument \"n5\"; see mini-dynamo nodes add" + " --help."
             })
-    void soIsAWordThatNothingWouldRead(String arguments, String sentence) {
+    void anUnusedArgumentIsRefused(String arguments, String sentence) {
         assertThat(run(arguments.split(" "))).isEqualTo(2);
         assertOneSentence(sentence);
     }

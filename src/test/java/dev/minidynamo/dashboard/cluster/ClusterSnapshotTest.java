@@ -68,7 +68,7 @@ class ClusterSnapshotTest {
     }
 
     @Test
-    void nodesThatDoNotHearEachOtherDoNotCountForEachOther() {
+    void nodesThatConsiderEachOtherDownFormNoQuorum() {
         ClusterSnapshot all = snapshot(NodeCondition.UP, NodeCondition.UP, NodeCondition.DOWN);
         ClusterSnapshot parted = told(told(all, "n1", missing("n2")), "n2", missing("n1"));
         assertThat(all.takesWrites()).isTrue();
@@ -76,7 +76,7 @@ class ClusterSnapshotTest {
     }
 
     @Test
-    void aNodeThatHoldsTogetherWhatACutHasPartedIsNotTakenAwayUnasked() {
+    void writesDependOnTheNodeThatBridgesACutLink() {
         ClusterSnapshot parted =
                 cut(snapshot(NodeCondition.UP, NodeCondition.UP, NodeCondition.UP), "n1-n2");
         assertThat(parted.losesWritesWithout("n3")).isTrue();
@@ -97,11 +97,13 @@ class ClusterSnapshotTest {
     @Test
     void aNodeThatIsCutOffIsAskedOnlyIfNoOtherIsThere() {
         ClusterSnapshot all = snapshot(NodeCondition.CUT_OFF, NodeCondition.DOWN, NodeCondition.UP);
-        assertThat(all.toAsk()).extracting(NodeSnapshot::id).containsExactly("n3");
+        assertThat(all.nodesToAsk()).extracting(NodeSnapshot::id).containsExactly("n3");
         ClusterSnapshot alone =
                 snapshot(NodeCondition.CUT_OFF, NodeCondition.DOWN, NodeCondition.DOWN);
-        assertThat(alone.toAsk()).extracting(NodeSnapshot::id).containsExactly("n1");
-        assertThat(snapshot(NodeCondition.DOWN, NodeCondition.DOWN, NodeCondition.DOWN).toAsk())
+        assertThat(alone.nodesToAsk()).extracting(NodeSnapshot::id).containsExactly("n1");
+        assertThat(
+                        snapshot(NodeCondition.DOWN, NodeCondition.DOWN, NodeCondition.DOWN)
+                                .nodesToAsk())
                 .isEmpty();
     }
 }

@@ -30,7 +30,7 @@ class EventTimelineTest {
     }
 
     @Test
-    void eventsAreInTheOrderInWhichTheyHappenedWheneverTheyAreTold() {
+    void eventsAreSortedByTimeAndNotByArrival() {
         add(3000, "n1", ProcessState.UP, "third");
         add(1000, "n2", ProcessState.KILLED, "first");
         add(2000, "n3", ProcessState.PAUSED, "second");
@@ -38,7 +38,7 @@ class EventTimelineTest {
     }
 
     @Test
-    void whatIsToldAgainAndAgainIsOneEventThatGrows() {
+    void repeatedEventsAreCombinedAndCounted() {
         List<EventTimeline.Event> told = new ArrayList<>();
         timeline.onEvent(told::add);
         timeline.add("n1", "hints", "hint stored", "1 hint stored.");
@@ -50,7 +50,7 @@ class EventTimelineTest {
     }
 
     @Test
-    void whatTellsOfOtherNodesOrIsPartOfAStoryStaysApart() {
+    void eventsAboutOtherNodesOrWithOthersInBetweenAreNotCombined() {
         timeline.add("n1", "membership", "peer down", "n2 is down.");
         timeline.add("n1", "membership", "peer down", "n3 is down.");
         timeline.add("n1", "membership", "peer up", "n3 is up.");

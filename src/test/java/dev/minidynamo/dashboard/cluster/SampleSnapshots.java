@@ -91,7 +91,7 @@ public final class SampleSnapshots {
                         old.view(),
                         old.condition(),
                         old.sinceMillis(),
-                        new LastReport(report, old.told().atMillis(), old.answering())));
+                        new LastReport(report, old.lastReport().atMillis(), old.answering())));
     }
 
     /** The same cluster, in which a node cannot catch up without another one. */

@@ -84,7 +84,7 @@ class ConsoleFormTest {
     }
 
     @Test
-    void aFormOfABrowserWithoutJavaScriptEndsItsLinesAsTheOthers() {
+    void lineEndsOfAnHtmlFormBecomeLineFeeds() {
         assertThat(put("one\r\ntwo\r\n", "text").value()).isEqualTo("one\ntwo\n");
     }
 
@@ -102,7 +102,7 @@ class ConsoleFormTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "%00%FF", "dog", "%4", "k&w=9", "%"})
-    void aKeyThatIsTypedCountsWhateverWasCarriedBefore(String carried) {
+    void aTypedKeyReplacesTheEncodedKeyOfALink(String carried) {
         EncodedKey key = EncodedKey.of(Map.of("key", "a&b", "keyEncoded", carried));
 
         assertThat(key.encoded()).isEqualTo("a%26b");
@@ -111,7 +111,7 @@ class ConsoleFormTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"1.10", "12345678901234567890123.5", "1e2", "", "{\"half\":", "no json"})
-    void whatAParserWouldChangeIsShownAsItIsStored(String stored) {
+    void jsonIsShownWithoutNormalisingItsValues(String stored) {
         byte[] bytes = stored.getBytes(StandardCharsets.UTF_8);
         assertThat(ConsoleValueFormat.JSON.show(bytes, null)).isEqualTo(stored);
     }
@@ -129,7 +129,7 @@ class ConsoleFormTest {
     }
 
     @Test
-    void noTextIsNoJson() {
+    void anEmptyValueIsNotValidJson() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ConsoleValueFormat.JSON.parse(" "))
                 .withMessage("The value is not valid JSON: it is empty.");

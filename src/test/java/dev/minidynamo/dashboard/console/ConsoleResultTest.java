@@ -85,7 +85,7 @@ class ConsoleResultTest {
     }
 
     @Test
-    void nothingTravelsToOrFromNodesThatWereNotAsked() {
+    void theTraceHasNoMessagesForNodesThatWereNotAsked() {
         assertThat(
                         steps(
                                 answers(
@@ -147,7 +147,7 @@ class ConsoleResultTest {
     }
 
     @Test
-    void bothSidesOfASplitSayWhomTheyCannotSee() {
+    void aReadInASplitNamesTheUnreachableNodes() {
         assertThat(readInSplit("n1").headline())
                 .endsWith("n1 cannot reach n3 and n4, so this may be old.");
         assertThat(readInSplit("n4").headline())

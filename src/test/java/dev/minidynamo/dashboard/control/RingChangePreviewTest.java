@@ -43,7 +43,7 @@ class RingChangePreviewTest {
     }
 
     @Test
-    void whoAddsANodeLearnsThatTheNumberOfCopiesStays() {
+    void thePreviewWarnsThatAJoinDoesNotRaiseN() {
         ClusterSnapshot three = SampleSnapshots.healthy(3);
         ClusterConfig config = new ClusterConfig("demo", three.config().nodes(), 64, 1, 1, 1);
         ClusterSnapshot oneCopy =

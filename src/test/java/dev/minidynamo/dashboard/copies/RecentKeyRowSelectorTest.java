@@ -25,7 +25,7 @@ class RecentKeyRowSelectorTest {
     @BeforeEach
     void theTableIsFull() {
         write("abcdefgh");
-        pass(RecentKeyRowSelector.STAY_MILLIS);
+        pass(RecentKeyRowSelector.MIN_STAY_MILLIS);
     }
 
     private void write(String keys) {
@@ -48,7 +48,7 @@ class RecentKeyRowSelectorTest {
     void aNewKeyTakesThePlaceOfTheOneThatChangedLongestAgo() {
         write("aX");
         assertThat(rows()).isEqualTo("aXcdefgh");
-        pass(10 * RecentKeyRowSelector.STAY_MILLIS);
+        pass(10 * RecentKeyRowSelector.MIN_STAY_MILLIS);
         assertThat(rows()).isEqualTo("aXcdefgh");
     }
 
@@ -56,7 +56,7 @@ class RecentKeyRowSelectorTest {
     void underLoadARowStaysLongEnoughToBeRead() {
         write("ABCDEFGHIJ");
         assertThat(rows()).isEqualTo("ABCDEFGH");
-        pass(RecentKeyRowSelector.STAY_MILLIS);
+        pass(RecentKeyRowSelector.MIN_STAY_MILLIS);
         assertThat(rows()).isEqualTo("JICDEFGH");
     }
 
@@ -67,7 +67,7 @@ class RecentKeyRowSelectorTest {
         unsettled.clear();
         write("Y");
         assertThat(rows()).isEqualTo("aXYdefgh");
-        pass(RecentKeyRowSelector.STAY_MILLIS);
+        pass(RecentKeyRowSelector.MIN_STAY_MILLIS);
         assertThat(rows()).doesNotContain("a");
     }
 
@@ -84,7 +84,7 @@ class RecentKeyRowSelectorTest {
         write("UVWXYZ");
         assertThat(rows()).isEqualTo("abcdefghUVWX");
         unsettled.clear();
-        pass(RecentKeyRowSelector.STAY_MILLIS);
+        pass(RecentKeyRowSelector.MIN_STAY_MILLIS);
         assertThat(rows()).isEqualTo("ZYghUVWX");
     }
 

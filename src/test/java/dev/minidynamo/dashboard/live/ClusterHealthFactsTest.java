@@ -99,7 +99,7 @@ class ClusterHealthFactsTest {
     }
 
     @Test
-    void theHealthSentenceDoesNotCountWhoHasYetToCatchUp() {
+    void theHealthSentenceDoesNotCountNodesThatAreCatchingUp() {
         ClusterSnapshot four = healthy(4);
         ClusterSnapshot moving = told(four, "n4", waiting(four, 0, Ring.PARTITIONS - 1));
         assertThat(sentence(four)).endsWith("can lose 2 nodes");
@@ -124,7 +124,7 @@ class ClusterHealthFactsTest {
     }
 
     @Test
-    void inANewClusterNobodyHasAnythingToGet() {
+    void noNodeOfANewClusterIsCatchingUp() {
         ClusterSnapshot all = healthy(3);
         for (String id : List.of("n1", "n2", "n3")) {
             all = told(all, id, waiting(all, 0, Ring.PARTITIONS - 1));

@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
 /** The event stream of a page that takes what it is sent when the test lets it. */
 class EventStreamHubTest {
 
-    private static final int MANY = 4 * EventStreamHub.QUEUE;
+    private static final int MANY = 4 * EventStreamHub.MAX_QUEUED_EVENTS;
 
     private static final int TIMEOUT_SECONDS = 30;
 
@@ -102,33 +102,33 @@ class EventStreamHubTest {
                 .andReturn();
     }
 
-    private static String told(MvcResult page) throws IOException {
+    private static String received(MvcResult page) throws IOException {
         return page.getResponse().getContentAsString();
     }
 
     @Test
     void aPageThatFallsBehindGetsTheWholeStateAndStaysConnected() throws Exception {
         MvcResult page = connected();
-        hub.changed("scenario/handoff");
+        hub.reloadPart("scenario/handoff");
         for (int i = 0; i < MANY; i++) {
             timeline.add("n1", "hints", "hint stored", "event " + i);
         }
         reading.countDown();
 
-        await().until(() -> told(page).contains("event " + (MANY - 1)));
-        assertThat(Pattern.compile("event:snapshot").matcher(told(page)).results()).hasSize(2);
-        assertThat(told(page)).contains("\"parts\":{\"scenario/handoff\":");
+        await().until(() -> received(page).contains("event " + (MANY - 1)));
+        assertThat(Pattern.compile("event:snapshot").matcher(received(page)).results()).hasSize(2);
+        assertThat(received(page)).contains("\"parts\":{\"scenario/handoff\":");
         timeline.add("n1", "hints", "hint stored", "one more");
-        await().until(() -> told(page).contains("one more"));
+        await().until(() -> received(page).contains("one more"));
     }
 
     @Test
     void everyStreamEndsAtOnceWhenTheDashboardStops() throws Exception {
         MvcResult page = connected();
         reading.countDown();
-        await().until(() -> told(page).contains("event:snapshot"));
+        await().until(() -> received(page).contains("event:snapshot"));
 
-        hub.closing();
+        hub.closeStreams();
 
         assertThat(page.getAsyncResult(5_000)).isNull();
     }

@@ -34,7 +34,7 @@ class KeyCopiesTableTest {
     }
 
     @Test
-    void aWriteThatHasNotArrivedInTimeDoes() {
+    void aWriteThatHasNotArrivedInTimeMakesACopyOld() {
         copies.copy("tea", "black", MINUTE, "n2").copy("tea", "mint", 2_000, "n1");
         assertThat(states()).containsExactly("current", "old old", "missing missing");
     }

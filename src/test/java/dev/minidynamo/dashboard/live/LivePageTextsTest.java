@@ -80,7 +80,7 @@ class LivePageTextsTest {
     }
 
     @Test
-    void aNodeThatHasToldNothingHasNoZeros() {
+    void aNodeThatHasNeverAnsweredShowsDashesInsteadOfZeros() {
         ClusterSnapshot all = snapshot(NodeCondition.UP, NodeCondition.DOWN, NodeCondition.UP);
         NodeSnapshot silent =
                 new NodeSnapshot(
@@ -116,7 +116,8 @@ class LivePageTextsTest {
                         new NodeId("n1"), "n1:1", ProcessState.UP, 7L, 0, null, 0, "", false);
         ClusterSnapshot all = snapshot(NodeCondition.UP, NodeCondition.UP, NodeCondition.UP);
         NodeSnapshot n1 =
-                new NodeSnapshot(onWindows, NodeCondition.UP, NOW, all.nodes().getFirst().told());
+                new NodeSnapshot(
+                        onWindows, NodeCondition.UP, NOW, all.nodes().getFirst().lastReport());
         assertThat(values(with(all, n1)))
                 .containsEntry("n1.no-pause", "true")
                 .containsEntry("n1.no-kill", "")
@@ -124,7 +125,7 @@ class LivePageTextsTest {
     }
 
     @Test
-    void itAsksFirstOnlyWhereWritesWouldStop() {
+    void aConfirmationIsNeededOnlyIfWritesWouldStop() {
         Map<String, String> whole =
                 values(snapshot(NodeCondition.UP, NodeCondition.UP, NodeCondition.UP));
         Map<String, String> thin =
@@ -139,7 +140,7 @@ class LivePageTextsTest {
     }
 
     @Test
-    void aSplitPartsTheFirstHalfFromTheOthersAndAsksFirstWhereWritesWouldStop() {
+    void aSplitSeparatesTheHalvesAndNeedsAConfirmationIfWritesWouldStop() {
         NodeCondition up = NodeCondition.UP;
         assertThat(healthy(5).split())
                 .extracting(link -> link.a() + "-" + link.b())

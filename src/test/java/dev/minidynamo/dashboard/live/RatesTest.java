@@ -46,11 +46,11 @@ class RatesTest {
                         condition,
                         0,
                         new NodeSnapshot.LastReport(report, toldMillis, answers));
-        return samples.take(new ClusterSnapshot(toldMillis + 400, RING, List.of(n1), List.of()));
+        return samples.add(new ClusterSnapshot(toldMillis + 400, RING, List.of(n1), List.of()));
     }
 
     @Test
-    void theRateIsByTheTimeAtWhichTheNodeCounted() {
+    void theRateUsesTheClockOfTheNode() {
         assertThat(sample(NodeCondition.UP, 10_000, 500).ops()).isZero();
         assertThat(sample(NodeCondition.UP, 10_500, 600).ops()).isEqualTo(200);
     }
@@ -77,7 +77,7 @@ class RatesTest {
                         ProcessState.PAUSED,
                         ProcessState.KILLED,
                         ProcessState.UP)) {
-            samples.take(new NodeProcessEvent(1, new NodeId("n1"), state, ""));
+            samples.add(new NodeProcessEvent(1, new NodeId("n1"), state, ""));
         }
         assertThat(samples.marks())
                 .extracting(ChartSeries.Mark::what)

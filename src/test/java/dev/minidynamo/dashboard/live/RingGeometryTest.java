@@ -35,7 +35,7 @@ class RingGeometryTest {
     }
 
     @Test
-    void aNameThatIsTooLongForItsDiscIsToldByBothEnds() {
+    void aNameThatIsTooLongForItsDiscIsShortenedInTheMiddle() {
         List<ClusterConfig.Member> members =
                 Stream.of("n1", "node-one", "storage-node-12")
                         .map(name ->

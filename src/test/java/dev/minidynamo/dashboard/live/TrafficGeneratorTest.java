@@ -89,7 +89,7 @@ class TrafficGeneratorTest {
     void aRequestThatGetsNoAnswerGoesToAnotherNode() {
         nodes.all().get(1).close();
         traffic.start();
-        await().until(() -> traffic.keys() == 0);
+        await().until(() -> traffic.keyCount() == 0);
 
         assertThat(value("text")).isEqualTo("10 succeeded, 0 failed");
     }

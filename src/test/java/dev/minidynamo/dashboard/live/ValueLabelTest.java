@@ -68,7 +68,7 @@ class ValueLabelTest {
     }
 
     @Test
-    void aCartShowsEqualValuesOnceAndCountsThoseWithoutRoom() {
+    void equalSiblingsAreShownOnceAndThoseWithoutRoomAreCounted() {
         List<Cell.Live> values =
                 Stream.of("a", "a", "b", "c", "d", "e", "f")
                         .map(text -> text.getBytes(UTF_8))

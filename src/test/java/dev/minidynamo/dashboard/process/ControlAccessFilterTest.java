@@ -28,7 +28,7 @@ class ControlAccessFilterTest {
     }
 
     private static MockHttpServletResponse answer(
-            ControlAccessFilter.Guarded guarded, String secret, MockHttpServletRequest request)
+            ControlAccessFilter.ServerKind guarded, String secret, MockHttpServletRequest request)
             throws ServletException, IOException {
         MockHttpServletResponse response = new MockHttpServletResponse();
         List<String> secrets = secret == null ? List.of() : List.of(secret, "next");
@@ -39,7 +39,7 @@ class ControlAccessFilterTest {
 
     private static int status(String secret, MockHttpServletRequest request)
             throws ServletException, IOException {
-        return answer(ControlAccessFilter.Guarded.OPEN_DASHBOARD, secret, request).getStatus();
+        return answer(ControlAccessFilter.ServerKind.OPEN_DASHBOARD, secret, request).getStatus();
     }
 
     @Test
@@ -51,7 +51,7 @@ class ControlAccessFilterTest {
     }
 
     @Test
-    void thePageOfSomebodyElseMayNot() throws Exception {
+    void aPageOfAnotherSiteMayNotChangeState() throws Exception {
         MockHttpServletRequest request =
                 request("POST", "/control/nodes/n1/kill", "localhost:8080");
         request.addHeader("Origin", "http://evil.example");
@@ -69,7 +69,7 @@ class ControlAccessFilterTest {
         "http://localhost:8080, localhost:8080, cross-site, 403",
         "http://localhost:8080, evil.example, same-origin, 403",
     })
-    void theBrowserKnowsWhosePageItIsWhateverAProxyMakesOfItsAddress(
+    void secFetchSiteDecidesWhenAProxyRewritesTheHost(
             String origin, String host, String site, int status) throws Exception {
         MockHttpServletRequest request = request("POST", "/control/heal", host);
         request.addHeader("Origin", origin);
@@ -111,23 +111,22 @@ class ControlAccessFilterTest {
                 "/;x/agent/nodes/n1",
                 "/actuator/metrics"
             })
-    void anAgentWithASecretAnswersNobodyWithoutItHoweverThePathIsWritten(String path)
-            throws Exception {
+    void anAgentRequiresItsSecretForEverySpellingOfAPath(String path) throws Exception {
         MockHttpServletRequest request = request("GET", path, "localhost:7001");
         MockHttpServletResponse refused =
-                answer(ControlAccessFilter.Guarded.AGENT, "hush", request);
+                answer(ControlAccessFilter.ServerKind.AGENT, "hush", request);
         assertThat(refused.getStatus()).isEqualTo(401);
         assertThat(refused.getHeader("WWW-Authenticate")).isEqualTo("Bearer");
         request.addHeader("Authorization", "bearer hush");
-        assertThat(answer(ControlAccessFilter.Guarded.AGENT, "hush", request).getStatus())
+        assertThat(answer(ControlAccessFilter.ServerKind.AGENT, "hush", request).getStatus())
                 .isEqualTo(200);
     }
 
     @Test
-    void aBlankBehindTheSecretDoesNotCountBecauseNoHeaderCarriesIt() throws Exception {
+    void trailingBlanksOfTheSecretAreIgnored() throws Exception {
         MockHttpServletRequest request = request("GET", "/agent/nodes/n1", "localhost:7001");
         request.addHeader("Authorization", "Bearer hush");
-        assertThat(answer(ControlAccessFilter.Guarded.AGENT, "hush ", request).getStatus())
+        assertThat(answer(ControlAccessFilter.ServerKind.AGENT, "hush ", request).getStatus())
                 .isEqualTo(200);
     }
 
@@ -135,13 +134,13 @@ class ControlAccessFilterTest {
     void anAgentTakesNoPassword() throws Exception {
         MockHttpServletRequest request = request("GET", "/agent/nodes/n1", "localhost:7001");
         request.addHeader("Authorization", password("hush"));
-        assertThat(answer(ControlAccessFilter.Guarded.AGENT, "hush", request).getStatus())
+        assertThat(answer(ControlAccessFilter.ServerKind.AGENT, "hush", request).getStatus())
                 .isEqualTo(401);
     }
 
     @Test
     void aDashboardOnTheNetworkNeedsTheSecretAsAPassword() throws Exception {
-        ControlAccessFilter.Guarded locked = ControlAccessFilter.Guarded.LOCKED_DASHBOARD;
+        ControlAccessFilter.ServerKind locked = ControlAccessFilter.ServerKind.LOCKED_DASHBOARD;
         MockHttpServletRequest page = request("GET", "/", "localhost:8080");
         MockHttpServletResponse refused = answer(locked, "hush", page);
         assertThat(refused.getStatus()).isEqualTo(401);
@@ -156,11 +155,11 @@ class ControlAccessFilterTest {
     }
 
     @Test
-    void aPasswordThatABrowserSendsForSomebodyElsesPageSteersNothing() throws Exception {
+    void aCrossSiteRequestIsRefusedEvenWithThePassword() throws Exception {
         MockHttpServletRequest request = request("POST", "/control/heal", "dashboard.example");
         request.addHeader("Authorization", password("hush"));
         request.addHeader("Origin", "http://evil.example");
-        ControlAccessFilter.Guarded locked = ControlAccessFilter.Guarded.LOCKED_DASHBOARD;
+        ControlAccessFilter.ServerKind locked = ControlAccessFilter.ServerKind.LOCKED_DASHBOARD;
         assertThat(answer(locked, "hush", request).getStatus()).isEqualTo(403);
         request.removeHeader("Origin");
         request.addHeader("Origin", "http://dashboard.example");

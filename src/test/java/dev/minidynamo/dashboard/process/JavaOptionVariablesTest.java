@@ -22,7 +22,7 @@ class JavaOptionVariablesTest {
                 "-XX:+UseCompactObjectHeaders -javaagent:a.jar|-XX:+UseCompactObjectHeaders"
                         + " -javaagent:a.jar",
             })
-    void aNodeInheritsOnlyWhatTwoProcessesCanHave(String given, String inherited) {
+    void aNodeInheritsNoDebuggerJmxOrCollectorOptions(String given, String inherited) {
         Map<String, String> environment = new HashMap<>(Map.of("JAVA_TOOL_OPTIONS", given));
         JavaOptionVariables.prepare(environment);
         assertThat(environment)

@@ -254,7 +254,7 @@ class NodeProcessTest {
     /** Whoever stopped the process by a signal of his own lets it run on himself. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aPauseOfSomebodyElseDoesNotEndByItself(boolean afterOneOfThePage) throws Exception {
+    void aPauseByAnotherProgramDoesNotEndByItself(boolean afterOneOfThePage) throws Exception {
         Duration longest = Duration.ofMillis(500);
         NodeProcess stopped = new NodeProcess(patient(), surroundings(longest));
         stopped.start();
@@ -307,7 +307,7 @@ class NodeProcessTest {
 
     /** As on macOS, which has no /proc. */
     @Test
-    void whereTheSystemDoesNotTellWhoIsStoppedTheSignalsAndTheAnswersDo() throws IOException {
+    void withoutProcfsAPauseIsDerivedFromSignalsAndHealthChecks() throws IOException {
         AtomicBoolean answers = new AtomicBoolean(true);
         OsProcessOperations silent =
                 new OsProcessOperations() {

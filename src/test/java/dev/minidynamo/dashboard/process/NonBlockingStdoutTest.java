@@ -50,13 +50,13 @@ class NonBlockingStdoutTest {
     }
 
     @Test
-    void whatIsPrintedIsShownBeforeThePrintingEnds() {
+    void aWriteReturnsAfterTheTerminalHasIt() {
         print(new NonBlockingStdout(shown, "test"), "one\n");
         assertThat(shown).hasToString("one\n");
     }
 
     @Test
-    void aFrozenTerminalBlocksNobodyAndShowsEverythingLater() {
+    void aFrozenTerminalBlocksNoThreadAndGetsAllOutputLater() {
         NonBlockingStdout output = new NonBlockingStdout(frozen, "test");
         StringBuilder all = new StringBuilder();
         for (int i = 0; i < 1000; i++) {
@@ -71,7 +71,7 @@ class NonBlockingStdoutTest {
     }
 
     @Test
-    void theOutputOfALongTimeIsCutAndSaysSo() {
+    void outputBeyondTheLimitIsDroppedWithANote() {
         NonBlockingStdout output = new NonBlockingStdout(frozen, "test");
         String line = "x".repeat(999) + "\n";
         int kept = NonBlockingStdout.MAX_WAITING_BYTES / line.length();

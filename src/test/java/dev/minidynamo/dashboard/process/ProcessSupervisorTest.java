@@ -58,11 +58,11 @@ class ProcessSupervisorTest {
     }
 
     @Test
-    void whoJoinsIsSeenAndWhoLeavesIsForgotten() {
+    void joinedNodesAreAddedAndLeftNodesAreRemoved() {
         try (ProcessSupervisor supervisor = ProcessSupervisor.ofAgents(cluster("n1", "n2"), HTTP)) {
-            supervisor.follow(cluster("n1", "n2", "n3"));
+            supervisor.updateMembers(cluster("n1", "n2", "n3"));
             assertThat(names(supervisor)).containsExactly("n1", "n2", "n3");
-            supervisor.follow(cluster("n2", "n3"));
+            supervisor.updateMembers(cluster("n2", "n3"));
             assertThat(names(supervisor)).containsExactly("n2", "n3");
         }
     }
@@ -77,11 +77,11 @@ class ProcessSupervisorTest {
             NodeProcessControl n2 =
                     supervisor.add(cluster("n1"), supervisor.nextName(cluster("n1")));
             assertThat(names(supervisor)).containsExactly("n1", "n2");
-            supervisor.follow(cluster("n1"));
+            supervisor.updateMembers(cluster("n1"));
             assertThat(names(supervisor)).containsExactly("n1", "n2");
 
-            supervisor.follow(cluster("n1", "n2"));
-            supervisor.follow(cluster("n1"));
+            supervisor.updateMembers(cluster("n1", "n2"));
+            supervisor.updateMembers(cluster("n1"));
             assertThat(names(supervisor)).containsExactly("n1");
             await().atMost(Duration.ofSeconds(20))
                     .until(() -> n2.view().state() == ProcessState.STOPPED);
@@ -89,7 +89,7 @@ class ProcessSupervisorTest {
     }
 
     @Test
-    void anErrorDoesNotEndTheWatchOverANode() {
+    void anErrorDoesNotEndTheSupervisionOfANode() {
         List<String> crash = List.of("sh", "-c", "exit 3");
         List<NodeLaunchSpec> plans =
                 List.of(new NodeLaunchSpec(new NodeId("n1"), "127.0.0.1:1", () -> crash));
@@ -110,7 +110,7 @@ class ProcessSupervisorTest {
     }
 
     @Test
-    void whereTheNodesBelongToOthersASentenceSaysThatNoneCanBeStarted() {
+    void aDashboardWithRemoteAgentsRefusesToStartNodes() {
         try (ProcessSupervisor supervisor = ProcessSupervisor.ofAgents(cluster("n1"), HTTP)) {
             assertThatExceptionOfType(ControlException.class)
                     .isThrownBy(() -> supervisor.nextName(cluster("n1")))

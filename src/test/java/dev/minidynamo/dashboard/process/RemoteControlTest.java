@@ -128,7 +128,7 @@ class RemoteControlTest {
     }
 
     @Test
-    void anAnswerThatStopsInItsMiddleHoldsNobody() {
+    void anUnfinishedAnswerOfTheAgentTimesOut() {
         server.stubFor(get("/slow").willReturn(okJson(UP).withChunkedDribbleDelay(2, 60_000)));
         NodeClient http = new NodeClient(null, null, null);
         Duration limit = Duration.ofMillis(500);
@@ -178,7 +178,7 @@ class RemoteControlTest {
     }
 
     @Test
-    void aNodeWithoutAnAgentCannotBeSteered() {
+    void aNodeWithoutAnAgentCannotBeControlled() {
         RemoteNodeControl node = node(null);
         node.tick();
         assertThat(node.view().state()).isEqualTo(ProcessState.UNKNOWN);
@@ -190,7 +190,7 @@ class RemoteControlTest {
     void aCutLinkIsARuleAtBothEndsAndCountsIfOneEndTookIt() {
         server.stubFor(post("/admin/links").willReturn(aResponse().withStatus(204)));
 
-        control().disturb(new LinkFaultRequest(N1, N2, true, 0, 0, 30));
+        control().injectLinkFault(new LinkFaultRequest(N1, N2, true, 0, 0, 30));
 
         server.verify(
                 postRequestedFor(urlEqualTo("/admin/links"))
@@ -201,10 +201,10 @@ class RemoteControlTest {
     }
 
     @Test
-    void healingNamesWhomItCouldNotReach() {
+    void healingNamesTheNodesThatDidNotAnswer() {
         server.stubFor(delete("/admin/links").willReturn(aResponse().withStatus(204)));
 
-        assertThat(control().mendLinks()).containsExactly("n2 did not answer.");
+        assertThat(control().clearLinkFaults()).containsExactly("n2 did not answer.");
     }
 
     @Test
@@ -215,10 +215,10 @@ class RemoteControlTest {
                 List.of(new NodeLaunchSpec(N2, "127.0.0.1:1", () -> List.of("sleep", "60")));
         try (ProcessSupervisor supervisor =
                 ProcessSupervisor.ofProcesses(cluster(), n2, HTTP, (node, line) -> {}, null)) {
-            supervisor.follow(cluster());
+            supervisor.updateMembers(cluster());
             supervisor.start();
 
-            assertThat(control(supervisor).mendLinks())
+            assertThat(control(supervisor).clearLinkFaults())
                     .containsExactly("n1 refused the fault with status 500.");
         }
     }
@@ -226,12 +226,13 @@ class RemoteControlTest {
     @Test
     void aNodeWithoutFaultInjectionSaysSo() {
         server.stubFor(post("/admin/links").willReturn(aResponse().withStatus(404)));
-        assertThatThrownBy(() -> control().disturb(new LinkFaultRequest(N1, N2, true, 0, 0, 30)))
+        assertThatThrownBy(() ->
+                        control().injectLinkFault(new LinkFaultRequest(N1, N2, true, 0, 0, 30)))
                 .hasMessage("n1 was started without fault injection. n2 did not answer.");
     }
 
     @Test
-    void aRuleOutsideItsLimitsIsRefusedWithThem() {
+    void aLinkFaultOutsideTheLimitsIsRefused() {
         assertThatThrownBy(() -> new LinkFaultRequest(N1, N2, true, 0, 0, 0))
                 .hasMessage("seconds is 0; it must be 1 to 600.");
         assertThatThrownBy(() -> new LinkFaultRequest(N1, N2, true, 10, 101, 5))
@@ -239,7 +240,8 @@ class RemoteControlTest {
         assertThatThrownBy(() -> new LinkFaultRequest(N1, N1, true, 0, 0, 5))
                 .hasMessage("a and b must be two different nodes.");
         NodeId n9 = new NodeId("n9");
-        assertThatThrownBy(() -> control().disturb(new LinkFaultRequest(N1, n9, true, 0, 0, 5)))
+        assertThatThrownBy(() ->
+                        control().injectLinkFault(new LinkFaultRequest(N1, n9, true, 0, 0, 5)))
                 .isInstanceOf(NoSuchElementException.class)
                 .hasMessage("There is no node n9.");
     }

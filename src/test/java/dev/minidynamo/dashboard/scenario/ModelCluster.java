@@ -199,19 +199,19 @@ final class ModelCluster extends ScenarioOperations {
     }
 
     @Override
-    synchronized void antiEntropy(boolean on) {
+    synchronized void setAntiEntropyEnabled(boolean on) {
         antiEntropy = on;
         settle();
     }
 
     @Override
-    synchronized void hintDelivery(boolean on) {
+    synchronized void setHintDeliveryEnabled(boolean on) {
         delivery = on;
         settle();
     }
 
     @Override
-    void repeatOrders() {}
+    void resendSettings() {}
 
     private boolean owns(String node, String key) {
         return ring.preferenceList(Key.utf8(key)).isPrimary(new NodeId(node));
@@ -250,7 +250,7 @@ final class ModelCluster extends ScenarioOperations {
     }
 
     @Override
-    synchronized void mendLinks() {
+    synchronized void clearLinkFaults() {
         cut.clear();
         settle();
     }

@@ -49,7 +49,7 @@ class ScenarioCatalogTest {
     }
 
     @Test
-    void theCommandLineKnowsThemAll() {
+    void theCommandLineListsEveryScenario() {
         assertThat(new ScenarioCommand.Names())
                 .containsExactlyElementsOf(
                         ScenarioCatalog.ALL.stream().map(Scenario::name).toList());
@@ -121,7 +121,7 @@ class ScenarioCatalogTest {
     }
 
     @Test
-    void aScenarioThatIsToWaitGoesOnWhenSomebodySaysSo() {
+    void aWaitingScenarioContinuesOnNext() {
         ScenarioService service = service(ModelCluster.Bug.NONE, ScenarioCatalog.ALL);
         ScenarioRun report = service.start("handoff", true);
         int steps = 0;
@@ -201,7 +201,7 @@ class ScenarioCatalogTest {
     }
 
     @Test
-    void whoWaitsInVainIsToldWhatTheNodesSay() {
+    void aTimeoutReportsTheLastFailure() {
         Scenario refused =
                 new Scenario(
                         "refused",
@@ -222,7 +222,7 @@ class ScenarioCatalogTest {
     }
 
     @Test
-    void aRequestThatAnAbortEndsIsNoFailure() throws InterruptedException {
+    void anInterruptedRequestCountsAsAnAbortAndNotAsAFailure() throws InterruptedException {
         CountDownLatch begun = new CountDownLatch(1);
         ScenarioService service = service(ModelCluster.Bug.NONE, List.of(endless(begun, true)));
         service.start("endless", false);

@@ -38,7 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What nodes are told for the time of a scenario, and that they are told when it is over. */
+/** The temporary settings that a scenario sends to the nodes, and their reset. */
 class ScenarioOperationsTest {
 
     private static final String HINTS = "/admin/hints";
@@ -74,7 +74,7 @@ class ScenarioOperationsTest {
                         supervisor,
                         new TrafficGenerator(poller, http, supervisor));
         ControlService control = new ControlService(supervisor, http, hub, poller, timeline);
-        cluster = new ScenarioOperations(poller, supervisor, http, control, new Unheard());
+        cluster = new ScenarioOperations(poller, supervisor, http, control, new DiscardingLog());
     }
 
     private ClusterConfig.Member member(String id, int index) {
@@ -82,8 +82,7 @@ class ScenarioOperationsTest {
         return new ClusterConfig.Member(new NodeId(id), address, "", null);
     }
 
-    /** Nobody reads what is told here. */
-    private static final class Unheard implements ScenarioOperations.Log {
+    private static final class DiscardingLog implements ScenarioOperations.Log {
         @Override
         public void step(String title) {}
 
@@ -97,36 +96,36 @@ class ScenarioOperationsTest {
         nodes.forEach(WireMockServer::stop);
     }
 
-    private static List<String> told(WireMockServer node, String path) {
+    private static List<String> bodiesSentTo(WireMockServer node, String path) {
         return node.findAll(postRequestedFor(urlEqualTo(path))).stream()
                 .map(order -> order.getBodyAsString())
                 .toList();
     }
 
     @Test
-    void whatANodeHoldsBackEndsByItselfShouldNobodyEndIt() throws Exception {
-        cluster.antiEntropy(false);
-        cluster.hintDelivery(false);
+    void temporarySettingsExpireAfterTenMinutes() throws Exception {
+        cluster.setAntiEntropyEnabled(false);
+        cluster.setHintDeliveryEnabled(false);
         for (WireMockServer node : nodes) {
-            assertThat(told(node, ANTI_ENTROPY))
+            assertThat(bodiesSentTo(node, ANTI_ENTROPY))
                     .containsOnly("{\"enabled\":false,\"seconds\":600}");
-            assertThat(told(node, HINTS)).containsOnly("{\"paused\":true,\"seconds\":600}");
+            assertThat(bodiesSentTo(node, HINTS)).containsOnly("{\"paused\":true,\"seconds\":600}");
         }
     }
 
     @Test
-    void theHealingEndsWhatNodesHoldBackAndNothingIsOrderedAgain() throws Exception {
-        cluster.antiEntropy(false);
+    void healingResetsTemporarySettingsAndDoesNotResendThem() throws Exception {
+        cluster.setAntiEntropyEnabled(false);
         cluster.heal();
-        cluster.repeatOrders();
+        cluster.resendSettings();
         for (WireMockServer node : nodes) {
-            assertThat(told(node, ANTI_ENTROPY).getLast()).contains("\"seconds\":0");
-            assertThat(told(node, HINTS).getLast()).contains("\"seconds\":0");
+            assertThat(bodiesSentTo(node, ANTI_ENTROPY).getLast()).contains("\"seconds\":0");
+            assertThat(bodiesSentTo(node, HINTS).getLast()).contains("\"seconds\":0");
         }
     }
 
     @Test
-    void aNodeThatDoesNotTakeAnOrderAtOnceIsToldAgain() throws Exception {
+    void aRefusedSettingIsSentAgain() throws Exception {
         nodes.getFirst()
                 .stubFor(
                         post(HINTS)
@@ -134,8 +133,8 @@ class ScenarioOperationsTest {
                                 .whenScenarioStateIs(STARTED)
                                 .willReturn(serverError())
                                 .willSetStateTo("taken"));
-        cluster.hintDelivery(false);
-        assertThat(told(nodes.getFirst(), HINTS)).hasSize(2);
+        cluster.setHintDeliveryEnabled(false);
+        assertThat(bodiesSentTo(nodes.getFirst(), HINTS)).hasSize(2);
     }
 
     @Test
@@ -146,7 +145,7 @@ class ScenarioOperationsTest {
     }
 
     @Test
-    void oneNodeThatTakesNoOrderKeepsNoOtherFromBeingHealed() {
+    void oneNodeThatRefusesASettingDoesNotStopTheHealingOfOthers() {
         nodes.getFirst().stubFor(post(HINTS).willReturn(serverError()));
         assertThatExceptionOfType(ScenarioFailedException.class)
                 .isThrownBy(cluster::heal)

@@ -68,7 +68,7 @@ class DashboardRequestGateTest {
         @Bean
         static ControlAccessFilter guard() {
             return new ControlAccessFilter(
-                    ControlAccessFilter.Guarded.OPEN_DASHBOARD, List.of(), Set.of());
+                    ControlAccessFilter.ServerKind.OPEN_DASHBOARD, List.of(), Set.of());
         }
 
         @Bean

@@ -24,7 +24,7 @@ abstract class DashboardAccess {
     private static final int NARROW = 360;
 
     @Test
-    void whoWantsLessMotionSeesTheStepsWithoutIt() {
+    void withReducedMotionTheStepsAreShownWithoutAnimation() {
         DashboardPage page =
                 live(new Browser.NewContextOptions().setReducedMotion(ReducedMotion.REDUCE));
         page.succeed("put", "calm", "value");

@@ -173,7 +173,7 @@ class DashboardFaultDisplayIT extends DashboardFixture {
     }
 
     @Test
-    void whatANodeHoldsBackForAScenarioEndsByItselfAndByHealAll() {
+    void temporarySettingsEndByTimeoutAndByHealAll() {
         holdBack(",\"seconds\":1");
         cluster.await("it ends by itself", this::comparesItself);
         holdBack(",\"seconds\":600");

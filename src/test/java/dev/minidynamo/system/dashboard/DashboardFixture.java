@@ -41,7 +41,7 @@ abstract class DashboardFixture {
     }
 
     @AfterEach
-    void thePageAskedNobodyElseMadeNoMistakeAndKeptItsStream() {
+    void thePageAskedNoOtherHostLoggedNoErrorAndKeptItsStream() {
         chromium.closePages();
         assertThat(chromium.foreignRequests()).isEmpty();
         assertThat(chromium.scriptErrors()).isEmpty();

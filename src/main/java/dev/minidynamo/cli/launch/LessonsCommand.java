@@ -23,7 +23,7 @@ import java.util.List;
         description =
                 "Serves the lessons about the Dynamo paper. They show a simulated cluster, event by"
                         + " event, forwards and backwards. Starts no nodes.")
-final class SimulateCommand extends AbstractServerCommand {
+final class LessonsCommand extends AbstractServerCommand {
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
@@ -43,9 +43,9 @@ final class SimulateCommand extends AbstractServerCommand {
                 SpringApplicationSetup.run(
                         Application.class,
                         flags,
-                        (settings, beans) ->
+                        (settings, application) ->
                                 DashboardCommand.listen(
-                                        settings, "the time machine", List.of(), beans));
+                                        settings, "the time machine", List.of(), application));
         System.out.println("Lessons: " + DashboardCommand.url(context) + "/simulate");
     }
 }
