@@ -24,11 +24,13 @@ import javax.net.ssl.SSLContext;
  */
 public final class NodeClient {
 
+    /** The time that a dashboard or agent waits for a connection to a node nearby. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
     /** The time that a command waits for a connection; its server may be far away. */
     private static final Duration COMMAND_CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
+    /** Longer than the second after which a node reports that its event loop hangs. */
     private static final Duration HEALTH_TIMEOUT = Duration.ofMillis(1500);
 
     private final TimeLimitedHttpClient http;

@@ -17,6 +17,8 @@ import org.slf4j.LoggerFactory;
 public final class JoinTask {
 
     private static final Logger LOG = LoggerFactory.getLogger(JoinTask.class);
+
+    /** A refusal usually lasts until another change of the ring has ended, which takes seconds. */
     private static final long RETRY_MILLIS = 1_000;
 
     private final Node node;

@@ -24,6 +24,8 @@ import org.springframework.stereotype.Component;
 public class NodeLifecycle implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeLifecycle.class);
+
+    /** The longest wait for the first connections; peers that are down must not delay the start. */
     private static final long WARM_UP_MILLIS = 300;
 
     private final Node node;

@@ -24,12 +24,19 @@ import java.util.List;
 /**
  * Converts the exceptions of controllers to problem details. It is no {@code @ControllerAdvice},
  * because it would then hide those that a developer adds.
- *
- * @param handledType the exceptions that this instance handles
  */
-record ProblemHandler(Class<? extends Exception> handledType) implements HandlerExceptionResolver {
+final class ProblemHandler implements HandlerExceptionResolver {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProblemHandler.class);
+
+    private final Class<? extends Exception> handledType;
+
+    /**
+     * @param handledType the exceptions that this instance handles
+     */
+    private ProblemHandler(Class<? extends Exception> handledType) {
+        this.handledType = handledType;
+    }
 
     /**
      * Adds two instances to Spring's resolvers. One follows the first resolver, which calls methods

@@ -50,7 +50,8 @@ class WebServerConfiguration {
                 Math.min(options.limits().maxConnections(), ConnectionLimiter.maxByOpenFiles());
         ConnectionLimiter connectionLimiter =
                 new ConnectionLimiter(clock, maxConnections, options.timeouts());
-        loop.every(1_000, connectionLimiter::closeIdleConnections);
+        loop.every(
+                ConnectionLimiter.CHECK_INTERVAL_MILLIS, connectionLimiter::closeIdleConnections);
         return connectionLimiter;
     }
 

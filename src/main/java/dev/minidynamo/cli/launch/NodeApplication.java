@@ -34,11 +34,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 
 /**
@@ -57,9 +54,6 @@ public final class NodeApplication {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeApplication.class);
     private static final String PORT_RESERVATION = "heldPort";
-
-    /** The time that a node whose parent has ended has to stop after its drain. */
-    private static final Duration HALT_AFTER = Duration.ofSeconds(5);
 
     private NodeApplication() {}
 
@@ -106,11 +100,7 @@ public final class NodeApplication {
         ClusterConfig cluster = membership.cluster();
         NodeId self = membership.self().id();
         if (settings.supervised()) {
-            Duration haltAfter = settings.drain().plus(HALT_AFTER);
-            Thread.ofPlatform()
-                    .name("agent-watch")
-                    .daemon()
-                    .start(() -> exitWhenClosed(System.in, haltAfter));
+            ParentProcessWatcher.start(settings.drain());
         } else if (!cluster.quorumsOverlap()) {
             LOG.warn(NodeProcessLauncher.overlapWarning(cluster));
         }
@@ -191,26 +181,5 @@ public final class NodeApplication {
                     "data-dir is \"%s\", which cannot be used: %s."
                             .formatted(dataDir, CommandException.cause(e)));
         }
-    }
-
-    /**
-     * Ends this process when the pipe from its parent process closes. The system closes the pipe
-     * even if the parent process is killed. If an orderly shutdown takes longer than {@code
-     * haltAfter}, halts the process; nodes recover from that.
-     */
-    private static void exitWhenClosed(InputStream pipe, Duration haltAfter) {
-        try {
-            pipe.transferTo(OutputStream.nullOutputStream());
-        } catch (IOException e) {
-            // A broken pipe means the same as a closed one.
-        }
-        Thread shutdown =
-                Thread.ofPlatform().daemon().start(() -> System.exit(CommandException.UNAVAILABLE));
-        try {
-            shutdown.join(haltAfter);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        Runtime.getRuntime().halt(CommandException.UNAVAILABLE);
     }
 }

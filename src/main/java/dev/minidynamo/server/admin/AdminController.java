@@ -5,6 +5,7 @@ import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
 import dev.minidynamo.store.hints.HintManager;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.ring.Ring;
 import dev.minidynamo.store.storage.WalStore;
 
@@ -29,9 +30,10 @@ class AdminController {
     private final WalStore store;
     private final HintManager hintManager;
     private final TimedSwitch hintsPaused;
-    private final TimedSwitch antiEntropy;
+    private final TimedSwitch antiEntropyEnabled;
 
     AdminController(
+            Scheduler loop,
             EventLoopCaller loopCaller,
             Ring ring,
             WalStore store,
@@ -42,15 +44,10 @@ class AdminController {
         this.store = store;
         this.hintManager = hintManager;
         this.hintsPaused =
+                new TimedSwitch(loop, () -> hintManager.status().paused(), hintManager::setPaused);
+        this.antiEntropyEnabled =
                 new TimedSwitch(
-                        loopCaller.loop(),
-                        () -> hintManager.status().paused(),
-                        hintManager::setPaused);
-        this.antiEntropy =
-                new TimedSwitch(
-                        loopCaller.loop(),
-                        () -> antiEntropy.status().enabled(),
-                        antiEntropy::setEnabled);
+                        loop, () -> antiEntropy.status().enabled(), antiEntropy::setEnabled);
     }
 
     /**
@@ -96,7 +93,7 @@ class AdminController {
 
     @PostMapping({"/anti-entropy", "/ae"})
     Map<String, Object> antiEntropy(@RequestBody AntiEntropyCommand command) {
-        return setSwitch(antiEntropy, "enabled", command.enabled(), command.seconds());
+        return setSwitch(antiEntropyEnabled, "enabled", command.enabled(), command.seconds());
     }
 
     private Map<String, Object> setSwitch(

@@ -37,10 +37,22 @@ import java.util.Map;
 /** {@code /debug}: the internal state of one node. */
 @RestController
 @RequestMapping("/debug")
-record DebugController(EventLoopCaller loopCaller, Node node, LinkFaults linkFaults) {
+final class DebugController {
 
     private static final String EXPLAIN_PATH = "/debug/explain/";
+
+    /** As long as a read waits by default; a slower replica is shown as unreachable. */
     private static final long INSPECT_TIMEOUT_MILLIS = 2_000;
+
+    private final EventLoopCaller loopCaller;
+    private final Node node;
+    private final LinkFaults linkFaults;
+
+    DebugController(EventLoopCaller loopCaller, Node node, LinkFaults linkFaults) {
+        this.loopCaller = loopCaller;
+        this.node = node;
+        this.linkFaults = linkFaults;
+    }
 
     /** Returns an answer as JSON, even if the client does not accept JSON. */
     static <T> ResponseEntity<T> json(T answer) {

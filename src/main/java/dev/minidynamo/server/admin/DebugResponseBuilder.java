@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Creates the answers to {@code /debug/hints}, {@code /debug/ae} and {@code /debug/persist}. They
@@ -43,7 +44,7 @@ final class DebugResponseBuilder {
         json.put("interval_ms", status.intervalMillis());
         json.put("max_per_tick", status.maxKeysPerRound());
         json.put("last_peer", lastPeer == null ? "" : lastPeer.value());
-        json.put("last_run_unix", status.lastRunMillis() / 1000);
+        json.put("last_run_unix", TimeUnit.MILLISECONDS.toSeconds(status.lastRunMillis()));
         json.put("last_dur_ms", status.lastDurationMillis());
         json.put("last_compared", status.lastCompared());
         json.put("last_pulled", status.lastPulled());
@@ -74,8 +75,8 @@ final class DebugResponseBuilder {
         json.put("live_bytes", status.liveBytes());
         json.put("dead_bytes", status.deadBytes());
         json.put("forces", status.log().syncs());
-        json.put("force_p50_us", status.log().syncP50Nanos() / 1000);
-        json.put("force_p99_us", status.log().syncP99Nanos() / 1000);
+        json.put("force_p50_us", TimeUnit.NANOSECONDS.toMicros(status.log().syncP50Nanos()));
+        json.put("force_p99_us", TimeUnit.NANOSECONDS.toMicros(status.log().syncP99Nanos()));
         json.put("disk_full", status.log().spaceShort());
         json.put("damaged_leaves", status.damagedLeaves());
         json.put("snapshot", status.snapshot());

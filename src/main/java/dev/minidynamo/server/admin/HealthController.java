@@ -16,6 +16,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 public class HealthController {
 
+    /** Shorter than the time that {@code NodeClient} waits for this answer. */
     private static final long TIMEOUT_MILLIS = 1000;
 
     private final EventLoopCaller loopCaller;

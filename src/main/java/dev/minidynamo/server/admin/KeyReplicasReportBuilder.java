@@ -105,11 +105,11 @@ final class KeyReplicasReportBuilder {
                 .anyMatch(write -> !copy.hasSeen(write));
     }
 
-    private static Hint hint(Reply.HeldHint inspected) {
+    private static Hint hint(Reply.HeldHint held) {
         return new Hint(
-                inspected.target().value(),
-                inspected.version().toString(),
-                inspected.tombstone(),
-                inspected.ageMillis());
+                held.target().value(),
+                held.version().toString(),
+                held.tombstone(),
+                held.ageMillis());
     }
 }

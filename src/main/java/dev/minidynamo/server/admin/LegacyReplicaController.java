@@ -36,14 +36,29 @@ import java.util.List;
  * access only this node's own replica. They keep their first form, so that old scripts work.
  */
 @RestController
-public record LegacyReplicaController(
-        EventLoopCaller loopCaller,
-        RequestHandler replica,
-        BatchHeaderExchange headerExchange,
-        LocalNodeRingView ringView,
-        ApiOptions options) {
+public final class LegacyReplicaController {
 
+    /** The size of a page of keys; the same limit as that of {@code GET /kv}. */
     private static final int MAX_KEYS = 1000;
+
+    private final EventLoopCaller loopCaller;
+    private final RequestHandler replica;
+    private final BatchHeaderExchange headerExchange;
+    private final LocalNodeRingView ringView;
+    private final ApiOptions options;
+
+    LegacyReplicaController(
+            EventLoopCaller loopCaller,
+            RequestHandler replica,
+            BatchHeaderExchange headerExchange,
+            LocalNodeRingView ringView,
+            ApiOptions options) {
+        this.loopCaller = loopCaller;
+        this.replica = replica;
+        this.headerExchange = headerExchange;
+        this.ringView = ringView;
+        this.options = options;
+    }
 
     /**
      * The body of {@code /internal/put}, and a part of the answer of {@code /internal/get}.

@@ -22,11 +22,22 @@ import java.util.Map;
 /** {@code /admin/links}: cuts or slows this node's links for some time, and heals them. */
 @RestController
 @RequestMapping("/admin/links")
-public record LinkFaultController(LinkFaults linkFaults, LocalNodeRingView ringView) {
+public final class LinkFaultController {
+
+    /** Long enough to watch the effect of a fault, which then heals by itself. */
+    private static final int DEFAULT_SECONDS = 30;
+
+    private final LinkFaults linkFaults;
+    private final LocalNodeRingView ringView;
+
+    LinkFaultController(LinkFaults linkFaults, LocalNodeRingView ringView) {
+        this.linkFaults = linkFaults;
+        this.ringView = ringView;
+    }
 
     /**
      * A requested fault. A missing field means no fault of that kind. If {@code seconds} is
-     * missing, the fault lasts for 30 seconds.
+     * missing, the fault lasts for {@link #DEFAULT_SECONDS}.
      */
     record Rule(
             @Nullable String peer,
@@ -67,7 +78,7 @@ public record LinkFaultController(LinkFaults linkFaults, LocalNodeRingView ringV
                     rule.drop(),
                     rule.delayMillis(),
                     rule.lossPercent(),
-                    rule.seconds() == null ? 30 : rule.seconds());
+                    rule.seconds() == null ? DEFAULT_SECONDS : rule.seconds());
         } catch (IllegalArgumentException e) {
             throw ProblemException.badRequest(String.valueOf(e.getMessage()));
         }

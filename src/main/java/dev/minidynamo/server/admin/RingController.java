@@ -32,12 +32,21 @@ import java.util.stream.Stream;
 /** {@code /admin/ring}: shows the members of the ring, adds members and removes them. */
 @RestController
 @RequestMapping("/admin/ring")
-record RingController(EventLoopCaller loopCaller, Node node) {
+final class RingController {
 
+    /** Short, so that the list of members appears quickly although a member is down. */
     private static final long SHARE_RING_TIMEOUT_MILLIS = 1_000;
 
     private static final Pattern ADDRESS =
             Pattern.compile("([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:.]+]):[1-9]\\d{0,4}");
+
+    private final EventLoopCaller loopCaller;
+    private final Node node;
+
+    RingController(EventLoopCaller loopCaller, Node node) {
+        this.loopCaller = loopCaller;
+        this.node = node;
+    }
 
     record NewNode(
             @Nullable String id,

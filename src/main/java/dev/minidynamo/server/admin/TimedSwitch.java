@@ -4,6 +4,7 @@ import dev.minidynamo.store.ports.Scheduler;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -13,18 +14,19 @@ import java.util.function.Consumer;
  */
 final class TimedSwitch {
 
+    /** An hour is enough for an experiment; a longer setting is made permanently. */
     static final int MAX_SECONDS = 3600;
 
     private final Scheduler loop;
     private final BooleanSupplier getter;
-    private final Consumer<Boolean> set;
+    private final Consumer<Boolean> setter;
     private Scheduler.@Nullable Timer restoreTimer;
     private boolean permanentValue;
 
-    TimedSwitch(Scheduler loop, BooleanSupplier getter, Consumer<Boolean> set) {
+    TimedSwitch(Scheduler loop, BooleanSupplier getter, Consumer<Boolean> setter) {
         this.loop = loop;
         this.getter = getter;
-        this.set = set;
+        this.setter = setter;
     }
 
     void set(boolean value) {
@@ -32,14 +34,14 @@ final class TimedSwitch {
             restoreTimer.cancel();
             restoreTimer = null;
         }
-        set.accept(value);
+        setter.accept(value);
     }
 
     void setFor(int seconds, boolean value) {
         boolean permanent = restoreTimer == null ? getter.getAsBoolean() : permanentValue;
         set(value);
         permanentValue = permanent;
-        restoreTimer = loop.after(seconds * 1000L, this::restore);
+        restoreTimer = loop.after(TimeUnit.SECONDS.toMillis(seconds), this::restore);
     }
 
     /** Ends a temporary setting, if there is one. */

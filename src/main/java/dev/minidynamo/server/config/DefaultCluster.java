@@ -25,6 +25,9 @@ public record DefaultCluster(int size, @Nullable Integer firstPort) {
     private static final int NODE_BASE_PORT = 9000;
     private static final int REPLICAS = 3;
 
+    /** The dashboard and the largest cluster need this many ports in a row. */
+    private static final int PORTS = MAX_SIZE + 1;
+
     public DefaultCluster {
         requireWithin("nodes", size, 1, MAX_SIZE);
         if (firstPort != null) {
@@ -49,7 +52,7 @@ public record DefaultCluster(int size, @Nullable Integer firstPort) {
      */
     static @Nullable Integer freeFirstPort() {
         return IntStream.iterate(
-                        DASHBOARD_PORT + 10, port -> port < NODE_BASE_PORT, port -> port + 10)
+                        DASHBOARD_PORT + PORTS, port -> port < NODE_BASE_PORT, port -> port + PORTS)
                 .filter(first ->
                         IntStream.rangeClosed(first, first + MAX_SIZE)
                                 .allMatch(port -> new HostPort("127.0.0.1", port).isFree()))

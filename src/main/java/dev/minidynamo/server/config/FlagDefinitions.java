@@ -12,7 +12,17 @@ import java.util.Stack;
  * CommandLineFlags} turns them into Spring properties, which are checked together with the other
  * settings.
  */
-public record FlagDefinitions(CommandSpec command) {
+public final class FlagDefinitions {
+
+    private final CommandSpec command;
+
+    public FlagDefinitions(CommandSpec command) {
+        this.command = command;
+    }
+
+    public CommandSpec command() {
+        return command;
+    }
 
     /** Adds the flags of the program without a command, which runs a whole cluster or one node. */
     public void addClusterFlags() {

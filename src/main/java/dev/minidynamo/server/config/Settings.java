@@ -61,17 +61,20 @@ import java.util.stream.Stream;
  */
 @ConfigurationProperties(SettingsBinder.PREFIX)
 public record Settings(
+        // What runs
         String id,
         String node,
         @DefaultValue("nodes.json") String config,
         @Nullable Integer clusterSize,
         @Nullable Integer firstPort,
         boolean supervised,
+        // Addresses
         @Nullable HostPort listen,
         String join,
         @Nullable HostPort addr,
         String zone,
         @Nullable HostPort agent,
+        // The store
         @Nullable String dataDir,
         @Nullable String kvwal,
         @Nullable String heap,
@@ -83,10 +86,12 @@ public record Settings(
         @DefaultValue("0") int aeMax,
         @DefaultValue("true") boolean hints,
         @DefaultValue("1048576") int maxValueBytes,
+        // Operation
         @Nullable Boolean faultInjection,
         boolean readOnly,
         @DefaultValue("0s") Duration drain,
         @Nullable String published,
+        // Access
         @Nullable String secret,
         @Nullable String otherSecret,
         @Nullable String apiToken,
@@ -95,8 +100,15 @@ public record Settings(
         String hosts,
         boolean insecure) {
 
+    /** Bounds the work of one comparison, so that repairs leave time for clients. */
     private static final int DEFAULT_AE_MAX = 20_000;
-    private static final int MAX_VALUE_BYTES = 7 << 20;
+
+    /**
+     * The highest {@code maxValueBytes}. A value and its key must fit into one record of the log.
+     */
+    public static final int MAX_VALUE_BYTES = 7 << 20;
+
+    /** A timer with a shorter period would keep the event loop busy. */
     private static final Duration MIN_DURATION = Duration.ofMillis(10);
 
     public Settings {

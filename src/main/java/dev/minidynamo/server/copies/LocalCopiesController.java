@@ -32,6 +32,7 @@ public final class LocalCopiesController {
     /** Limits the reads that wait for a disk that hangs. */
     static final int MAX_READS = 8;
 
+    /** A cursor is the number of a leaf of the index. */
     private static final int MAX_CURSOR = 0xffff;
 
     private final EventLoopCaller loopCaller;

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -25,6 +26,7 @@ import java.util.function.Consumer;
  */
 final class RecentCopyChanges {
 
+    /** Several times the number of keys that a dashboard asks for at once. */
     static final int MAX_CHANGES = 256;
 
     private final IndexedCellLog store;
@@ -93,7 +95,7 @@ final class RecentCopyChanges {
         if (entry == null) {
             return null;
         }
-        long ageMillis = (clock.monotonicNanos() - entry.atNanos) / 1_000_000;
+        long ageMillis = TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - entry.atNanos);
         return new Change(entry.number, entry.cause, entry.from, ageMillis);
     }
 

@@ -19,6 +19,7 @@ import java.util.Arrays;
  */
 final class BufferingServletResponse extends Response.Wrapper {
 
+    /** The size beyond which a thread that may wait streams the body, to save memory. */
     private static final int MAX_BUFFERED_BYTES = 2 << 20;
 
     private enum State {

@@ -1,5 +1,6 @@
 package dev.minidynamo.server.gate;
 
+import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.server.http.HttpBodyMemoryBudget;
 import dev.minidynamo.server.http.ProblemException;
@@ -25,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DashboardRequestGate extends RequestGate {
 
-    /** The largest value that any node takes. The node applies its own limit. */
-    private static final int MAX_VALUE_BYTES = 7 << 20;
+    /** Bodies may use a sixteenth of the heap; a form takes several times its size when parsed. */
+    private static final int BODY_HEAP_DIVISOR = 16;
 
     private final String contextPath;
     private final BodyLimits formLimits;
@@ -38,14 +39,14 @@ public final class DashboardRequestGate extends RequestGate {
      *     with {@code /kv}
      */
     public DashboardRequestGate(ServletContextHandler servlets, @Nullable Handler keyProxy) {
-        // A form takes several times its size while it is parsed.
-        long memory = Runtime.getRuntime().maxMemory() / 16;
+        long memory = Runtime.getRuntime().maxMemory() / BODY_HEAP_DIVISOR;
         HttpBodyMemoryBudget budget =
                 new HttpBodyMemoryBudget(memory, HttpBodyMemoryBudget.SMALL_BODY_BYTES);
         int timeoutMillis = ApiOptions.Timeouts.DEFAULT.bodyMillis();
         this.contextPath = servlets.getContextPath().equals("/") ? "" : servlets.getContextPath();
         this.formLimits = new BodyLimits(servlets.getMaxFormContentSize(), timeoutMillis, budget);
-        this.valueLimits = new BodyLimits(MAX_VALUE_BYTES, timeoutMillis, budget);
+        // The node applies its own limit, which may be lower.
+        this.valueLimits = new BodyLimits(Settings.MAX_VALUE_BYTES, timeoutMillis, budget);
         this.keyProxy = keyProxy;
     }
 

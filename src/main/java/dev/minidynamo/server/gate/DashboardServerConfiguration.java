@@ -28,6 +28,7 @@ import java.util.List;
 public final class DashboardServerConfiguration
         implements WebServerFactoryCustomizer<JettyServletWebServerFactory>, WebMvcConfigurer {
 
+    /** The idle timeout while there are too many connections; active clients stay below it. */
     private static final int SHORT_IDLE_TIMEOUT_MILLIS = 1_000;
 
     private final ObjectProvider<ProxyHandler> keyProxy;
@@ -73,8 +74,15 @@ public final class DashboardServerConfiguration
     /**
      * Triggers the short idle timeout if there are more than {@code maxConnections} connections.
      */
-    private record TooManyConnections(Server server, int maxConnections)
-            implements LowResourceMonitor.LowResourceCheck {
+    private static final class TooManyConnections implements LowResourceMonitor.LowResourceCheck {
+
+        private final Server server;
+        private final int maxConnections;
+
+        TooManyConnections(Server server, int maxConnections) {
+            this.server = server;
+            this.maxConnections = maxConnections;
+        }
 
         @Override
         public boolean isLowOnResources() {

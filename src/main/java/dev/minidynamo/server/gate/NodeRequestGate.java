@@ -125,13 +125,14 @@ public final class NodeRequestGate extends RequestGate {
         private void dispatch(BufferedRequest buffered) {
             if (route.threads == NodeRoute.Threads.EVENT_LOOP) {
                 buffered.hideFailures();
-                callServlets(buffered, false);
+                callServlets(buffered);
             } else {
-                request.getContext().execute(() -> callServlets(buffered, true));
+                request.getContext().execute(() -> callServlets(buffered));
             }
         }
 
-        private void callServlets(BufferedRequest buffered, boolean mayWait) {
+        private void callServlets(BufferedRequest buffered) {
+            boolean mayWait = route.threads == NodeRoute.Threads.WEB_SERVER;
             BufferingServletResponse collected =
                     new BufferingServletResponse(buffered, response, mayWait);
             Callback served =

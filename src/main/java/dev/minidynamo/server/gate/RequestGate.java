@@ -32,6 +32,7 @@ public abstract sealed class RequestGate extends Handler.Wrapper
     private static final UriCompliance ANY_KEY =
             UriCompliance.from("*,-FRAGMENT,-USER_INFO,-UTF16_ENCODINGS");
 
+    /** How long the body of a refused request is read; as long as an accepted one may take. */
     private static final int MAX_DISCARD_SECONDS = 60;
 
     /** Puts this gate before the servlets of a server that has not been started. */

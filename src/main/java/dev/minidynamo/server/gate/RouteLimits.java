@@ -13,18 +13,33 @@ import dev.minidynamo.server.http.HttpBodyMemoryBudget;
  */
 record RouteLimits(BodyLimits body, HttpBodyMemoryBudget responseBudget) {
 
+    /** Far above the batches that nodes send; only keeps a faulty sender from filling the heap. */
     private static final int MAX_BATCH_BYTES = 64 << 20;
 
     /** The size of a list of keys from the dashboard. */
     private static final int MAX_KEY_LIST_BYTES = 128 << 10;
+
+    /** Batches may use a quarter of the heap, because they carry the writes of all peers. */
+    private static final int BATCH_HEAP_DIVISOR = 4;
+
+    /** Each route without much traffic may use a thirty-second of the heap. */
+    private static final int MINOR_ROUTE_HEAP_DIVISOR = 32;
+
+    /** An upload is kept in memory, so it may have at most an eighth of the heap. */
+    private static final int UPLOAD_HEAP_DIVISOR = 8;
+
+    /** Small values are written even while large ones use the memory, if this many of them fit. */
+    private static final int SMALL_VALUES_THAT_FIT = 1024;
 
     static RouteLimits of(NodeRoute route, ApiOptions options) {
         long heap = Runtime.getRuntime().maxMemory();
         int maxValueBytes = options.limits().maxValueBytes();
         int timeoutMillis = options.timeouts().bodyMillis();
         long bufferedBytes = options.limits().maxBufferedBytes();
-        // Small values are written even while large ones use the memory, if 1,024 of them fit.
-        int smallValueBytes = (int) Math.min(SMALL_BODY_BYTES, bufferedBytes / 1024);
+        long batchBytes = heap / BATCH_HEAP_DIVISOR;
+        long minorRouteBytes = heap / MINOR_ROUTE_HEAP_DIVISOR;
+        int smallValueBytes =
+                (int) Math.min(SMALL_BODY_BYTES, bufferedBytes / SMALL_VALUES_THAT_FIT);
         return switch (route) {
             case KEYS ->
                     new RouteLimits(
@@ -35,22 +50,25 @@ record RouteLimits(BodyLimits body, HttpBodyMemoryBudget responseBudget) {
                             new HttpBodyMemoryBudget(bufferedBytes, SMALL_BODY_BYTES));
             case BATCHES ->
                     withSharedBudget(
-                            heap / 4, (int) Math.min(MAX_BATCH_BYTES, heap / 4), timeoutMillis);
-            case CONTENTS -> withSharedBudget(heap / 32, MAX_KEY_LIST_BYTES, timeoutMillis);
-            case PUBLIC -> withSharedBudget(heap / 32, SMALL_BODY_BYTES, timeoutMillis);
+                            batchBytes, (int) Math.min(MAX_BATCH_BYTES, batchBytes), timeoutMillis);
+            case CONTENTS -> withSharedBudget(minorRouteBytes, MAX_KEY_LIST_BYTES, timeoutMillis);
+            case PUBLIC -> withSharedBudget(minorRouteBytes, SMALL_BODY_BYTES, timeoutMillis);
             // A value can be Base64 in JSON.
             case OTHER ->
                     withSharedBudget(
-                            heap / 32, 2 * maxValueBytes + SMALL_BODY_BYTES, timeoutMillis);
+                            minorRouteBytes, 2 * maxValueBytes + SMALL_BODY_BYTES, timeoutMillis);
         };
     }
 
     /**
      * Returns these limits for a body of up to {@code maxBytes}, or of any size if this is
-     * negative. The body is kept in memory, so an eighth of the heap is the most.
+     * negative, as far as the heap allows.
      */
     RouteLimits forUploads(long maxBytes) {
-        long heapLimit = Math.min(Runtime.getRuntime().maxMemory() / 8, Integer.MAX_VALUE / 2);
+        long heapLimit =
+                Math.min(
+                        Runtime.getRuntime().maxMemory() / UPLOAD_HEAP_DIVISOR,
+                        Integer.MAX_VALUE / 2);
         int allowed = (int) (maxBytes < 0 ? heapLimit : Math.min(maxBytes, heapLimit));
         return new RouteLimits(
                 new BodyLimits(allowed, body.timeoutMillis(), body.budget()), responseBudget);

@@ -20,24 +20,40 @@ public record ApiOptions(Limits limits, Timeouts timeouts, QuorumMode defaultMod
     public record Limits(
             int maxValueBytes, int maxOperations, long maxBufferedBytes, int maxConnections) {
 
+        /** Enough to keep the disk and the peers busy; more operations would only wait longer. */
+        private static final int MAX_OPERATIONS = 512;
+
+        /**
+         * Values that are being written may use an eighth of the heap, and so may those being read.
+         */
+        private static final int BUFFER_HEAP_DIVISOR = 8;
+
+        /** Connections may use a third of the heap. */
+        private static final int CONNECTION_HEAP_DIVISOR = 3;
+
         /** The heap that a connection uses while a request is arriving. */
         private static final int CONNECTION_BYTES = 48 * 1024;
 
-        /**
-         * Returns the limits for client requests, if a value has at most {@code maxValueBytes}.
-         * Values that are being written may use an eighth of the heap, values that are being read
-         * another eighth, and connections a third.
-         */
-        public static Limits forValueSize(int valueBytes) {
+        /** Leaves room for the peers, a dashboard and some clients with the smallest heap. */
+        private static final int MIN_CONNECTIONS = 128;
+
+        /** Bounds the time for which {@link ConnectionLimiter} occupies the event loop. */
+        private static final int MAX_CONNECTIONS = 8192;
+
+        /** Returns the limits that fit this process's heap. */
+        public static Limits forValueSize(int maxValueBytes) {
             long heap = Runtime.getRuntime().maxMemory();
-            int connections = Math.clamp(heap / 3 / CONNECTION_BYTES, 128, 8192);
-            return new Limits(valueBytes, 512, Math.max(heap / 8, valueBytes), connections);
+            long maxBufferedBytes = Math.max(heap / BUFFER_HEAP_DIVISOR, maxValueBytes);
+            long connections = heap / CONNECTION_HEAP_DIVISOR / CONNECTION_BYTES;
+            int maxConnections = Math.clamp(connections, MIN_CONNECTIONS, MAX_CONNECTIONS);
+            return new Limits(maxValueBytes, MAX_OPERATIONS, maxBufferedBytes, maxConnections);
         }
     }
 
     /**
      * The time limits.
      *
+     * @param operationMillis the time for a read or write whose request names no {@code timeout}
      * @param headerMillis the time for the headers of a connection's first request to arrive
      * @param bodyMillis the time for the body of a request to arrive, for a client to read an
      *     answer, or for an operator's command to finish
@@ -46,7 +62,20 @@ public record ApiOptions(Limits limits, Timeouts timeouts, QuorumMode defaultMod
     public record Timeouts(
             int operationMillis, int headerMillis, int bodyMillis, long drainMillis) {
 
-        public static final Timeouts DEFAULT = new Timeouts(2_000, 20_000, 60_000, 0);
+        /** Leaves time to ask a fallback after an owner has not answered. */
+        private static final int OPERATION_MILLIS = 2_000;
+
+        /** Ample for a slow network; frees the connection of a client that sends nothing. */
+        private static final int HEADER_MILLIS = 20_000;
+
+        /** Lets a value of one mebibyte through a link of 20 KB/s. */
+        private static final int BODY_MILLIS = 60_000;
+
+        /** Only a node behind a load balancer needs a drain. */
+        private static final long DRAIN_MILLIS = 0;
+
+        public static final Timeouts DEFAULT =
+                new Timeouts(OPERATION_MILLIS, HEADER_MILLIS, BODY_MILLIS, DRAIN_MILLIS);
 
         public Timeouts withDrain(Duration drain) {
             return new Timeouts(operationMillis, headerMillis, bodyMillis, drain.toMillis());

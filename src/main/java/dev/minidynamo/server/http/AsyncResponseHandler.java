@@ -25,7 +25,13 @@ import java.util.concurrent.CompletableFuture;
  * on the thread that completes it. Spring's own handler, which takes all other futures, dispatches
  * the request a second time on another thread.
  */
-public record AsyncResponseHandler(Scheduler loop) implements AsyncHandlerMethodReturnValueHandler {
+public final class AsyncResponseHandler implements AsyncHandlerMethodReturnValueHandler {
+
+    private final Scheduler loop;
+
+    public AsyncResponseHandler(Scheduler loop) {
+        this.loop = loop;
+    }
 
     @Override
     public boolean supportsReturnType(MethodParameter type) {

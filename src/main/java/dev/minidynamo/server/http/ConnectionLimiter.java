@@ -14,6 +14,7 @@ import java.lang.management.ManagementFactory;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The connections of a node's clients and peers. If there are too many, the one that has been idle
@@ -21,7 +22,13 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class ConnectionLimiter implements Connection.Listener {
 
-    /** The time without a request after which a connection is closed. */
+    /** How often {@link #closeIdleConnections} runs; the timeouts are much longer. */
+    public static final long CHECK_INTERVAL_MILLIS = 1_000;
+
+    /**
+     * The time without a request after which a connection is closed. It is long, so that the pools
+     * of clients keep their connections.
+     */
     static final int IDLE_TIMEOUT_MILLIS = 600_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionLimiter.class);
@@ -85,16 +92,18 @@ public final class ConnectionLimiter implements Connection.Listener {
 
     /**
      * Closes connections that have been idle for too long, or whose clients do not read their
-     * answers. Runs every second.
+     * answers.
      */
     public void closeIdleConnections() {
-        warned &= connections.size() > maxConnections / 2;
+        if (connections.size() <= maxConnections / 2) {
+            warned = false;
+        }
         long now = clock.monotonicNanos();
         connections.forEach((connection, activity) -> {
             if (connection.getMessagesIn() != activity.requests) {
                 connections.replace(connection, new Activity(connection.getMessagesIn(), now));
             } else if (now - activity.sinceNanos
-                    > 1_000_000L * maxWaitMillis(connection, activity)) {
+                    > TimeUnit.MILLISECONDS.toNanos(maxWaitMillis(connection, activity))) {
                 close(connection);
             }
         });

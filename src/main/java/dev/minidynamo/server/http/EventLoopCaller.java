@@ -12,7 +12,15 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Runs code on the event loop for other threads, which wait for the result. */
-public record EventLoopCaller(Scheduler loop, long maxWaitMillis) {
+public final class EventLoopCaller {
+
+    private final Scheduler loop;
+    private final long maxWaitMillis;
+
+    public EventLoopCaller(Scheduler loop, long maxWaitMillis) {
+        this.loop = loop;
+        this.maxWaitMillis = maxWaitMillis;
+    }
 
     public void run(Runnable task) {
         call(() -> {

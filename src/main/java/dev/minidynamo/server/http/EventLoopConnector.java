@@ -40,7 +40,11 @@ public final class EventLoopConnector extends ServerConnector {
      * must not have been started.
      */
     public EventLoopConnector(Server server, ServerConnector other, EventLoop loop) {
-        super(server, 1, 1, other.getConnectionFactories().toArray(ConnectionFactory[]::new));
+        super(
+                server,
+                /* acceptors= */ 1,
+                /* selectors= */ 1,
+                other.getConnectionFactories().toArray(ConnectionFactory[]::new));
         this.loop = loop;
         setDefaultProtocol(other.getDefaultProtocol());
         setHost(other.getHost());

@@ -10,21 +10,47 @@ import dev.minidynamo.store.ring.Ring;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/**
- * The node that serves the API, and its ring.
- *
- * @param mismatchedPeers the peers that refuse this node's requests, because their ring has other
- *     members or settings
- * @param sloppyConfig the settings for sloppy requests, which follow {@code nodes.json} before the
- *     ring does
- * @param contextCodec the codec for contexts that every member can read; only on the event loop
- */
-public record LocalNodeRingView(
-        NodeId self,
-        Ring ring,
-        Supplier<Set<NodeId>> mismatchedPeers,
-        Supplier<ClusterConfig> sloppyConfig,
-        Supplier<ContextCodec> contextCodec) {
+/** The node that serves the API, and its ring. */
+public final class LocalNodeRingView {
+
+    private final NodeId self;
+    private final Ring ring;
+    private final Supplier<Set<NodeId>> mismatchedPeers;
+    private final Supplier<ClusterConfig> sloppyConfig;
+    private final Supplier<ContextCodec> contextCodec;
+
+    /**
+     * @param mismatchedPeers the peers that refuse this node's requests, because their ring has
+     *     other members or settings
+     * @param sloppyConfig the settings for sloppy requests, which follow {@code nodes.json} before
+     *     the ring does
+     * @param contextCodec the codec for contexts that every member can read
+     */
+    public LocalNodeRingView(
+            NodeId self,
+            Ring ring,
+            Supplier<Set<NodeId>> mismatchedPeers,
+            Supplier<ClusterConfig> sloppyConfig,
+            Supplier<ContextCodec> contextCodec) {
+        this.self = self;
+        this.ring = ring;
+        this.mismatchedPeers = mismatchedPeers;
+        this.sloppyConfig = sloppyConfig;
+        this.contextCodec = contextCodec;
+    }
+
+    public NodeId self() {
+        return self;
+    }
+
+    public Ring ring() {
+        return ring;
+    }
+
+    /** Returns the codec for contexts that every member can read; only on the event loop. */
+    public ContextCodec contextCodec() {
+        return contextCodec.get();
+    }
 
     public ClusterConfig config() {
         return ring.members().config();

@@ -23,7 +23,9 @@ public final class ProblemException extends RuntimeException {
 
     public static final String RETRY_AFTER = "Retry-After";
 
+    /** Enough to recognise a text, and keeps the answer to a long one short. */
     private static final int MAX_EXCERPT_CHARS = 200;
+
     private static final long serialVersionUID = 1L;
 
     private final int status;
@@ -34,7 +36,7 @@ public final class ProblemException extends RuntimeException {
      * @param detail a sentence for users: what was wrong, and what is valid
      */
     public ProblemException(int status, String detail) {
-        super(detail, null, false, false);
+        super(detail, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
         this.status = status;
         with("type", "about:blank").with("title", title(status));
         with("status", status).with("detail", detail);

@@ -20,6 +20,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class ShutdownDrain implements SmartLifecycle {
 
+    /** How soon a node that begins to leave the ring stops keeping connections open. */
     private static final long CHECK_INTERVAL_MILLIS = 500;
 
     private final Scheduler loop;
@@ -54,7 +55,7 @@ public final class ShutdownDrain implements SmartLifecycle {
     public void stop() {
         running = false;
         updateKeepAlive();
-        if (ringView.isMember()) { // otherwise it has said farewell before it left
+        if (ringView.isMember()) { // a node that has left the ring has drained before
             try {
                 Thread.sleep(drainMillis);
             } catch (InterruptedException e) {

@@ -7,6 +7,7 @@ import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Evaluates the conditions of a request (RFC 9110, §13), and refuses headers that writes do not
@@ -24,7 +25,7 @@ final class ConditionalRequests {
     /** Returns the status for a read that found a value: 200, 304 or 412. */
     static int statusOfRead(HttpFields headers, String etag, long writtenMillis) {
         if (headers.contains(HttpHeader.IF_MATCH)) {
-            if (!names(headers, HttpHeader.IF_MATCH, etag, false)) {
+            if (!matchesStrongly(headers, HttpHeader.IF_MATCH, etag)) {
                 return 412;
             }
         } else if (startOfSecond(writtenMillis)
@@ -33,7 +34,7 @@ final class ConditionalRequests {
         }
         boolean unchanged =
                 headers.contains(HttpHeader.IF_NONE_MATCH)
-                        ? names(headers, HttpHeader.IF_NONE_MATCH, etag, true)
+                        ? matchesWeakly(headers, HttpHeader.IF_NONE_MATCH, etag)
                         : startOfSecond(writtenMillis) + SECOND_MILLIS
                                 <= date(headers, HttpHeader.IF_MODIFIED_SINCE, -1);
         return unchanged ? 304 : 200;
@@ -68,16 +69,20 @@ final class ConditionalRequests {
     }
 
     /** Whether a header contains {@code etag} or a {@code *}. */
-    private static boolean names(
-            HttpFields headers, HttpHeader header, String etag, boolean weaklyToo) {
-        for (String field : String.join(",", headers.getValuesList(header)).split(",", -1)) {
-            String tag = field.strip();
-            tag = weaklyToo && tag.startsWith("W/") ? tag.substring(2) : tag;
-            if (tag.equals(etag) || tag.equals("*")) {
-                return true;
-            }
-        }
-        return false;
+    private static boolean matchesStrongly(HttpFields headers, HttpHeader header, String etag) {
+        return tags(headers, header).anyMatch(tag -> tag.equals(etag) || tag.equals("*"));
+    }
+
+    /** Like {@link #matchesStrongly}, but also accepts a tag that is marked as weak. */
+    private static boolean matchesWeakly(HttpFields headers, HttpHeader header, String etag) {
+        return tags(headers, header)
+                .map(tag -> tag.startsWith("W/") ? tag.substring(2) : tag)
+                .anyMatch(tag -> tag.equals(etag) || tag.equals("*"));
+    }
+
+    private static Stream<String> tags(HttpFields headers, HttpHeader header) {
+        return Stream.of(String.join(",", headers.getValuesList(header)).split(",", -1))
+                .map(String::strip);
     }
 
     /**

@@ -23,12 +23,20 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Creates the answers to {@code explain=true}: a key's nodes, their answers, and the result. */
-public record ExplainResponseBuilder(Ring ring, Supplier<ContextCodec> contextCodec) {
+public final class ExplainResponseBuilder {
 
     /** The maximum total size of values in an answer; beyond it, only their length is shown. */
     private static final int MAX_SHOWN_BYTES = 64 * 1024;
 
     private static final String WHY_FOUND = "the highest version among the answers wins";
+
+    private final Ring ring;
+    private final Supplier<ContextCodec> contextCodec;
+
+    ExplainResponseBuilder(Ring ring, Supplier<ContextCodec> contextCodec) {
+        this.ring = ring;
+        this.contextCodec = contextCodec;
+    }
 
     /**
      * The result of an operation.
@@ -42,7 +50,7 @@ public record ExplainResponseBuilder(Ring ring, Supplier<ContextCodec> contextCo
             @Nullable Integer acknowledged,
             @Nullable Version version,
             List<Cell.Live> values,
-            @Nullable Siblings held) {
+            @Nullable Siblings siblings) {
 
         Result(String outcome, @Nullable String why, @Nullable Integer acknowledged) {
             this(outcome, why, acknowledged, null, List.of(), null);
@@ -52,13 +60,16 @@ public record ExplainResponseBuilder(Ring ring, Supplier<ContextCodec> contextCo
     ExplainResponse explain(KeyRequest request, WriteOutcome outcome, long micros) {
         Result result =
                 switch (outcome) {
-                    case WriteOutcome.Written is ->
-                            new Result("written", null, null, is.version(), List.of(), null);
-                    case WriteOutcome.Conflict is -> new Result("conflict", is.why(), null);
-                    case WriteOutcome.Rejected is -> new Result("rejected", is.why(), null);
-                    case WriteOutcome.Indeterminate is ->
-                            new Result("indeterminate", null, is.acks());
-                    case WriteOutcome.DiskFull is -> new Result("disk full", null, is.acks());
+                    case WriteOutcome.Written written ->
+                            new Result("written", null, null, written.version(), List.of(), null);
+                    case WriteOutcome.Conflict conflict ->
+                            new Result("conflict", conflict.why(), null);
+                    case WriteOutcome.Rejected rejected ->
+                            new Result("rejected", rejected.why(), null);
+                    case WriteOutcome.Indeterminate indeterminate ->
+                            new Result("indeterminate", null, indeterminate.acks());
+                    case WriteOutcome.DiskFull diskFull ->
+                            new Result("disk full", null, diskFull.acks());
                 };
         return build(request, micros, result, outcome.rounds(), outcome.replicas());
     }
@@ -82,8 +93,8 @@ public record ExplainResponseBuilder(Ring ring, Supplier<ContextCodec> contextCo
                         String why = whyNotFound(winner);
                         yield new Result("not found", why, null, version, List.of(), null);
                     }
-                    case ReadOutcome.Unavailable is ->
-                            new Result("unavailable", is.why(), is.answered());
+                    case ReadOutcome.Unavailable unavailable ->
+                            new Result("unavailable", unavailable.why(), unavailable.answered());
                 };
         return build(request, micros, result, outcome.rounds(), outcome.replicas());
     }
@@ -96,10 +107,10 @@ public record ExplainResponseBuilder(Ring ring, Supplier<ContextCodec> contextCo
             List<ReplicaAnswer> replicas) {
         boolean isRead = request.kind() == KeyRequest.Kind.GET;
         List<Cell.Live> values = result.values();
-        Cell.Live one = values.size() == 1 ? values.getFirst() : null;
+        Cell.Live single = values.size() == 1 ? values.getFirst() : null;
         long bytes = values.stream().mapToLong(value -> value.value().length).sum();
         boolean isShown = bytes <= MAX_SHOWN_BYTES;
-        Siblings siblings = isShown ? result.held() : null;
+        Siblings siblings = isShown ? result.siblings() : null;
         Version version = result.version();
         return new ExplainResponse(
                 null,
@@ -111,10 +122,10 @@ public record ExplainResponseBuilder(Ring ring, Supplier<ContextCodec> contextCo
                 result.outcome(),
                 result.why(),
                 result.acknowledged(),
-                one == null ? null : one.contentType(),
-                one == null && isShown ? null : (Long) bytes,
-                one == null || !isShown ? null : one.value(),
-                one == null ? null : SiblingResponses.expiry(one),
+                single == null ? null : single.contentType(),
+                single == null && isShown ? null : (Long) bytes,
+                single == null || !isShown ? null : single.value(),
+                single == null ? null : SiblingResponses.expiry(single),
                 siblings == null ? List.of() : SiblingResponses.json(values),
                 siblings == null ? null : contextCodec.get().ofRead(request.key(), siblings),
                 version == null ? null : version.toString(),
@@ -122,8 +133,8 @@ public record ExplainResponseBuilder(Ring ring, Supplier<ContextCodec> contextCo
                 version == null ? null : (Long) version.wallMillis(),
                 KeyResponses.replicas(replicas),
                 rounds(rounds),
-                nodesThatAnswered(replicas, isRead ? null : ReplicaAnswer.Kind.HINTED),
-                nodesThatAnswered(replicas, isRead ? ReplicaAnswer.Kind.STALE : null));
+                isRead ? List.of() : nodesThatAnswered(replicas, ReplicaAnswer.Kind.HINTED),
+                isRead ? nodesThatAnswered(replicas, ReplicaAnswer.Kind.STALE) : List.of());
     }
 
     public static KeyPlacement placement(Ring ring, Key key) {
@@ -160,10 +171,10 @@ public record ExplainResponseBuilder(Ring ring, Supplier<ContextCodec> contextCo
     }
 
     private static List<String> nodesThatAnswered(
-            List<ReplicaAnswer> answers, ReplicaAnswer.@Nullable Kind answer) {
+            List<ReplicaAnswer> answers, ReplicaAnswer.Kind answer) {
         return answers.stream()
-                .filter(one -> one.answer() == answer)
-                .map(one -> one.node().value())
+                .filter(replica -> replica.answer() == answer)
+                .map(replica -> replica.node().value())
                 .toList();
     }
 

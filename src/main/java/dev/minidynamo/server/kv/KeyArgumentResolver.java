@@ -18,8 +18,15 @@ import org.springframework.web.method.support.ModelAndViewContainer;
 import java.io.IOException;
 
 /** Creates the arguments {@link KeyRequest} and {@link RawRequest}; refuses invalid requests. */
-public record KeyArgumentResolver(LocalNodeRingView ringView, ApiOptions options)
-        implements HandlerMethodArgumentResolver {
+public final class KeyArgumentResolver implements HandlerMethodArgumentResolver {
+
+    private final LocalNodeRingView ringView;
+    private final ApiOptions options;
+
+    public KeyArgumentResolver(LocalNodeRingView ringView, ApiOptions options) {
+        this.ringView = ringView;
+        this.options = options;
+    }
 
     @Override
     public boolean supportsParameter(MethodParameter parameter) {

@@ -16,6 +16,7 @@ import org.eclipse.jetty.http.HttpHeader;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A client's request for one key.
@@ -42,8 +43,13 @@ public record KeyRequest(
 
     public static final String PATH = "/kv/";
     public static final String PARAMETER_PATH = "/kv";
+
+    /** The content type is stored with every copy of the value. */
     private static final int MAX_CONTENT_TYPE_CHARS = 255;
-    private static final long MAX_TTL_SECONDS = 10L * 365 * 86_400;
+
+    /** Ten years; a larger number is probably a date, or a time in milliseconds. */
+    private static final long MAX_TTL_SECONDS = TimeUnit.DAYS.toSeconds(10 * 365);
+
     static final List<String> PUT_PARAMETERS =
             List.of("key", "r", "w", "mode", "timeout", "explain", "ttl");
     private static final List<String> PARAMETERS =
@@ -82,7 +88,7 @@ public record KeyRequest(
                 options,
                 query.flag("explain"),
                 kind == Kind.PUT ? contentType(headers.get(HttpHeader.CONTENT_TYPE)) : "",
-                ttlSeconds * 1000,
+                TimeUnit.SECONDS.toMillis(ttlSeconds),
                 headers,
                 request.body());
     }

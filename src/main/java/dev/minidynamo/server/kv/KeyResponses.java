@@ -31,10 +31,20 @@ import java.util.function.Supplier;
  * Converts outcomes to HTTP answers. These distinguish rejected writes, which will never appear,
  * from indeterminate writes, which may still appear (promise P2).
  */
-public record KeyResponses(Ring ring, Clock clock, Supplier<ContextCodec> contextCodec) {
+final class KeyResponses {
 
     private static final Set<String> DEFAULT_TYPES =
             Set.of(Cell.DEFAULT_CONTENT_TYPE, "application/x-www-form-urlencoded");
+
+    private final ExplainResponseBuilder explainBuilder;
+    private final Clock clock;
+    private final Supplier<ContextCodec> contextCodec;
+
+    KeyResponses(Ring ring, Clock clock, Supplier<ContextCodec> contextCodec) {
+        this.explainBuilder = new ExplainResponseBuilder(ring, contextCodec);
+        this.clock = clock;
+        this.contextCodec = contextCodec;
+    }
 
     /**
      * Returns the answer to a read.
@@ -43,20 +53,14 @@ public record KeyResponses(Ring ring, Clock clock, Supplier<ContextCodec> contex
      */
     BufferedResponse read(KeyRequest request, ReadOutcome outcome, long micros) {
         return request.explained()
-                ? explained(
-                        status(outcome),
-                        new ExplainResponseBuilder(ring, contextCodec)
-                                .explain(request, outcome, micros))
+                ? explained(status(outcome), explainBuilder.explain(request, outcome, micros))
                 : read(request, outcome);
     }
 
     /** Returns the answer to a write or a delete. */
     BufferedResponse written(KeyRequest request, WriteOutcome outcome, long micros) {
         return request.explained()
-                ? explained(
-                        status(outcome),
-                        new ExplainResponseBuilder(ring, contextCodec)
-                                .explain(request, outcome, micros))
+                ? explained(status(outcome), explainBuilder.explain(request, outcome, micros))
                 : written(request, outcome);
     }
 

@@ -19,6 +19,7 @@ import org.springframework.stereotype.Service;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -56,7 +57,7 @@ public class KeyService {
         this.clock = clock;
         this.ringView = ringView;
         this.defaultMode = options.defaultMode();
-        this.keyResponses = new KeyResponses(ringView.ring(), clock, ringView.contextCodec());
+        this.keyResponses = new KeyResponses(ringView.ring(), clock, ringView::contextCodec);
         this.permits = new Semaphore(options.limits().maxOperations());
     }
 
@@ -106,7 +107,8 @@ public class KeyService {
         var _ = result.whenComplete((_, _) -> permits.release());
         Consumer<T> done =
                 outcome -> {
-                    long micros = (clock.monotonicNanos() - startNanos) / 1000;
+                    long micros =
+                            TimeUnit.NANOSECONDS.toMicros(clock.monotonicNanos() - startNanos);
                     attempt(() -> result.complete(toResponse.apply(outcome, micros)), result);
                 };
         loop.execute(() -> attempt(() -> operation.accept(done), result));

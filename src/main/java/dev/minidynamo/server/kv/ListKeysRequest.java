@@ -20,7 +20,9 @@ import java.util.List;
 /** A request {@code GET /kv?prefix=}, which lists keys in key order, page by page. */
 record ListKeysRequest(Scan page, OperationOptions options) implements KeyController.ReadRequest {
 
+    /** Bounds the answers of the replicas, which the event loop merges. */
     private static final int MAX_LIMIT = 1000;
+
     private static final int DEFAULT_LIMIT = 100;
     static final List<String> PARAMETERS = List.of("prefix", "limit", "cursor", "r", "timeout");
 

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  */
 public final class QueryParameters {
 
+    /** An operation holds one of the node's limited permits until it ends. */
     private static final int MAX_TIMEOUT_MILLIS = 60_000;
 
     /** The parameters of all requests for {@code /kv}. */

@@ -17,7 +17,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 @Component
 final class EventLoopWatchdog {
 
+    private static final long CHECK_INTERVAL_MILLIS = 1_000;
+
+    /** A loop that waits during this many checks in a row is blocked, not just delayed. */
     private static final int MAX_WAITING_CHECKS = 3;
+
     private static final Logger LOG = LoggerFactory.getLogger(EventLoopWatchdog.class);
 
     private final Scheduler loop;
@@ -32,7 +36,7 @@ final class EventLoopWatchdog {
         loop.execute(() -> thread = Thread.currentThread());
     }
 
-    @Scheduled(initialDelay = 1_000, fixedDelay = 1_000)
+    @Scheduled(initialDelay = CHECK_INTERVAL_MILLIS, fixedDelay = CHECK_INTERVAL_MILLIS)
     void check() {
         Thread watched = thread;
         // A loop that is idle, busy or reading from disk counts as runnable.

@@ -16,10 +16,16 @@ import java.util.Locale;
  * Prometheus histogram. Micrometer's histograms cannot take existing counts; they would have to
  * record every single operation.
  */
-record LatencyHistograms(NodeStatusSampler sampler) implements Collector {
+final class LatencyHistograms implements Collector {
 
     private static final String NAME = "dynamo_operation_latency_seconds";
     private static final double MICROS_PER_SECOND = 1e6;
+
+    private final NodeStatusSampler sampler;
+
+    LatencyHistograms(NodeStatusSampler sampler) {
+        this.sampler = sampler;
+    }
 
     @Override
     public HistogramSnapshot collect() {

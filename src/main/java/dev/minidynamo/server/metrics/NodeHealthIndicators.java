@@ -28,9 +28,15 @@ import java.util.function.Function;
  */
 @Configuration(proxyBeanMethods = false)
 @Lazy
-record NodeHealthIndicators(NodeStatusSampler sampler) {
+final class NodeHealthIndicators {
 
     static final String LOOP_NOT_ANSWERING = "The event loop does not answer.";
+
+    private final NodeStatusSampler sampler;
+
+    NodeHealthIndicators(NodeStatusSampler sampler) {
+        this.sampler = sampler;
+    }
 
     /** Returns an indicator that evaluates the latest sample. */
     private HealthIndicator fromSample(Function<NodeStatusSample, Health> evaluate) {

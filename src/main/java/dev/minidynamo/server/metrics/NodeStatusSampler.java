@@ -17,7 +17,11 @@ import java.util.function.Supplier;
 final class NodeStatusSampler {
 
     private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Longer than a pause of the garbage collector, which must not fail a health check. */
     private static final long HUNG_AFTER_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** Shorter than the second that Kubernetes waits for a probe. */
     private static final long TIMEOUT_MILLIS = 500;
 
     private final EventLoopCaller loopCaller;

@@ -10,17 +10,28 @@ import org.jspecify.annotations.Nullable;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
-/**
- * Registers meters that read one part of the node's latest {@link NodeStatusSample}.
- *
- * @param part returns the part of a sample, or null if the sample does not have it; all values are
- *     then 0
- */
-record StatusMeterRegistrar<T>(
-        MeterRegistry registry,
-        NodeStatusSampler sampler,
-        Tags tags,
-        Function<NodeStatusSample, @Nullable T> part) {
+/** Registers meters that read one part of the node's latest {@link NodeStatusSample}. */
+final class StatusMeterRegistrar<T> {
+
+    private final MeterRegistry registry;
+    private final NodeStatusSampler sampler;
+    private final Tags tags;
+    private final Function<NodeStatusSample, @Nullable T> part;
+
+    /**
+     * @param part returns the part of a sample, or null if the sample does not have it; all values
+     *     are then 0
+     */
+    StatusMeterRegistrar(
+            MeterRegistry registry,
+            NodeStatusSampler sampler,
+            Tags tags,
+            Function<NodeStatusSample, @Nullable T> part) {
+        this.registry = registry;
+        this.sampler = sampler;
+        this.tags = tags;
+        this.part = part;
+    }
 
     /** Returns an instance with the same tags that reads another part. */
     <P> StatusMeterRegistrar<P> forPart(Function<NodeStatusSample, @Nullable P> other) {

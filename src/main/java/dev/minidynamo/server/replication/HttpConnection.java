@@ -37,17 +37,23 @@ public final class HttpConnection implements AutoCloseable {
     /** An answer; {@code horizon} is the value of its {@link HorizonHeader}, or null. */
     public record Response(int status, byte[] body, @Nullable String horizon) {}
 
+    /** Shorter than an operation, so that a fallback can still be asked. */
     private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
 
+    /** Above the largest answer that {@code ReplicationController} sends. */
     private static final int MAX_RESPONSE_BYTES = 96 << 20;
 
+    /** Far above the headers of a node, with room for those of a proxy. */
     private static final int MAX_HEAD_BYTES = 16 * 1024;
+
+    /** Holds a usual answer, so that one system call reads it. */
+    private static final int READ_BUFFER_BYTES = 32 * 1024;
 
     private final Socket socket;
     private final Socket closable;
     private final InputStream in;
     private final OutputStream out;
-    private final byte[] buffer = new byte[32 * 1024];
+    private final byte[] buffer = new byte[READ_BUFFER_BYTES];
     private final ResponseReader reader = new ResponseReader();
     private final HttpParser parser = new HttpParser(reader, MAX_HEAD_BYTES); // caches headers
     private boolean reusable = true;

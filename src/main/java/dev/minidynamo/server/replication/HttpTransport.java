@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -37,6 +38,7 @@ public final class HttpTransport implements Transport, AutoCloseable {
     /** The HTTP header with a random name of the process that sends a batch. */
     public static final String PROCESS_HEADER = "Dynamo-Process";
 
+    /** The precision of timeouts. One check of all requests costs less than a timer for each. */
     private static final long TIMEOUT_CHECK_MILLIS = 10;
 
     private final NodeId self;
@@ -117,7 +119,8 @@ public final class HttpTransport implements Transport, AutoCloseable {
             Priority priority,
             long timeoutMillis,
             Consumer<Reply> onReply) {
-        long deadline = System.nanoTime() + Math.max(0, timeoutMillis) * 1_000_000L;
+        long deadline =
+                System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Math.max(0, timeoutMillis));
         PendingPeerRequest pending =
                 new PendingPeerRequest(to, request, priority, deadline, onReply);
         Queues queues = peers.get(to);
@@ -135,11 +138,11 @@ public final class HttpTransport implements Transport, AutoCloseable {
      */
     public void warmUp(long timeoutMillis, Runnable done) {
         List<PeerQueue> queues = queues().toList();
-        Runnable one = Scheduler.countdown(queues.size() + 1, done);
-        loop.execute(one);
-        long deadline = System.nanoTime() + timeoutMillis * 1_000_000L;
+        Runnable countDown = Scheduler.countdown(queues.size() + 1, done);
+        loop.execute(countDown);
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
         Request ping = new Request.Ping(System.currentTimeMillis());
-        Consumer<Reply> answered = _ -> one.run();
+        Consumer<Reply> answered = _ -> countDown.run();
         for (PeerQueue queue : queues) {
             enqueue(queue, new PendingPeerRequest(self, ping, Priority.CLIENT, deadline, answered));
         }
@@ -197,8 +200,8 @@ public final class HttpTransport implements Transport, AutoCloseable {
         long now = System.nanoTime();
         outstanding.removeIf(PendingPeerRequest::answered);
         List<PendingPeerRequest> timedOut =
-                outstanding.stream().filter(one -> now - one.deadlineNanos >= 0).toList();
-        timedOut.forEach(one -> one.answer(one.timeoutReply()));
+                outstanding.stream().filter(pending -> now - pending.deadlineNanos >= 0).toList();
+        timedOut.forEach(pending -> pending.answer(pending.timeoutReply()));
         if (!timedOut.isEmpty()) {
             queues().forEach(PeerQueue::abortIfAllTimedOut);
         }

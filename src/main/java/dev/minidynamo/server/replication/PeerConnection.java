@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 
 import javax.net.ssl.SSLContext;
 
@@ -27,8 +28,14 @@ import javax.net.ssl.SSLContext;
 final class PeerConnection {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerConnection.class);
-    private static final long IDLE_NANOS = 500_000_000L;
-    private static final long BACKOFF_NANOS = 50_000_000L;
+
+    /**
+     * After this time without use, a connection is checked first; the check takes a millisecond.
+     */
+    private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** After a failed attempt to connect, requests fail at once for this time. */
+    private static final long BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private static final UUID THIS_PROCESS = UUID.randomUUID();
 

@@ -41,13 +41,21 @@ final class PeerQueue {
      */
     private static final double EXPECTED_ANSWER_BYTES = 4 << 20;
 
+    /** Bounds the time for which one batch occupies the event loop of the peer. */
     private static final int MAX_BATCH_ITEMS = 256;
 
     /** The approximate maximum size of a batch; a larger request is sent alone. */
     private static final int MAX_BATCH_BYTES = 4 << 20;
 
+    /** Keeps the requests for a peer that hangs from filling the heap. */
     private static final long MAX_QUEUE_BYTES =
             Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 8);
+
+    /** The expected size of a reply until the first answer has arrived. */
+    private static final double INITIAL_REPLY_BYTES = 64;
+
+    /** The expected size rises at once after long replies, and falls by this factor per batch. */
+    private static final double REPLY_BYTES_DECAY = 0.8;
 
     private final NodeId peer;
     private final Context context;
@@ -61,7 +69,7 @@ final class PeerQueue {
     private long answeredRequests;
     private long sentBytes;
     private long receivedBytes;
-    private double answerBytesPerRequest = 64;
+    private double answerBytesPerRequest = INITIAL_REPLY_BYTES;
     private boolean flushScheduled;
 
     /** The objects that all queues of a node share. */
@@ -209,7 +217,8 @@ final class PeerQueue {
         sentBytes += answered.sentBytes();
         receivedBytes += answered.bytes();
         double bytesPerRequest = (double) answered.bytes() / batch.size();
-        answerBytesPerRequest = Math.max(1, Math.max(bytesPerRequest, 0.8 * answerBytesPerRequest));
+        answerBytesPerRequest =
+                Math.max(1, Math.max(bytesPerRequest, REPLY_BYTES_DECAY * answerBytesPerRequest));
         switch (answered.answer()) {
             case BatchAnswer.Replies(BatchHeader from, List<Reply> replies) -> {
                 context.headerExchange.observe(from, "");

@@ -8,6 +8,7 @@ import dev.minidynamo.store.protocol.Transport.Priority;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -16,6 +17,7 @@ import java.util.function.Consumer;
  */
 final class PendingPeerRequest {
 
+    /** The approximate size of a request without its key and value. */
     private static final int OVERHEAD_BYTES = 200;
 
     private final NodeId to;
@@ -57,7 +59,11 @@ final class PendingPeerRequest {
 
     /** Returns the request with its remaining timeout. */
     RequestBatch.Item toBatchItem(long nowNanos) {
-        long millis = Math.clamp((deadlineNanos - nowNanos) / 1_000_000L, 0, Integer.MAX_VALUE);
+        long millis =
+                Math.clamp(
+                        TimeUnit.NANOSECONDS.toMillis(deadlineNanos - nowNanos),
+                        0,
+                        Integer.MAX_VALUE);
         return new RequestBatch.Item((int) millis, priority, request);
     }
 
@@ -79,7 +85,7 @@ final class PendingPeerRequest {
                     case Request.Update update ->
                             update.key().bytes().length + update.change().valueBytes();
                     case Request.Read read -> read.key().bytes().length;
-                    case Request.Fetch fetch -> 8 * fetch.tokens().size();
+                    case Request.Fetch fetch -> Long.BYTES * fetch.tokens().size();
                     case Request.ConfirmTombstones confirm ->
                             OVERHEAD_BYTES * confirm.tombstones().size();
                     case Request.ReapTombstones reap -> OVERHEAD_BYTES * reap.tombstones().size();

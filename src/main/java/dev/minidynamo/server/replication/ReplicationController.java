@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -37,17 +38,12 @@ import java.util.function.Consumer;
  * their timeouts has passed.
  */
 @RestController
-public record ReplicationController(
-        Scheduler loop,
-        Clock clock,
-        BatchHeaderExchange headerExchange,
-        RequestHandler requestHandler,
-        LinkFaults linkFaults,
-        BatchAdmissionCheck admissionCheck) {
+public final class ReplicationController {
 
     /** The maximum size of the answer to a batch. */
     private static final int MAX_RESPONSE_BYTES = 64 << 20;
 
+    /** The longest timeout that a client may choose; no batch is kept longer. */
     private static final int MAX_WAIT_MILLIS = 60_000;
 
     /**
@@ -65,6 +61,28 @@ public record ReplicationController(
     private static final Reply OVERDUE =
             new Reply.Refused(Reason.DEADLINE_PASSED, "not finished before the request's timeout");
 
+    private final Scheduler loop;
+    private final Clock clock;
+    private final BatchHeaderExchange headerExchange;
+    private final RequestHandler requestHandler;
+    private final LinkFaults linkFaults;
+    private final BatchAdmissionCheck admissionCheck;
+
+    ReplicationController(
+            Scheduler loop,
+            Clock clock,
+            BatchHeaderExchange headerExchange,
+            RequestHandler requestHandler,
+            LinkFaults linkFaults,
+            BatchAdmissionCheck admissionCheck) {
+        this.loop = loop;
+        this.clock = clock;
+        this.headerExchange = headerExchange;
+        this.requestHandler = requestHandler;
+        this.linkFaults = linkFaults;
+        this.admissionCheck = admissionCheck;
+    }
+
     @PostMapping("/internal/batch")
     CompletableFuture<BufferedResponse> batch(RawRequest request) {
 
@@ -73,9 +91,9 @@ public record ReplicationController(
         return answer;
     }
 
-    private void attempt(RawRequest request, Consumer<BufferedResponse> send) {
-        if (!loop.attempt(() -> receive(request, send))) {
-            send.accept(ProblemException.bug().toResponse());
+    private void attempt(RawRequest request, Consumer<BufferedResponse> respond) {
+        if (!loop.attempt(() -> receive(request, respond))) {
+            respond.accept(ProblemException.bug().toResponse());
         }
     }
 
@@ -83,7 +101,7 @@ public record ReplicationController(
      * Answers 200 with the encoded replies, even if requests fail, or 400 if the body is not a
      * valid batch.
      */
-    private void receive(RawRequest request, Consumer<BufferedResponse> answer) {
+    private void receive(RawRequest request, Consumer<BufferedResponse> respond) {
         String process =
                 Objects.requireNonNullElse(request.headers().get(HttpTransport.PROCESS_HEADER), "");
         Horizon horizon = HorizonHeader.parse(request.headers().get(HorizonHeader.NAME));
@@ -94,9 +112,10 @@ public record ReplicationController(
                     new ReplyCollector(
                             new RequestBatch(batch.header().withHorizon(horizon), batch.items()),
                             process,
-                            answer);
+                            respond);
         } catch (MalformedMessageException e) {
-            answer.accept(ProblemException.badRequest(String.valueOf(e.getMessage())).toResponse());
+            respond.accept(
+                    ProblemException.badRequest(String.valueOf(e.getMessage())).toResponse());
             return;
         }
         LinkFaults.Rule rule = linkFaults.rule(collector.batch.header().sender());
@@ -155,7 +174,8 @@ public record ReplicationController(
                 return;
             }
             headerExchange.observe(batch.header(), process);
-            long waitedMillis = (clock.monotonicNanos() - arrivedNanos) / 1_000_000;
+            long waitedMillis =
+                    TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos() - arrivedNanos);
             for (int i = 0; i < replies.size(); i++) {
                 RequestBatch.Item item = batch.items().get(i);
                 if (waitedMillis > item.timeoutMillis()) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -19,7 +20,7 @@ import java.util.function.LongSupplier;
 final class RingMismatchTracker {
 
     private static final Logger LOG = LoggerFactory.getLogger(RingMismatchTracker.class);
-    private static final long WARN_AFTER_NANOS = 3_000_000_000L;
+    private static final long WARN_AFTER_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private final LongSupplier nanoClock;
     private final Map<NodeId, Long> firstRefusalNanos = new TreeMap<>();

@@ -22,7 +22,11 @@ import java.util.List;
  */
 final class DiskFullDetector {
 
+    /**
+     * The size of the largest record; with less free space, a failed write counts as a full disk.
+     */
     private static final long MIN_FREE_BYTES = 8 << 20;
+
     private static final int MAX_MESSAGE_LENGTH = 1024;
     private static final String ENGLISH_MESSAGE = "No space left on device";
 

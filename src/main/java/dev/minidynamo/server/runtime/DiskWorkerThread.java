@@ -24,6 +24,9 @@ public final class DiskWorkerThread implements DiskWorker, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskWorkerThread.class);
 
+    /** Lets the last sync finish, but keeps a disk that hangs from blocking the shutdown. */
+    private static final long CLOSE_TIMEOUT_SECONDS = 10;
+
     private final ExecutorService thread;
     private final Scheduler loop;
     private final Consumer<Throwable> onFatalError;
@@ -69,12 +72,12 @@ public final class DiskWorkerThread implements DiskWorker, AutoCloseable {
         }
     }
 
-    /** Ends the thread after all submitted jobs; waits for at most ten seconds. */
+    /** Ends the thread after all submitted jobs, and waits for it for a limited time. */
     @Override
     public void close() {
         thread.shutdown();
         try {
-            thread.awaitTermination(10, TimeUnit.SECONDS);
+            thread.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

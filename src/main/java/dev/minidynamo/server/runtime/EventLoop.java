@@ -1,5 +1,6 @@
 package dev.minidynamo.server.runtime;
 
+import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.Scheduler;
 
 import org.slf4j.Logger;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
@@ -38,6 +40,9 @@ public final class EventLoop implements Scheduler, AutoCloseable {
      * anyway.
      */
     private static final int MAX_BUSY_ROUNDS = 8;
+
+    /** Keeps a task that hangs from blocking the shutdown. */
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
     private final Thread thread;
     private final Consumer<Throwable> onFatalError;
@@ -100,7 +105,9 @@ public final class EventLoop implements Scheduler, AutoCloseable {
     @Override
     public Timer after(long delayMillis, Runnable task) {
         ScheduledTask timer =
-                new ScheduledTask(System.nanoTime() + Math.max(0, delayMillis) * 1_000_000L, task);
+                new ScheduledTask(
+                        System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Math.max(0, delayMillis)),
+                        task);
         if (onLoop()) {
             timers.add(timer);
         } else {
@@ -149,7 +156,7 @@ public final class EventLoop implements Scheduler, AutoCloseable {
             return;
         }
         try {
-            thread.join(Duration.ofSeconds(5));
+            thread.join(CLOSE_TIMEOUT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -201,7 +208,7 @@ public final class EventLoop implements Scheduler, AutoCloseable {
         selecting = true;
         ScheduledTask next = timers.peek();
         long nanos = next == null ? Long.MAX_VALUE : next.dueNanos - System.nanoTime();
-        long millis = Math.ceilDiv(nanos, 1_000_000L);
+        long millis = Math.ceilDiv(nanos, Clock.NANOS_PER_MILLI);
         int served =
                 millis > 0 && submitted.isEmpty() && whenIdle.isEmpty()
                         ? selector.select(this::serve, millis)

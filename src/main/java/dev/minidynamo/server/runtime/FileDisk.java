@@ -106,7 +106,7 @@ public final class FileDisk implements Disk, AutoCloseable {
     /** Returns null if another process has locked the directory, or another node of this one. */
     private static @Nullable FileLock tryLock(FileChannel channel, Path root) throws IOException {
         try {
-            return channel.tryLock(LOCKED_BYTE, 1, false);
+            return channel.tryLock(LOCKED_BYTE, 1, /* shared= */ false);
         } catch (OverlappingFileLockException heldByThisProcess) {
             return null;
         } catch (IOException e) {
@@ -254,7 +254,15 @@ public final class FileDisk implements Disk, AutoCloseable {
         }
     }
 
-    private record OpenFile(Path path, FileChannel channel) implements DiskFile {
+    private static final class OpenFile implements DiskFile {
+
+        private final Path path;
+        private final FileChannel channel;
+
+        OpenFile(Path path, FileChannel channel) {
+            this.path = path;
+            this.channel = channel;
+        }
 
         @Override
         public long size() throws IOException {
