@@ -76,8 +76,8 @@ public record MembersReport(
                 Ring before, Ring after, ToDoubleFunction<NodeId> keysPerPartition) {
             Map<NodeId, Map<NodeId, Integer>> partitionsMoved = new TreeMap<>();
             for (int partition = 0; partition < Ring.PARTITIONS; partition++) {
-                List<NodeId> oldOwners = before.preferenceList(partition).primaries();
-                List<NodeId> newOwners = after.preferenceList(partition).primaries();
+                List<NodeId> oldOwners = before.preferenceList(partition).owners();
+                List<NodeId> newOwners = after.preferenceList(partition).owners();
                 List<NodeId> lost =
                         oldOwners.stream().filter(node -> !newOwners.contains(node)).toList();
                 List<NodeId> gained =

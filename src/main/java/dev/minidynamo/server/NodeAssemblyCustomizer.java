@@ -8,5 +8,5 @@ import dev.minidynamo.store.ports.NodeEnvironment;
 @FunctionalInterface
 public interface NodeAssemblyCustomizer {
 
-    NodeAssembly create(NodeOptions options, NodeEnvironment ports);
+    NodeAssembly create(NodeOptions options, NodeEnvironment environment);
 }

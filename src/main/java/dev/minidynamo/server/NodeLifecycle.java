@@ -55,7 +55,7 @@ public class NodeLifecycle implements SmartLifecycle {
                     transport.connect(node.ring().members().config(), node, linkFaults);
                     node.gossip().onChange(members -> transport.updatePeers(members.config()));
                     node.gossip().onLeft(this::endProcess);
-                    node.ringChanges().setFarewellMillis(drainMillis);
+                    node.ringChanges().setDrainMillis(drainMillis);
                     node.failureDetector()
                             .onSecondProcess(peer -> LOG.warn(NodeEventLog.runsTwice(peer)));
                     node.start();

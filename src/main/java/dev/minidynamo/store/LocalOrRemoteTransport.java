@@ -26,7 +26,7 @@ import java.util.function.UnaryOperator;
  */
 public final class LocalOrRemoteTransport implements Transport {
 
-    private static final Reply LATE =
+    private static final Reply LOCAL_TIMEOUT =
             new Reply.Failed(Reply.Failure.TIMEOUT, "the own disk did not answer");
 
     /** The reply if the ring has changed meanwhile. The request may have been carried out. */
@@ -54,16 +54,16 @@ public final class LocalOrRemoteTransport implements Transport {
             RingGossip gossip,
             PurgeHorizon horizon) {}
 
-    LocalOrRemoteTransport(NodeId self, NodeEnvironment ports, Ring ring) {
+    LocalOrRemoteTransport(NodeId self, NodeEnvironment environment, Ring ring) {
         this.ring = ring;
         this.self = self;
-        this.clock = ports.clock();
-        this.scheduler = ports.scheduler();
-        this.remote = ports.remote();
+        this.clock = environment.clock();
+        this.scheduler = environment.scheduler();
+        this.remote = environment.remote();
     }
 
-    void connect(Parts all) {
-        parts = all;
+    void connect(Parts connected) {
+        parts = connected;
     }
 
     RequestHandler handler() {
@@ -109,12 +109,12 @@ public final class LocalOrRemoteTransport implements Transport {
             return fingerprint != ring.fingerprint() && !request.isAboutTheRing();
         }
 
-        long leftMillis() {
+        long remainingMillis() {
             return (deadlineNanos - clock.monotonicNanos()) / Clock.NANOS_PER_MILLI;
         }
 
         void answerIfLate(Reply reply) {
-            timer = scheduler.after(Math.max(0, leftMillis()) + 1, () -> answer(reply));
+            timer = scheduler.after(Math.max(0, remainingMillis()) + 1, () -> answer(reply));
         }
 
         void answer(Reply reply) {
@@ -135,13 +135,13 @@ public final class LocalOrRemoteTransport implements Transport {
             Consumer<Reply> onReply) {
         Call call = new Call(to, request, priority, timeoutMillis, onReply);
         if (to.equals(self)) {
-            scheduler.execute(() -> handleHere(call));
+            scheduler.execute(() -> handleLocally(call));
         } else {
-            sendAway(call, timeoutMillis);
+            sendRemotely(call, timeoutMillis);
         }
     }
 
-    private void handleHere(Call call) {
+    private void handleLocally(Call call) {
         if (call.isOutdated()) {
             call.answer(RING_CHANGED);
         } else if (!scheduler.attempt(
@@ -149,7 +149,7 @@ public final class LocalOrRemoteTransport implements Transport {
             call.answer(new Reply.Failed(Reply.Failure.BROKEN, "this node failed, by a bug"));
         }
         if (!call.answered) {
-            call.answerIfLate(LATE);
+            call.answerIfLate(LOCAL_TIMEOUT);
         }
     }
 
@@ -159,13 +159,13 @@ public final class LocalOrRemoteTransport implements Transport {
      * sent once more. Otherwise, the caller gets the refusal, and has to look up the owners of the
      * key again.
      */
-    private void sendAway(Call call, long timeoutMillis) {
-        long sent = clock.monotonicNanos();
-        Consumer<Reply> heard =
+    private void sendRemotely(Call call, long timeoutMillis) {
+        long sentNanos = clock.monotonicNanos();
+        Consumer<Reply> onReceived =
                 received -> {
                     if (!(call.request instanceof Request.Ping)) {
-                        long took = clock.monotonicNanos() - sent;
-                        parts.failureDetector.observe(call.to, received, took);
+                        long elapsedNanos = clock.monotonicNanos() - sentNanos;
+                        parts.failureDetector.observe(call.to, received, elapsedNanos);
                     }
                     Reply reply = isOfAnotherRing(call, received) ? RING_CHANGED : received;
                     if (!call.repeated
@@ -177,7 +177,7 @@ public final class LocalOrRemoteTransport implements Transport {
                         call.answer(hasOutdatedCell(call.to, reply) ? Replica.OUTDATED : reply);
                     }
                 };
-        remote.send(call.to, call.request, call.priority, timeoutMillis, heard);
+        remote.send(call.to, call.request, call.priority, timeoutMillis, onReceived);
     }
 
     /**
@@ -197,16 +197,16 @@ public final class LocalOrRemoteTransport implements Transport {
         return switch (reply) {
             case Reply.Found(Cell cell) -> parts.horizon.isOutdated(from, cell);
             case Reply.Cells(List<Reply.KeyCell> cells) ->
-                    cells.stream().anyMatch(one -> parts.horizon.isOutdated(from, one.cell()));
+                    cells.stream().anyMatch(copy -> parts.horizon.isOutdated(from, copy.cell()));
             default -> false;
         };
     }
 
     private void sendAgain(Call call, Reply refusal) {
-        if (!call.answered && call.leftMillis() > 0 && !call.isOutdated()) {
+        if (!call.answered && call.remainingMillis() > 0 && !call.isOutdated()) {
             call.timer.cancel();
             call.repeated = true;
-            sendAway(call, call.leftMillis());
+            sendRemotely(call, call.remainingMillis());
         } else {
             call.answer(refusal);
         }

@@ -29,8 +29,14 @@ import java.util.Map;
  */
 public final class NodeEventLog {
 
+    /** One event then sums up a second, so that a busy node does not flood the timeline. */
     private static final long PERIOD_MILLIS = 1_000;
-    private static final int KEPT = 200;
+
+    /**
+     * Every status contains all events, and the dashboard asks for it far more often than they fill
+     * up.
+     */
+    private static final int MAX_EVENTS = 200;
 
     private final WalStore store;
     private final HintManager hintManager;
@@ -43,7 +49,7 @@ public final class NodeEventLog {
     private final ArrayDeque<NodeEvent> events = new ArrayDeque<>();
 
     /** The counters at the last check, by the kind of event that reports an increase. */
-    private final Map<String, Long> counted = new HashMap<>();
+    private final Map<String, Long> lastCounts = new HashMap<>();
 
     /** The number of hints lost since the last check, by their target and the reason. */
     private final Map<String, Long> lostHints = new LinkedHashMap<>();
@@ -52,7 +58,7 @@ public final class NodeEventLog {
     private Scheduler.Timer timer = () -> {};
     private long snapshotAtMillis;
     private boolean mayAnswer;
-    private String otherFile = "";
+    private String fileMessage = "";
 
     NodeEventLog(
             WalStore store,
@@ -76,7 +82,7 @@ public final class NodeEventLog {
     }
 
     private void add(String kind, String text) {
-        if (events.size() == KEPT) {
+        if (events.size() == MAX_EVENTS) {
             events.remove();
         }
         events.add(new NodeEvent(++sequence, environment.clock().wallMillis(), kind, text));
@@ -130,10 +136,10 @@ public final class NodeEventLog {
 
     private void poll() {
         String refusal = ringChanges.fileRefusal();
-        String other = refusal.isEmpty() ? ringChanges.fileDifference() : refusal;
-        if (!other.equals(otherFile)) {
-            otherFile = other;
-            add("nodes_file", other.isEmpty() ? "nodes.json names the members." : other);
+        String message = refusal.isEmpty() ? ringChanges.fileDifference() : refusal;
+        if (!message.equals(fileMessage)) {
+            fileMessage = message;
+            add("nodes_file", message.isEmpty() ? "nodes.json names the members." : message);
             if (!refusal.isEmpty()) {
                 environment.progress().accept(refusal);
             }
@@ -151,11 +157,11 @@ public final class NodeEventLog {
         long delivered = hints.stream().mapToLong(HintStatus.Target::delivered).sum();
         long repairs = coordinator.status().repairs();
         long pulled = antiEntropy.status().totalPulled();
-        noteMore("hint_stored", stored, "hint", "stored");
-        noteMore("repaired", repairs, "stale replica", "repaired");
-        noteMore("hint_delivered", delivered, "hint", "delivered");
-        noteMore("pulled", pulled, "key", "pulled by anti-entropy");
-        noteStorage(store.status());
+        addIfIncreased("hint_stored", stored, "hint", "stored");
+        addIfIncreased("repaired", repairs, "stale replica", "repaired");
+        addIfIncreased("hint_delivered", delivered, "hint", "delivered");
+        addIfIncreased("pulled", pulled, "key", "pulled by anti-entropy");
+        addStorageEvents(store.status());
         if (mayAnswer != mayAnswerNow()) {
             mayAnswer = !mayAnswer;
             String now = mayAnswer ? "Has caught up and counts in reads." : "Must catch up first.";
@@ -163,7 +169,7 @@ public final class NodeEventLog {
         }
     }
 
-    private void noteStorage(StoreStatus status) {
+    private void addStorageEvents(StoreStatus status) {
         StoreStatus.Snapshot snapshot = status.snapshot();
         if (snapshot.atMillis() != snapshotAtMillis) {
             snapshotAtMillis = snapshot.atMillis();
@@ -171,18 +177,19 @@ public final class NodeEventLog {
             long took = snapshot.tookMillis();
             add("snapshot", "The index is on disk: " + bytes + " in " + took + " ms.");
         }
-        noteMore("compacted", status.compaction().segments(), "segment", "of the log compacted");
+        addIfIncreased(
+                "compacted", status.compaction().segments(), "segment", "of the log compacted");
     }
 
-    private void noteMore(String kind, long now, String what, String done) {
-        Long before = counted.put(kind, now);
-        long more = now - (before == null ? 0 : before);
-        if (more > 0) {
-            add(kind, count(more, what) + " " + done + ".");
+    private void addIfIncreased(String kind, long now, String noun, String verb) {
+        Long before = lastCounts.put(kind, now);
+        long increase = now - (before == null ? 0 : before);
+        if (increase > 0) {
+            add(kind, count(increase, noun) + " " + verb + ".");
         }
     }
 
-    private static String count(long number, String what) {
-        return number + " " + what + (number == 1 ? "" : "s");
+    private static String count(long number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
     }
 }

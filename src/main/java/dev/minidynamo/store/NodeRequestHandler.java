@@ -98,9 +98,9 @@ final class NodeRequestHandler implements RequestHandler {
                                     antiEntropy.blankMillisAgo(),
                                     failureDetector.peer(from).mark()));
             case Request.TreeHashes hashes ->
-                    onReply.accept(antiEntropy.answers().treeHashes(from, hashes));
-            case Request.LeafList leaves -> onReply.accept(antiEntropy.answers().leafList(leaves));
-            case Request.Fetch fetch -> antiEntropy.answers().fetch(from, fetch, onReply);
+                    onReply.accept(antiEntropy.handler().treeHashes(from, hashes));
+            case Request.LeafList leaves -> onReply.accept(antiEntropy.handler().leafList(leaves));
+            case Request.Fetch fetch -> antiEntropy.handler().fetch(from, fetch, onReply);
             case Request.ConfirmTombstones confirm -> reaper.confirm(from, confirm, onReply);
             case Request.ReapTombstones reap -> reaper.reap(reap, onReply);
             case Request.ShareRing(Membership theirs) -> gossip.share(theirs, onReply);

@@ -30,11 +30,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TimestampGuard implements VersionSource {
 
+    /**
+     * Several writes fit into {@link #BOUND_AHEAD_MILLIS}, so that one slow write delays no client.
+     */
     private static final long PERIOD_MILLIS = 500;
-    private static final long AHEAD_MILLIS = 3_000;
-    private static final long STEP_MILLIS = 200;
-    private static final long SOME_CLOCKS_NANOS = 2_000_000_000L;
-    private static final long NO_CLOCKS_NANOS = 10_000_000_000L;
+
+    /** How far the bound is ahead of the wall clock. A quick restart may have to wait this long. */
+    private static final long BOUND_AHEAD_MILLIS = 3_000;
+
+    /**
+     * How far the bound is at least above the hybrid clock, which may be ahead of the wall clock.
+     */
+    private static final long MIN_RAISE_MILLIS = 200;
+
+    /** A few heartbeats; a peer that has not answered by then may be down. */
+    private static final long WAIT_FOR_ALL_CLOCKS_NANOS = 2_000_000_000L;
+
+    /** A node that reaches no majority must still take sloppy writes after some time. */
+    private static final long WAIT_FOR_MOST_CLOCKS_NANOS = 10_000_000_000L;
 
     private final NodeId self;
     private final WalStore store;
@@ -74,7 +87,7 @@ public final class TimestampGuard implements VersionSource {
 
     void start() {
         startedNanos = clock.monotonicNanos();
-        noteStep();
+        detectClockJump();
         timer = scheduler.every(PERIOD_MILLIS, () -> persist(/* writeIsWaiting= */ false));
         persist(/* writeIsWaiting= */ false);
     }
@@ -88,7 +101,7 @@ public final class TimestampGuard implements VersionSource {
      * majority's, and the next timestamp must lie below the durable bound. If the bound is too low,
      * a higher one is written.
      */
-    private boolean mayStamp() {
+    private boolean mayAssign() {
         if (isAhead() || !isAboveFloor()) {
             return false;
         }
@@ -109,7 +122,8 @@ public final class TimestampGuard implements VersionSource {
      */
     private boolean isAboveFloor() {
         if (isNear(hlc.floor() >>> Version.COUNTER_BITS)
-                || clock.monotonicNanos() - startedNanos > AHEAD_MILLIS * Clock.NANOS_PER_MILLI) {
+                || clock.monotonicNanos() - startedNanos
+                        > BOUND_AHEAD_MILLIS * Clock.NANOS_PER_MILLI) {
             hlc.observe(hlc.floor());
         }
         return hlc.last() >= hlc.floor();
@@ -142,7 +156,7 @@ public final class TimestampGuard implements VersionSource {
 
     @Override
     public @Nullable Version next() {
-        return mayStamp() ? new Version(hlc.next(), self, store.incarnation()) : null;
+        return mayAssign() ? new Version(hlc.next(), self, store.incarnation()) : null;
     }
 
     @Override
@@ -177,7 +191,7 @@ public final class TimestampGuard implements VersionSource {
         return hlc.last();
     }
 
-    private void noteStep() {
+    private void detectClockJump() {
         long ahead = clock.wallMillis() - clock.monotonicMillis();
         if (ahead - wallAheadMillis > maxDriftMillis) {
             steadyFromNanos = clock.monotonicNanos();
@@ -186,12 +200,12 @@ public final class TimestampGuard implements VersionSource {
     }
 
     private long nextBound(boolean writeIsWaiting) {
-        noteStep();
+        detectClockJump();
         if (isAhead() || !clocksAreKnown(writeIsWaiting)) {
             return bound;
         }
-        long above = hlc.last() + 1 + Version.timestampOf(STEP_MILLIS);
-        long ahead = Version.timestampOf(clock.wallMillis() + AHEAD_MILLIS);
+        long above = hlc.last() + 1 + Version.timestampOf(MIN_RAISE_MILLIS);
+        long ahead = Version.timestampOf(clock.wallMillis() + BOUND_AHEAD_MILLIS);
         return Math.max(bound, Math.max(above, ahead));
     }
 
@@ -199,8 +213,8 @@ public final class TimestampGuard implements VersionSource {
         long steady = clock.monotonicNanos() - steadyFromNanos;
         double share = failureDetector.knownClocks();
         return share >= 1
-                || (writeIsWaiting && steady >= NO_CLOCKS_NANOS)
-                || (share > 0.5 && steady >= SOME_CLOCKS_NANOS);
+                || (writeIsWaiting && steady >= WAIT_FOR_MOST_CLOCKS_NANOS)
+                || (share > 0.5 && steady >= WAIT_FOR_ALL_CLOCKS_NANOS);
     }
 
     private void persist(boolean writeIsWaiting) {

@@ -90,9 +90,9 @@ class DynamoPaperTest {
         Ring after = new Ring(before.members().with(SimClusterSpec.member(5)));
         NodeId newcomer = SimClusterSpec.id(5);
         for (int partition = 0; partition < Ring.PARTITIONS; partition++) {
-            List<NodeId> now = after.preferenceList(partition).primaries();
+            List<NodeId> now = after.preferenceList(partition).owners();
             List<NodeId> others = now.stream().filter(node -> !node.equals(newcomer)).toList();
-            assertThat(before.preferenceList(partition).primaries()).containsAll(others);
+            assertThat(before.preferenceList(partition).owners()).containsAll(others);
         }
     }
 
@@ -193,7 +193,7 @@ class DynamoPaperTest {
         }
         List<Key> owned =
                 keys.stream()
-                        .filter(key -> node.ring().preferenceList(key).isPrimary(added.id))
+                        .filter(key -> node.ring().preferenceList(key).isOwner(added.id))
                         .toList();
         return !owned.isEmpty()
                 && owned.stream().allMatch(key -> node.store().version(key) != null);

@@ -79,7 +79,7 @@ class SeedRunnerTest {
 
     @Tag("thorough")
     @Test
-    void theAddressOfAFailureOpensWhenTheAnswerIsGivenThatCannotBe() {
+    void theLinkOfAFailureOpensAtTheWrongAnswer() {
         SimNodeFactory mutant =
                 mutant("a strict write is stamped by its coordinator's clock alone");
         Matcher report = reportOf(mutant);

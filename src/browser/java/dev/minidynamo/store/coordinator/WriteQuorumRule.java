@@ -1,7 +1,6 @@
 package dev.minidynamo.store.coordinator;
 
 import dev.minidynamo.teaching.exercises.RuleExercise;
-import dev.minidynamo.teaching.exercises.VisitorRule;
 
 import java.util.List;
 import java.util.function.Predicate;
@@ -17,17 +16,19 @@ final class WriteQuorumRule {
     private WriteQuorumRule() {}
 
     static int filled(List<RoundParticipant> participants, Predicate<RoundParticipant> hasCopy) {
-        boolean forecast = participants.stream().anyMatch(one -> one.isOpen() && hasCopy.test(one));
+        boolean forecast =
+                participants.stream().anyMatch(node -> node.isOpen() && hasCopy.test(node));
         if (VisitorRule.replaces(RuleExercise.COPIES) && !forecast) {
             return VisitorRule.copies(
-                    participants.stream().map(one -> facts(one, hasCopy.test(one))).toList());
+                    participants.stream().map(node -> facts(node, hasCopy.test(node))).toList());
         }
-        return (int) participants.stream().filter(hasCopy).map(one -> one.owner).distinct().count();
+        return (int)
+                participants.stream().filter(hasCopy).map(node -> node.owner).distinct().count();
     }
 
-    private static VisitorRule.Copy facts(RoundParticipant one, boolean stored) {
-        String standsInFor = one.isOwner() ? null : one.owner.value();
-        boolean up = one.answer != ReplicaAnswer.Kind.DOWN;
-        return new VisitorRule.Copy(one.node.value(), stored, up, standsInFor);
+    private static VisitorRule.Copy facts(RoundParticipant node, boolean stored) {
+        String standsInFor = node.isOwner() ? null : node.owner.value();
+        boolean up = node.answer != ReplicaAnswer.Kind.DOWN;
+        return new VisitorRule.Copy(node.id.value(), stored, up, standsInFor);
     }
 }

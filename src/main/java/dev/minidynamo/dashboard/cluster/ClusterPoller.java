@@ -152,7 +152,7 @@ public final class ClusterPoller {
                     http.getJson(newest.address(), "/debug/ring", RingReport.class, TIMEOUT)
                             .members();
             if (next.config().cluster().equals(now.config().cluster())) {
-                ring.become(new Ring(next));
+                ring.replaceWith(new Ring(next));
                 supervisor.updateMembers(next.config());
             }
         } catch (IOException | IllegalArgumentException e) {

@@ -242,7 +242,7 @@ public record ClusterSnapshot(
      */
     private Set<List<NodeId>> owners() {
         return ring.preferenceLists().stream()
-                .map(PreferenceList::primaries)
+                .map(PreferenceList::owners)
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
@@ -261,7 +261,7 @@ public record ClusterSnapshot(
         Set<List<NodeId>> holders = owners();
         any.stream()
                 .mapToObj(partition ->
-                        ring.preferenceList(partition).primaries().stream()
+                        ring.preferenceList(partition).owners().stream()
                                 .filter(node -> !pending.getOrDefault(node, none).get(partition))
                                 .toList())
                 .filter(withData -> !withData.isEmpty())

@@ -122,7 +122,7 @@ public record RingChangePreview(
     }
 
     private static NodeId firstOwner(Ring ring, int partition) {
-        return ring.preferenceList(partition).primaries().getFirst();
+        return ring.preferenceList(partition).owners().getFirst();
     }
 
     /**

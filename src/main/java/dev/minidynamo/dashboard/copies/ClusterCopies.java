@@ -22,7 +22,7 @@ public record ClusterCopies(
     }
 
     public KeyCopyComparison compare(Key key, Ring ring) {
-        return KeyCopyComparison.of(key, ring.preferenceList(key).primaries(), nodes);
+        return KeyCopyComparison.of(key, ring.preferenceList(key).owners(), nodes);
     }
 
     /** Whether every node that answers has said what it has of a key. */

@@ -143,7 +143,7 @@ public record RingGeometry(List<Node> nodes, List<Line> lines) {
         NodeId id = node.view().id();
         BitSet pending = new BitSet();
         node.report().pending().stream()
-                .filter(p -> ring.preferenceList(p).primaries().getFirst().equals(id))
+                .filter(p -> ring.preferenceList(p).owners().getFirst().equals(id))
                 .forEach(pending::set);
         double each = 360.0 / Ring.PARTITIONS;
         return dashes(

@@ -47,7 +47,7 @@ final class ScenarioKeySet {
         for (int i = 0; i < MAX_CANDIDATES; i++) {
             String key = cluster.key(i);
             PreferenceList preferenceList = preferenceList(cluster, key);
-            if (preferenceList.isPrimary(new NodeId(owner))) {
+            if (preferenceList.isOwner(new NodeId(owner))) {
                 List<NodeId> fallback = preferenceList.fallbacks().stream().limit(1).toList();
                 List<String> keys = byFallback.computeIfAbsent(fallback, _ -> new ArrayList<>());
                 keys.add(key);
@@ -65,7 +65,7 @@ final class ScenarioKeySet {
         List<NodeId> two = cluster.ring().nodes().stream().limit(2).toList();
         return IntStream.range(0, MAX_CANDIDATES)
                 .mapToObj(i -> prefix + cluster.key("cart" + i))
-                .filter(key -> preferenceList(cluster, key).primaries().containsAll(two))
+                .filter(key -> preferenceList(cluster, key).owners().containsAll(two))
                 .findFirst()
                 .orElseThrow(() ->
                         new ScenarioFailedException(
@@ -121,7 +121,7 @@ final class ScenarioKeySet {
         return all.stream()
                 .allMatch(key ->
                         holders(key, coordinator)
-                                .containsAll(preferenceList(cluster, key).primaries()));
+                                .containsAll(preferenceList(cluster, key).owners()));
     }
 
     /**
@@ -133,7 +133,7 @@ final class ScenarioKeySet {
         for (String key : all) {
             Set<NodeId> holders = holders(key, coordinator);
             cluster.check(
-                    holders.equals(Set.copyOf(preferenceList(cluster, key).primaries())),
+                    holders.equals(Set.copyOf(preferenceList(cluster, key).owners())),
                     key + " is not on the nodes that the ring assigns to it.");
             holders.forEach(node -> counts.merge(node, 1, Integer::sum));
         }

@@ -145,7 +145,7 @@ public final class ExplainResponseBuilder {
                 UriKeyParser.encode(key.bytes()),
                 String.format("%016x", token),
                 Ring.partitionOf(token),
-                names(nodes.primaries()),
+                names(nodes.owners()),
                 names(nodes.fallbacks()));
     }
 

@@ -34,7 +34,10 @@ import java.util.function.Consumer;
  */
 public final class AntiEntropyHandler {
 
+    /** Bounds the work of one request. Peers ask for far fewer leaves. */
     private static final int MAX_LEAVES = 4_096;
+
+    /** Bounds the work of one request. Peers ask for far fewer cells. */
     private static final int MAX_TOKENS = 4_096;
 
     /** The size in bytes at which an answer ends. The last cell may exceed it. */
@@ -44,7 +47,7 @@ public final class AntiEntropyHandler {
     private final WalStore store;
     private final MerkleTree tree;
     private final FailureDetector failureDetector;
-    private final StartupReadEligibility start;
+    private final StartupReadEligibility startup;
     private final UnfinishedRingChanges earlierRings;
     private final PartitionCatchUpTracker partitions;
     private final CatchUpManager catchUp;
@@ -59,7 +62,7 @@ public final class AntiEntropyHandler {
             WalStore store,
             MerkleTree tree,
             FailureDetector failureDetector,
-            StartupReadEligibility start,
+            StartupReadEligibility startup,
             UnfinishedRingChanges earlierRings,
             PartitionCatchUpTracker partitions,
             CatchUpManager catchUp,
@@ -69,7 +72,7 @@ public final class AntiEntropyHandler {
         this.store = store;
         this.tree = tree;
         this.failureDetector = failureDetector;
-        this.start = start;
+        this.startup = startup;
         this.earlierRings = earlierRings;
         this.partitions = partitions;
         this.catchUp = catchUp;
@@ -90,7 +93,7 @@ public final class AntiEntropyHandler {
      * tree node, it returns a wrong hash, so that the peer finds a difference.
      */
     public Reply treeHashes(NodeId from, Request.TreeHashes request) {
-        partitions.noticeDamage();
+        partitions.markDamagedAsLost();
         int level = request.level();
         try {
             if (request.indexes().size() > MerkleTree.width(level)) {
@@ -111,17 +114,17 @@ public final class AntiEntropyHandler {
         if (request.leaves().size() > MAX_LEAVES) {
             return unsupported("more than " + MAX_LEAVES + " leaves asked for");
         }
-        partitions.noticeDamage();
+        partitions.markDamagedAsLost();
         List<LeafEntry> entries = new ArrayList<>();
         for (int leaf : request.leaves()) {
             if (leaf < 0 || leaf >= MerkleTree.LEAVES) {
                 return unsupported("there is no leaf " + leaf);
             }
             int partition = leaf / MerkleTree.LEAVES_PER_PARTITION;
-            boolean whole = earlierRings.hasLostNothing(partition);
-            boolean answers = catchUp.mayAnswerWithin(MerkleTree.LEAF_LEVEL, leaf);
-            if (!answers || (whole && !tree.owned().get(partition))) {
-                entries.add(MerkleWalk.mark(leaf, whole));
+            boolean lostNothing = earlierRings.hasLostNothing(partition);
+            boolean mayAnswer = catchUp.mayAnswerWithin(MerkleTree.LEAF_LEVEL, leaf);
+            if (!mayAnswer || (lostNothing && !tree.owned().get(partition))) {
+                entries.add(MerkleWalk.mark(leaf, lostNothing));
             }
             for (MerkleLeafEntry entry : store.leaf(leaf)) {
                 entries.add(new LeafEntry(entry.token(), entry.timestamp(), entry.hash()));
@@ -131,7 +134,7 @@ public final class AntiEntropyHandler {
     }
 
     public void fetch(NodeId from, Request.Fetch request, Consumer<Reply> onReply) {
-        if (!start.isPassed() && failureDetector.mayAnswer(from)) {
+        if (!startup.isPassed() && failureDetector.mayAnswer(from)) {
             onReply.accept(
                     new Reply.Refused(
                             Reason.NOT_SYNCHRONISED,
@@ -156,11 +159,11 @@ public final class AntiEntropyHandler {
 
     private void read(
             Deque<Long> tokens,
-            long room,
+            long remainingBytes,
             List<KeyCell> cells,
             DiskReadPacer pacer,
             Runnable done) {
-        if (tokens.isEmpty() || room <= 0) {
+        if (tokens.isEmpty() || remainingBytes <= 0) {
             done.run();
             return;
         }
@@ -169,7 +172,8 @@ public final class AntiEntropyHandler {
                 () -> {
                     List<KeyCell> found = store.byToken(token);
                     cells.addAll(found);
-                    long left = room - found.stream().mapToLong(MerkleSync::bytesOf).sum();
+                    long left =
+                            remainingBytes - found.stream().mapToLong(MerkleSync::bytesOf).sum();
                     pacer.next(() -> read(tokens, left, cells, pacer, done));
                 };
         store.onceReadable(token, read, done);

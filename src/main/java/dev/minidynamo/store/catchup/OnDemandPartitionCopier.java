@@ -59,10 +59,13 @@ final class OnDemandPartitionCopier {
     }
 
     private void begin(int partition) {
-        BitSet one = PartitionSets.range(partition, partition + 1);
+        BitSet selection = PartitionSets.range(partition, partition + 1);
         long changes = partitions.changes;
         List<MerkleSync> open = new ArrayList<>();
-        earlierRings.sources(one).keySet().forEach(peer -> open.add(syncs.ofAllEntries(peer, one)));
+        earlierRings
+                .sources(selection)
+                .keySet()
+                .forEach(peer -> open.add(syncs.ofAllEntries(peer, selection)));
         if (open.isEmpty()) {
             end(partition);
         }
@@ -70,7 +73,7 @@ final class OnDemandPartitionCopier {
             round.start(() -> {
                 open.remove(round);
                 if (changes == partitions.changes) {
-                    partitions.noteCopied(List.of(round), one);
+                    partitions.recordCopied(List.of(round), selection);
                 }
                 if (open.isEmpty() || !partitions.isToCopy(partition)) {
                     open.forEach(MerkleSync::cancel);

@@ -23,7 +23,10 @@ import java.util.Deque;
  */
 public final class OwnershipHandoff {
 
+    /** Bounds the values that are in memory at once. */
     private static final int MAX_BATCH_KEYS = 256;
+
+    /** The minimum pause between two batches, which leaves time for clients. */
     private static final long PAUSE_MILLIS = 20;
 
     private final NodeId self;
@@ -74,16 +77,16 @@ public final class OwnershipHandoff {
     /**
      * Hands over the next copies, unless some are still under way or have just been handed over.
      */
-    public void pass() {
+    public void handOverBatch() {
         if (underWay > 0 || pausing || tree.notOwned() == 0) {
             return;
         }
-        BitSet strays = tree.strays();
+        BitSet notOwned = tree.partitionsNotOwned();
         for (int i = 0; i < MerkleTree.LEAVES && tokens.size() < batchSize(); i++) {
             int leaf = cursor;
             cursor = (cursor + 1) % MerkleTree.LEAVES;
             int partition = leaf / MerkleTree.LEAVES_PER_PARTITION;
-            if (strays.get(partition)
+            if (notOwned.get(partition)
                     && ring.owners(partition).stream().allMatch(failureDetector::isUp)) {
                 store.leaf(leaf).stream().map(MerkleLeafEntry::token).forEach(tokens::add);
             }
@@ -135,6 +138,6 @@ public final class OwnershipHandoff {
 
     private void resume() {
         pausing = false;
-        pass();
+        handOverBatch();
     }
 }

@@ -24,9 +24,9 @@ public final class PartitionCatchUpTracker {
     private final NodeId self;
     private final WalStore store;
     private final MerkleTree tree;
-    private final UnfinishedRingChanges earlier;
+    private final UnfinishedRingChanges earlierRings;
 
-    private final CompletePartitionsFile complete;
+    private final CompletePartitionsFile completeFile;
 
     /** The partitions that this node still has to compare with their other owners. */
     final BitSet toCompare = new BitSet();
@@ -46,15 +46,15 @@ public final class PartitionCatchUpTracker {
     private boolean writing;
 
     public PartitionCatchUpTracker(
-            NodeId self, WalStore store, MerkleTree tree, UnfinishedRingChanges earlier) {
+            NodeId self, WalStore store, MerkleTree tree, UnfinishedRingChanges earlierRings) {
         this.self = self;
         this.store = store;
         this.tree = tree;
-        this.earlier = earlier;
-        this.complete = store.completePartitions();
-        this.gained = PartitionSets.without(tree.owned(), complete.known());
-        toCopy.or(earlier.toCopy(tree.owned()));
-        lose(earlier.isEmpty() ? gained : earlier.lostAmong(gained));
+        this.earlierRings = earlierRings;
+        this.completeFile = store.completePartitions();
+        this.gained = PartitionSets.without(tree.owned(), completeFile.known());
+        toCopy.or(earlierRings.toCopy(tree.owned()));
+        markLost(earlierRings.isEmpty() ? gained : earlierRings.lostAmong(gained));
     }
 
     // ---- the state of the partitions
@@ -80,7 +80,7 @@ public final class PartitionCatchUpTracker {
 
     /** Whether a change of the ring may be unfinished, on this node or on others. */
     public boolean isChanging() {
-        return !toCopy.isEmpty() || !earlier.isEmpty();
+        return !toCopy.isEmpty() || !earlierRings.isEmpty();
     }
 
     /** Whether nothing but a copy from earlier owners keeps this node from answering. */
@@ -94,33 +94,33 @@ public final class PartitionCatchUpTracker {
      * Records that this node may have lost something of these partitions. It has to compare them
      * with their other owners, and its own copies do not count for an earlier ring.
      */
-    void lose(BitSet these) {
-        if (!these.isEmpty()) {
-            BitSet owned = PartitionSets.and(these, tree.owned());
-            earlier.lose(these);
+    void markLost(BitSet partitions) {
+        if (!partitions.isEmpty()) {
+            BitSet owned = PartitionSets.and(partitions, tree.owned());
+            earlierRings.markLost(partitions);
             toCompare.or(owned);
-            toCopy.or(earlier.toCopy(owned));
+            toCopy.or(earlierRings.toCopy(owned));
             changes++;
             outdated = true;
         }
     }
 
     /** Treats the partitions with damaged records as lost. */
-    public void noticeDamage() {
-        lose(partitionsOf(store.damagedLeaves()));
+    public void markDamagedAsLost() {
+        markLost(partitionsOf(store.damagedLeaves()));
     }
 
     /** Adds the partitions that are new to this node, and removes those that it no longer owns. */
     void ringChanged(Ring before) {
-        earlier.add(before);
-        BitSet more = PartitionSets.without(tree.owned(), before.ownedBy(self));
-        gained.or(more);
+        earlierRings.add(before);
+        BitSet added = PartitionSets.without(tree.owned(), before.ownedBy(self));
+        gained.or(added);
         gained.and(tree.owned());
         toCompare.and(tree.owned());
         toCopy.clear();
-        toCopy.or(earlier.toCopy(tree.owned()));
-        if (earlier.isEmpty()) {
-            lose(more);
+        toCopy.or(earlierRings.toCopy(tree.owned()));
+        if (earlierRings.isEmpty()) {
+            markLost(added);
         }
         changes++;
         outdated = true;
@@ -129,18 +129,18 @@ public final class PartitionCatchUpTracker {
     /**
      * Records that partitions have been compared with their other owners.
      *
-     * @param everything whether N-W+1 of these owners may answer for them, so that this node has
+     * @param hasAllWrites whether N-W+1 of these owners may answer for them, so that this node has
      *     everything now. Otherwise it still needs the copies of the earlier owners. If it does not
      *     know these, it waits until all members have handed over their copies.
      */
-    void compared(BitSet these, boolean everything) {
-        toCompare.andNot(these);
-        if (everything) {
-            toCopy.andNot(these);
-        } else if (earlier.isEmpty()) {
-            toCopy.or(PartitionSets.and(these, gained));
+    void compared(BitSet partitions, boolean hasAllWrites) {
+        toCompare.andNot(partitions);
+        if (hasAllWrites) {
+            toCopy.andNot(partitions);
+        } else if (earlierRings.isEmpty()) {
+            toCopy.or(PartitionSets.and(partitions, gained));
         }
-        add(PartitionSets.without(these, toCopy));
+        markComplete(PartitionSets.without(partitions, toCopy));
     }
 
     /**
@@ -149,15 +149,15 @@ public final class PartitionCatchUpTracker {
      *
      * @param within the only partitions that can have become complete
      */
-    boolean noteCopied(Collection<MerkleSync> rounds, BitSet within) {
-        if (earlier.isEmpty()) {
+    boolean recordCopied(Collection<MerkleSync> rounds, BitSet within) {
+        if (earlierRings.isEmpty()) {
             return false;
         }
-        rounds.forEach(earlier::note);
+        rounds.forEach(earlierRings::recordCopied);
         BitSet copied = PartitionSets.without(PartitionSets.and(within, toCopy), toCompare);
-        copied.andNot(earlier.toCopy(copied));
+        copied.andNot(earlierRings.toCopy(copied));
         toCopy.andNot(copied);
-        add(copied);
+        markComplete(copied);
         return !copied.isEmpty();
     }
 
@@ -167,26 +167,26 @@ public final class PartitionCatchUpTracker {
      * compared.
      */
     void changeEnded() {
-        outdated |= !earlier.isEmpty();
-        earlier.clear();
-        add(PartitionSets.without(toCopy, toCompare));
+        outdated |= !earlierRings.isEmpty();
+        earlierRings.clear();
+        markComplete(PartitionSets.without(toCopy, toCompare));
         toCopy.clear();
     }
 
-    private void add(BitSet whole) {
-        gained.andNot(whole);
-        earlier.regain(whole);
-        complete.add(whole);
+    private void markComplete(BitSet complete) {
+        gained.andNot(complete);
+        earlierRings.regain(complete);
+        completeFile.add(complete);
     }
 
     // ---- the file of complete partitions
 
-    boolean isNoted() {
+    boolean isPersisted() {
         return !outdated && !writing;
     }
 
     void write(Runnable durable) {
-        complete.write(durable);
+        completeFile.write(durable);
     }
 
     private static BitSet partitionsOf(BitSet leaves) {
@@ -203,14 +203,14 @@ public final class PartitionCatchUpTracker {
      *
      * @param written runs once the file is up to date, but not if it already was
      */
-    void noteLosses(Runnable written) {
+    void persistLosses(Runnable written) {
         if (writing || !outdated) {
             return;
         }
         BitSet leaves = store.damagedLeaves();
-        BitSet whole = PartitionSets.and(complete.known(), tree.owned());
-        whole.andNot(partitionsOf(leaves));
-        whole.andNot(toCopy);
+        BitSet complete = PartitionSets.and(completeFile.known(), tree.owned());
+        complete.andNot(partitionsOf(leaves));
+        complete.andNot(toCopy);
         writing = true;
         outdated = false;
         Runnable durable =
@@ -219,12 +219,12 @@ public final class PartitionCatchUpTracker {
                     leaves.stream().forEach(store::damageRepaired);
                     written.run();
                 };
-        if (!earlier.isAnyNoted()) {
-            complete.replace(whole, durable);
+        if (!earlierRings.hasAnyRing()) {
+            completeFile.replace(complete, durable);
         } else {
             store.writeStateFile(
-                    earlier.note(),
-                    _ -> complete.replace(whole, durable),
+                    earlierRings.save(),
+                    _ -> completeFile.replace(complete, durable),
                     _ -> {
                         writing = false;
                         outdated = true;

@@ -12,12 +12,12 @@ package dev.minidynamo.store.catchup;
  * @param n the number of owners on the earlier ring
  * @param w the write quorum of the earlier ring
  * @param kept whether this node was an owner, and has lost nothing since
- * @param whole the number of owners that had lost nothing when this node copied the partition from
- *     them, including this node itself if it is {@code kept}
- * @param others the number of other owners that this node need not wait for: those that have lost
- *     something but have been copied, and those that have left the cluster
+ * @param intactOwners the number of owners that had lost nothing when this node copied the
+ *     partition from them, including this node itself if it is {@code kept}
+ * @param otherOwners the number of other owners that this node need not wait for: those that have
+ *     lost something but have been copied, and those that have left the cluster
  */
-record PartitionCopyProgress(int n, int w, boolean kept, int whole, int others) {
+record PartitionCopyProgress(int n, int w, boolean kept, int intactOwners, int otherOwners) {
 
     /**
      * Whether the node may answer.
@@ -29,7 +29,7 @@ record PartitionCopyProgress(int n, int w, boolean kept, int whole, int others) 
      *
      * @param spare the number of owners that a strict read need not ask on the current ring: N-W
      */
-    boolean suffice(int spare) {
-        return (kept && n - w <= spare) || whole > n - w || whole + others == n;
+    boolean isEnough(int spare) {
+        return (kept && n - w <= spare) || intactOwners > n - w || intactOwners + otherOwners == n;
     }
 }

@@ -23,11 +23,13 @@ import java.util.Map;
  */
 final class PartitionTransfer {
 
+    /** A thirty-second of the ring, so that the earlier owners take turns often. */
     private static final int SLICE_PARTITIONS = 512;
 
     /** A partition counts as copied only at the end of a round, so rounds are short. */
     private static final int MAX_KEYS_PER_ROUND = 2_000;
 
+    /** The pause before an owner that has failed, or lacks partitions, is asked again. */
     private static final long RETRY_MILLIS = 1_000;
 
     private final MerkleSyncFactory syncs;
@@ -89,7 +91,7 @@ final class PartitionTransfer {
         if (partitions.toCopy.isEmpty()
                 || now < pausedUntilMillis
                 || sources.values().stream()
-                        .anyMatch(one -> one.round != null && !one.round.isSlow())) {
+                        .anyMatch(source -> source.round != null && !source.round.isSlow())) {
             return;
         }
         Map<NodeId, BitSet> wanted =
@@ -98,11 +100,11 @@ final class PartitionTransfer {
         wanted.keySet().forEach(peer -> sources.computeIfAbsent(peer, _ -> new Source()));
         for (Map.Entry<NodeId, Source> next : sources.entrySet()) {
             Source source = next.getValue();
-            BitSet these = wanted.get(next.getKey());
-            if (these == null || source.round != null || now < source.retryMillis) {
+            BitSet available = wanted.get(next.getKey());
+            if (available == null || source.round != null || now < source.retryMillis) {
                 continue;
             }
-            source.slice = nextSlice(PartitionSets.without(these, source.tried));
+            source.slice = nextSlice(PartitionSets.without(available, source.tried));
             if (!source.slice.isEmpty()) {
                 begin(next.getKey(), source);
                 return;
@@ -138,10 +140,10 @@ final class PartitionTransfer {
         round.endAfter(MAX_KEYS_PER_ROUND);
         source.round = round;
         round.start(() -> {
-            partitions.noticeDamage();
+            partitions.markDamagedAsLost();
             if (changes == partitions.changes) {
-                partitions.noteCopied(List.of(round), source.slice);
-                source.tried.or(round.more ? round.compared : source.slice);
+                partitions.recordCopied(List.of(round), source.slice);
+                source.tried.or(round.hasMore ? round.compared : source.slice);
             }
             end(source, round);
         });

@@ -43,7 +43,8 @@ final class PeerRingChangePoller {
     }
 
     boolean haveHandedOver() {
-        return ring.peersOf(self).stream().allMatch(o -> hasHandedOver(o) || !isAwaited(o));
+        return ring.peersOf(self).stream()
+                .allMatch(peer -> hasHandedOver(peer) || !isAwaited(peer));
     }
 
     private boolean hasHandedOver(NodeId member) {
@@ -77,7 +78,7 @@ final class PeerRingChangePoller {
     void ask() {
         List<NodeId> others =
                 ring.peersOf(self).stream()
-                        .filter(o -> failureDetector.isUp(o) && !hasFinished(o))
+                        .filter(peer -> failureDetector.isUp(peer) && !hasFinished(peer))
                         .toList();
         if (asking || others.isEmpty()) {
             return;

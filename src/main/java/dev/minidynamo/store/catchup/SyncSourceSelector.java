@@ -31,7 +31,7 @@ final class SyncSourceSelector {
     private final NodeId self;
     private final Ring ring;
     private final FailureDetector failureDetector;
-    private final StartupReadEligibility start;
+    private final StartupReadEligibility startup;
 
     /**
      * The peers that could not answer reads {@link StartupReadEligibility#ASKING_MILLIS} after they
@@ -40,17 +40,21 @@ final class SyncSourceSelector {
     private final Set<NodeId> wereBehind = new TreeSet<>();
 
     SyncSourceSelector(
-            NodeId self, Ring ring, FailureDetector failureDetector, StartupReadEligibility start) {
+            NodeId self,
+            Ring ring,
+            FailureDetector failureDetector,
+            StartupReadEligibility startup) {
         this.self = self;
         this.ring = ring;
         this.failureDetector = failureDetector;
-        this.start = start;
+        this.startup = startup;
     }
 
-    void noteWhoIsBehind() {
+    void recordPeersBehind() {
         ring.peersOf(self).stream()
-                .filter(o -> !failureDetector.mayAnswer(o))
-                .filter(o -> failureDetector.upMillis(o) > StartupReadEligibility.ASKING_MILLIS)
+                .filter(owner -> !failureDetector.mayAnswer(owner))
+                .filter(owner ->
+                        failureDetector.upMillis(owner) > StartupReadEligibility.ASKING_MILLIS)
                 .forEach(wereBehind::add);
     }
 
@@ -64,15 +68,15 @@ final class SyncSourceSelector {
      */
     List<NodeId> toAsk(List<NodeId> others, boolean everybody) {
         List<NodeId> answering = others.stream().filter(this::canAnswer).toList();
-        if (start.isPassed() || (!everybody && answering.size() >= needed())) {
+        if (startup.isPassed() || (!everybody && answering.size() >= needed())) {
             return answering;
         }
         return others.stream()
                 .filter(this::isUp)
-                .filter(o ->
-                        canAnswer(o)
-                                || failureDetector.peer(o).wasBlank()
-                                || wereBehind.contains(o))
+                .filter(owner ->
+                        canAnswer(owner)
+                                || failureDetector.peer(owner).wasBlank()
+                                || wereBehind.contains(owner))
                 .toList();
     }
 
@@ -93,7 +97,7 @@ final class SyncSourceSelector {
         return ring.members().config().n() - writeQuorum() + 1;
     }
 
-    List<NodeId> of(int partition) {
+    List<NodeId> otherOwners(int partition) {
         return ring.owners(partition).stream().filter(owner -> !owner.equals(self)).toList();
     }
 
@@ -113,20 +117,24 @@ final class SyncSourceSelector {
      */
     boolean mayDoWithout(List<NodeId> others, Predicate<NodeId> compared) {
         List<NodeId> up = others.stream().filter(this::isUp).toList();
-        return switch (start.mayAnswer()) {
+        return switch (startup.mayAnswer()) {
             case BLANK ->
-                    1 + others.stream().filter(o -> failureDetector.peer(o).wasBlank()).count()
+                    1
+                                            + others.stream()
+                                                    .filter(owner ->
+                                                            failureDetector.peer(owner).wasBlank())
+                                                    .count()
                                     >= writeQuorum()
                             && others.stream()
-                                    .allMatch(o ->
-                                            compared.test(o)
-                                                    || failureDetector.peer(o).isBlank()
-                                                    || hasNotStarted(o, up));
+                                    .allMatch(owner ->
+                                            compared.test(owner)
+                                                    || failureDetector.peer(owner).isBlank()
+                                                    || hasNotStarted(owner, up));
             case AWAY ->
                     up.size() + 1 >= writeQuorum()
                             && up.stream()
-                                    .allMatch(o ->
-                                            failureDetector.upMillis(o)
+                                    .allMatch(owner ->
+                                            failureDetector.upMillis(owner)
                                                     >= StartupReadEligibility.SILENT_PEER_MILLIS)
                             && up.stream().allMatch(compared)
                             && wereBehind.containsAll(up);
@@ -142,8 +150,8 @@ final class SyncSourceSelector {
         return failureDetector.peer(owner).neverAnswered()
                 && (failureDetector.peer(owner).refusesConnections()
                         || up.stream()
-                                .allMatch(o ->
-                                        failureDetector.upMillis(o)
+                                .allMatch(peer ->
+                                        failureDetector.upMillis(peer)
                                                 >= StartupReadEligibility.ASKING_MILLIS));
     }
 }

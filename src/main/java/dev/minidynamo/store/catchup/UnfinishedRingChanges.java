@@ -47,10 +47,10 @@ public final class UnfinishedRingChanges {
     private final BitSet lost = new BitSet();
 
     /** The partitions that this node has copied from each peer since the ring last changed. */
-    private final Map<NodeId, BitSet> seen = new TreeMap<>();
+    private final Map<NodeId, BitSet> copiedFrom = new TreeMap<>();
 
     /** Those of them of which the peer had lost nothing. */
-    private final Map<NodeId, BitSet> whole = new TreeMap<>();
+    private final Map<NodeId, BitSet> copiedFromIntact = new TreeMap<>();
 
     /** Whether the file lists a ring, or will do so when the last job has run. */
     private boolean onDisk;
@@ -77,7 +77,7 @@ public final class UnfinishedRingChanges {
     }
 
     /** Whether there is such a ring, in memory or in the file. */
-    boolean isAnyNoted() {
+    boolean hasAnyRing() {
         return onDisk || !rings.isEmpty();
     }
 
@@ -93,8 +93,8 @@ public final class UnfinishedRingChanges {
     void add(Ring before) {
         rings = unfinished(before, ring.members());
         lost.and(rings.size() > 1 ? lost : before.ownedBy(self));
-        seen.clear();
-        whole.clear();
+        copiedFrom.clear();
+        copiedFromIntact.clear();
     }
 
     /**
@@ -116,16 +116,16 @@ public final class UnfinishedRingChanges {
     }
 
     /** Returns a job that writes the file for the next ring, before this node adopts that ring. */
-    public DiskWorker.Job<Boolean> noteBefore(Membership next) {
-        return writing(unfinished(ring, next));
+    public DiskWorker.Job<Boolean> saveBefore(Membership next) {
+        return saveJob(unfinished(ring, next));
     }
 
     /** Returns a job that writes down these rings, and what this node has lost. */
-    DiskWorker.Job<Boolean> note() {
-        return writing(rings);
+    DiskWorker.Job<Boolean> save() {
+        return saveJob(rings);
     }
 
-    private DiskWorker.Job<Boolean> writing(List<Ring> all) {
+    private DiskWorker.Job<Boolean> saveJob(List<Ring> all) {
         onDisk = !all.isEmpty();
         List<Membership> members = all.stream().map(Ring::members).toList();
         EarlierRingsFile.Contents now =
@@ -137,11 +137,11 @@ public final class UnfinishedRingChanges {
     }
 
     /** Records that this node has lost something of these partitions, as far as it owned them. */
-    void lose(BitSet partitions) {
+    void markLost(BitSet partitions) {
         lost.or(PartitionSets.and(partitions, ring.ownedBy(self)));
         rings.forEach(earlier -> lost.or(PartitionSets.and(partitions, earlier.ownedBy(self))));
-        seen.values().forEach(these -> these.andNot(partitions));
-        whole.values().forEach(these -> these.andNot(partitions));
+        copiedFrom.values().forEach(group -> group.andNot(partitions));
+        copiedFromIntact.values().forEach(group -> group.andNot(partitions));
     }
 
     /** Returns those of the partitions of which this node may have lost something. */
@@ -155,9 +155,9 @@ public final class UnfinishedRingChanges {
     }
 
     /** Records what this node has copied from a peer. */
-    void note(MerkleSync round) {
-        seen.computeIfAbsent(round.peer, _ -> new BitSet()).or(round.compared);
-        whole.computeIfAbsent(round.peer, _ -> new BitSet()).or(round.whole);
+    void recordCopied(MerkleSync round) {
+        copiedFrom.computeIfAbsent(round.peer, _ -> new BitSet()).or(round.compared);
+        copiedFromIntact.computeIfAbsent(round.peer, _ -> new BitSet()).or(round.intact);
     }
 
     /**
@@ -179,27 +179,27 @@ public final class UnfinishedRingChanges {
         for (Ring earlier : rings) {
             List<BitSet> sets = new ArrayList<>(List.of(lost));
             earlier.nodes().forEach(owner -> sets.add(earlier.ownedBy(owner)));
-            sets.addAll(seen.values());
-            sets.addAll(whole.values());
+            sets.addAll(copiedFrom.values());
+            sets.addAll(copiedFromIntact.values());
             PartitionSets.alike(partitions, sets).stream()
-                    .filter(these ->
-                            !copies(earlier, these.nextSetBit(0)).suffice(now.n() - now.w()))
+                    .filter(group ->
+                            !progress(earlier, group.nextSetBit(0)).isEnough(now.n() - now.w()))
                     .forEach(all::or);
         }
         return all;
     }
 
-    private PartitionCopyProgress copies(Ring earlier, int partition) {
-        List<NodeId> owners = earlier.preferenceList(partition).primaries();
+    private PartitionCopyProgress progress(Ring earlier, int partition) {
+        List<NodeId> owners = earlier.preferenceList(partition).owners();
         boolean kept = owners.contains(self) && !lost.get(partition);
         int complete = 0;
         int others = 0;
         for (NodeId owner : owners) {
-            boolean own = owner.equals(self);
-            if (own ? kept : whole.getOrDefault(owner, NONE).get(partition)) {
+            boolean isSelf = owner.equals(self);
+            if (isSelf ? kept : copiedFromIntact.getOrDefault(owner, NONE).get(partition)) {
                 complete++;
-            } else if (own
-                    || seen.getOrDefault(owner, NONE).get(partition)
+            } else if (isSelf
+                    || copiedFrom.getOrDefault(owner, NONE).get(partition)
                     || !ring.contains(owner)) {
                 others++;
             }
@@ -219,11 +219,11 @@ public final class UnfinishedRingChanges {
     Map<NodeId, BitSet> sources(BitSet toCopy) {
         Map<NodeId, BitSet> sources = new TreeMap<>();
         for (NodeId peer : ring.peersOf(self)) {
-            BitSet these = PartitionSets.and(ownedBy(peer), toCopy);
-            these.andNot(whole.getOrDefault(peer, NONE));
+            BitSet group = PartitionSets.and(ownedBy(peer), toCopy);
+            group.andNot(copiedFromIntact.getOrDefault(peer, NONE));
 
-            if (!these.isEmpty() && failureDetector.isUp(peer) && failureDetector.mayAnswer(peer)) {
-                sources.put(peer, these);
+            if (!group.isEmpty() && failureDetector.isUp(peer) && failureDetector.mayAnswer(peer)) {
+                sources.put(peer, group);
             }
         }
         return sources;

@@ -48,7 +48,7 @@ final class CoordinatorCounters {
         writeLatency.roll();
     }
 
-    void wrote(QuorumMode mode, WriteOutcome outcome, long nanos) {
+    void countWrite(QuorumMode mode, WriteOutcome outcome, long nanos) {
         OfMode counts = modes.get(mode.ordinal());
         counts.writes.record(nanos);
         switch (outcome) {
@@ -63,7 +63,7 @@ final class CoordinatorCounters {
         writeLatency.record(nanos);
     }
 
-    void read(QuorumMode mode, ReadOutcome outcome, long nanos) {
+    void countRead(QuorumMode mode, ReadOutcome outcome, long nanos) {
         OfMode counts = modes.get(mode.ordinal());
         counts.reads.record(nanos);
         readLatency.record(nanos);
@@ -75,22 +75,22 @@ final class CoordinatorCounters {
     }
 
     CoordinatorStatus status(long inFlightBytes) {
-        List<ModeStatus> now =
+        List<ModeStatus> statuses =
                 Arrays.stream(QuorumMode.values())
                         .map(m -> modes.get(m.ordinal()).status(m))
                         .toList();
         return new CoordinatorStatus(
-                sum(now, ModeStatus::written),
-                sum(now, ModeStatus::rejected),
-                sum(now, mode -> mode.indeterminate() + mode.diskFull()),
-                sum(now, ModeStatus::answered),
-                sum(now, ModeStatus::unavailable),
+                sum(statuses, ModeStatus::written),
+                sum(statuses, ModeStatus::rejected),
+                sum(statuses, mode -> mode.indeterminate() + mode.diskFull()),
+                sum(statuses, ModeStatus::answered),
+                sum(statuses, ModeStatus::unavailable),
                 repairs,
                 repairsSkipped,
                 inFlightBytes,
                 latency(readLatency),
                 latency(writeLatency),
-                now);
+                statuses);
     }
 
     private static Latency latency(LatencyWindow window) {

@@ -62,8 +62,8 @@ public final class DotChainCache {
      * Assigns the version of a write. Returns the context with this write; the write has the newest
      * version in it.
      */
-    public Siblings add(Key key, Siblings context, Version stamp) {
-        DotChains chains = of(key).next(context, stamp);
+    public Siblings add(Key key, Siblings context, Version version) {
+        DotChains chains = of(key).next(context, version);
         put(key, chains.limitedBy(limits));
         return context.including(chains.last());
     }

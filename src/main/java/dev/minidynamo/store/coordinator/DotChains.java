@@ -63,7 +63,8 @@ public record DotChains(int firstNumber, int begun, List<Chain> all) {
          */
         private boolean isReplacedIn(Siblings copy) {
             return copy.hasSeen(last)
-                    && copy.values().stream().noneMatch(one -> one.version().isOfSameWriter(last));
+                    && copy.values().stream()
+                            .noneMatch(other -> other.version().isOfSameWriter(last));
         }
     }
 
@@ -71,16 +72,16 @@ public record DotChains(int firstNumber, int begun, List<Chain> all) {
      * Adds the next write. It continues a chain if possible.
      *
      * @param context the writes that the client has read
-     * @param stamp a version of this node that is above all versions in the context
+     * @param version a version of this node that is above all versions in the context
      */
-    public DotChains next(Siblings context, Version stamp) {
+    public DotChains next(Siblings context, Version version) {
         Chain continued =
-                all.stream().filter(one -> one.mayContinue(context)).findFirst().orElse(null);
+                all.stream().filter(other -> other.mayContinue(context)).findFirst().orElse(null);
         List<Chain> others = new ArrayList<>(all);
         others.remove(continued);
 
         int number = continued == null ? firstNumber + begun : continued.last.incarnation();
-        Version write = new Version(stamp.timestamp(), stamp.writer(), number);
+        Version write = new Version(version.timestamp(), version.writer(), number);
         others.add(new Chain(write, false, continued != null && !continued.replaced, null));
         return new DotChains(firstNumber, begun + (continued == null ? 1 : 0), List.copyOf(others));
     }
@@ -90,13 +91,15 @@ public record DotChains(int firstNumber, int begun, List<Chain> all) {
      * to replace the one before it, the chain is forgotten instead: that one is still there.
      */
     public DotChains withdraw(Version write) {
-        List<Chain> now =
+        List<Chain> updated =
                 all.stream()
-                        .filter(one -> !(one.last.equals(write) && one.replacing))
-                        .map(one ->
-                                one.last.equals(write) ? new Chain(write, true, false, null) : one)
+                        .filter(other -> !(other.last.equals(write) && other.replacing))
+                        .map(other ->
+                                other.last.equals(write)
+                                        ? new Chain(write, true, false, null)
+                                        : other)
                         .toList();
-        return new DotChains(firstNumber, begun, now);
+        return new DotChains(firstNumber, begun, updated);
     }
 
     /** Returns the version of the write that was added last. */
@@ -113,7 +116,7 @@ public record DotChains(int firstNumber, int begun, List<Chain> all) {
             return this;
         }
         List<Chain> kept = new ArrayList<>(all);
-        all.stream().filter(one -> one.hintedBytes == null).findFirst().ifPresent(kept::remove);
+        all.stream().filter(other -> other.hintedBytes == null).findFirst().ifPresent(kept::remove);
         return new DotChains(firstNumber, begun, List.copyOf(kept));
     }
 
@@ -130,10 +133,10 @@ public record DotChains(int firstNumber, int begun, List<Chain> all) {
     public boolean hasRoomForHint(Siblings write, SiblingLimits limits) {
         int values = write.values().size();
         long bytes = write.valueBytes();
-        for (Chain one : all) {
-            if (one.hintedBytes != null && !one.mayContinue(write)) {
+        for (Chain other : all) {
+            if (other.hintedBytes != null && !other.mayContinue(write)) {
                 values++;
-                bytes += one.hintedBytes;
+                bytes += other.hintedBytes;
             }
         }
         return limits.allow(values, bytes);
@@ -142,18 +145,18 @@ public record DotChains(int firstNumber, int begun, List<Chain> all) {
     /** Notes that a write is sent as hints although no owner has accepted it. */
     public DotChains hinted(Siblings write) {
         Version version = write.version();
-        List<Chain> now =
+        List<Chain> updated =
                 all.stream()
-                        .map(one ->
-                                one.last.equals(version)
+                        .map(other ->
+                                other.last.equals(version)
                                         ? new Chain(
                                                 version,
-                                                one.replaced,
-                                                one.replacing,
+                                                other.replaced,
+                                                other.replacing,
                                                 write.valueBytes())
-                                        : one)
+                                        : other)
                         .toList();
-        return new DotChains(firstNumber, begun, now);
+        return new DotChains(firstNumber, begun, updated);
     }
 
     /** Notes that an owner can take the hints, so that they no longer count as waiting. */
@@ -162,12 +165,12 @@ public record DotChains(int firstNumber, int begun, List<Chain> all) {
                 firstNumber,
                 begun,
                 all.stream()
-                        .map(one -> new Chain(one.last, one.replaced, one.replacing, null))
+                        .map(other -> new Chain(other.last, other.replaced, other.replacing, null))
                         .toList());
     }
 
     boolean hasHints() {
-        return all.stream().anyMatch(one -> one.hintedBytes != null);
+        return all.stream().anyMatch(other -> other.hintedBytes != null);
     }
 
     /** Finds out which last writes have been replaced on W owners, whose copies are given. */

@@ -148,7 +148,7 @@ final class Get {
                 && readRound.isOver()
                 && !deadline.isTooOldToWrite()) {
             for (RoundParticipant stale : readRound.staleOwners()) {
-                repairer.repair(stale.node, key, newest, options.timeoutMillis());
+                repairer.repair(stale.id, key, newest, options.timeoutMillis());
             }
         }
         releaseMemoryUnlessRepairMayFollow();

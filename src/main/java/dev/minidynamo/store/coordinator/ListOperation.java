@@ -108,7 +108,7 @@ final class ListOperation {
     /** Returns the number of owners that answered, for the partition with the fewest answers. */
     private long fewestOwners() {
         return ring.preferenceLists().stream()
-                .mapToLong(list -> list.primaries().stream().filter(listedBy::containsKey).count())
+                .mapToLong(list -> list.owners().stream().filter(listedBy::containsKey).count())
                 .min()
                 .orElse(0);
     }
@@ -176,7 +176,7 @@ final class ListOperation {
         if (ring.keepsSiblings(key)) {
             return List.of();
         }
-        return ring.preferenceList(key).primaries().stream()
+        return ring.preferenceList(key).owners().stream()
                 .filter(owner -> listedBy.containsKey(owner) && !listedBy.get(owner).contains(key))
                 .toList();
     }

@@ -189,7 +189,7 @@ sealed class Put permits SiblingPut {
         if (round.isRefusedByAll() && !mayBeStored) {
             return round.withdraw(report());
         }
-        return round.metFullDisks()
+        return round.hasFullDisk()
                 ? new WriteOutcome.DiskFull(
                         round.filled(), quorums.w(), contextForRetry(), report())
                 : indeterminate(round.filled());

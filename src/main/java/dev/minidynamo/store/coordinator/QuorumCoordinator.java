@@ -127,7 +127,7 @@ public class QuorumCoordinator {
         ReplicaSelector replicas = replicasOf(key, options);
         Consumer<WriteOutcome> countAndAnswer =
                 outcome -> {
-                    counters.wrote(options.mode(), outcome, deadline.elapsedNanos());
+                    counters.countWrite(options.mode(), outcome, deadline.elapsedNanos());
                     done.accept(outcome);
                 };
         Put put =
@@ -164,7 +164,7 @@ public class QuorumCoordinator {
         RoundRunner runner = newRunner(deadline, memory);
         Consumer<ReadOutcome> countAndAnswer =
                 outcome -> {
-                    counters.read(options.mode(), outcome, deadline.elapsedNanos());
+                    counters.countRead(options.mode(), outcome, deadline.elapsedNanos());
                     done.accept(outcome);
                 };
         Get get =

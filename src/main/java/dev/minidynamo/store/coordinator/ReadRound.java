@@ -109,7 +109,7 @@ final class ReadRound extends RequestRound {
         if (from.hasFailed() && !isClientAnswered() && quorum() == VoteCount.State.IMPOSSIBLE) {
             addFallbackFor(from);
         }
-        if (from.node.equals(replicas.self())) {
+        if (from.id.equals(replicas.self())) {
             localCopy = from.cell;
         }
         return askRemaining(nowNanos);
@@ -165,7 +165,7 @@ final class ReadRound extends RequestRound {
 
     /** Returns the number of answers that count so far. */
     int answered() {
-        return count(one -> one.hasReportedCopy() && (one.isOwner() || counts(one)));
+        return count(node -> node.hasReportedCopy() && (node.isOwner() || counts(node)));
     }
 
     private boolean counts(RoundParticipant fallback) {
@@ -173,21 +173,21 @@ final class ReadRound extends RequestRound {
     }
 
     private int mayCount() {
-        return count(one -> !one.hasFailed());
+        return count(node -> !node.hasFailed());
     }
 
-    private int count(Predicate<RoundParticipant> which) {
+    private int count(Predicate<RoundParticipant> predicate) {
         int count = 0;
-        for (RoundParticipant one : participants) {
-            count += which.test(one) ? 1 : 0;
+        for (RoundParticipant node : participants) {
+            count += predicate.test(node) ? 1 : 0;
         }
         return count;
     }
 
     private boolean fallbacksCount() {
         return isExpired()
-                || participants.stream().anyMatch(one -> one.isOwner() && one.hasReportedCopy())
-                || participants.stream().noneMatch(one -> one.isOwner() && one.isOpen());
+                || participants.stream().anyMatch(node -> node.isOwner() && node.hasReportedCopy())
+                || participants.stream().noneMatch(node -> node.isOwner() && node.isOpen());
     }
 
     private boolean foundValue() {
@@ -196,11 +196,11 @@ final class ReadRound extends RequestRound {
 
     private boolean hintMayCome() {
         return !isExpired()
-                && participants.stream().anyMatch(one -> one.isOpen() && !one.isOwner());
+                && participants.stream().anyMatch(node -> node.isOpen() && !node.isOwner());
     }
 
     boolean awaitsReplies() {
-        return participants.stream().anyMatch(one -> one.answer == Kind.PENDING);
+        return participants.stream().anyMatch(node -> node.answer == Kind.PENDING);
     }
 
     // ---- what the replicas hold
@@ -212,8 +212,8 @@ final class ReadRound extends RequestRound {
     /** Returns the copies of the owners that have answered, for a key that keeps siblings. */
     List<Siblings> copiesOfOwners() {
         return participants.stream()
-                .filter(one -> one.isOwner() && one.cell != null)
-                .map(one -> Siblings.of(one.cell))
+                .filter(node -> node.isOwner() && node.cell != null)
+                .map(node -> Siblings.of(node.cell))
                 .toList();
     }
 
@@ -221,13 +221,13 @@ final class ReadRound extends RequestRound {
     void releaseValues() {
         localCopy = null;
         newest = null;
-        participants.forEach(one -> one.cell = null);
+        participants.forEach(node -> node.cell = null);
     }
 
-    @Nullable RoundParticipant participant(NodeId node) {
-        for (RoundParticipant one : participants) {
-            if (one.node.equals(node)) {
-                return one;
+    @Nullable RoundParticipant participant(NodeId id) {
+        for (RoundParticipant node : participants) {
+            if (node.id.equals(id)) {
+                return node;
             }
         }
         return null;
@@ -236,16 +236,16 @@ final class ReadRound extends RequestRound {
     /** Returns the owners that have answered and lack the newest cell. */
     List<RoundParticipant> staleOwners() {
         return participants.stream()
-                .filter(one -> one.isOwner() && answerOf(one) == Kind.STALE)
+                .filter(node -> node.isOwner() && answerOf(node) == Kind.STALE)
                 .toList();
     }
 
     @Override
-    Kind answerOf(RoundParticipant one) {
-        if (!one.hasReportedCopy() || (newest != null && one.holds(newest))) {
-            return one.answer;
+    Kind answerOf(RoundParticipant node) {
+        if (!node.hasReportedCopy() || (newest != null && node.holds(newest))) {
+            return node.answer;
         }
-        boolean behind = newest != null && (one.isOwner() || one.cell != null);
+        boolean behind = newest != null && (node.isOwner() || node.cell != null);
         return behind ? Kind.STALE : Kind.MISSING;
     }
 }

@@ -72,7 +72,7 @@ final class ReplicaSelector {
     }
 
     List<NodeId> owners() {
-        return preferenceList.primaries();
+        return preferenceList.owners();
     }
 
     /** Returns the owners as participants of a new round. Those that are down will not be asked. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** The state of one node in one round of a request. */
 final class RoundParticipant {
 
-    final NodeId node;
+    final NodeId id;
 
     /** The node itself if it is an owner; otherwise the owner for which it stands in. */
     final NodeId owner;
@@ -35,7 +35,7 @@ final class RoundParticipant {
     private long elapsedNanos;
 
     /** Whether the coordinator has already looked for another node to store the write. */
-    boolean replaced;
+    boolean hintSent;
 
     /**
      * Whether the coordinator or another owner keeps a hint for this owner that does not count
@@ -43,13 +43,13 @@ final class RoundParticipant {
      */
     boolean hasUncountedHint;
 
-    RoundParticipant(NodeId node, NodeId owner) {
-        this.node = node;
+    RoundParticipant(NodeId id, NodeId owner) {
+        this.id = id;
         this.owner = owner;
     }
 
     boolean isOwner() {
-        return node.equals(owner);
+        return id.equals(owner);
     }
 
     /** Returns the action that sends a request to the node, and waits for its reply from now on. */
@@ -123,7 +123,6 @@ final class RoundParticipant {
 
     ReplicaAnswer report(Kind reported) {
         NodeId standsInFor = isOwner() ? null : owner;
-        return new ReplicaAnswer(
-                node, standsInFor, reported, version, elapsedNanos / 1_000, detail);
+        return new ReplicaAnswer(id, standsInFor, reported, version, elapsedNanos / 1_000, detail);
     }
 }

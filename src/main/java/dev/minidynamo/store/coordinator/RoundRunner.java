@@ -144,7 +144,7 @@ final class RoundRunner {
         if (request instanceof Request.Write && deadline.isTooOldToWrite()) {
             scheduler.after(0, () -> onReply.accept(TOO_OLD));
         } else {
-            transport.send(send.to().node, request, Priority.CLIENT, timeoutMillis(send), onReply);
+            transport.send(send.to().id, request, Priority.CLIENT, timeoutMillis(send), onReply);
         }
     }
 

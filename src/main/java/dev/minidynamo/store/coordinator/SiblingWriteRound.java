@@ -100,7 +100,7 @@ final class SiblingWriteRound extends WriteRound {
 
     @Override
     boolean isRefusedByAll() {
-        boolean unsent = participants.stream().allMatch(one -> one.answer == Kind.DOWN);
+        boolean unsent = participants.stream().allMatch(node -> node.answer == Kind.DOWN);
         return super.isRefusedByAll() || (hints == Hints.OVER_LIMIT && unsent);
     }
 

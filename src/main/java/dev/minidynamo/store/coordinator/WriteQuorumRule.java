@@ -21,9 +21,9 @@ final class WriteQuorumRule {
     /** Counts the owners whose place is filled, by their own copy or by a fallback's hint. */
     static int filled(List<RoundParticipant> participants, Predicate<RoundParticipant> hasCopy) {
         Set<NodeId> owners = new HashSet<>();
-        for (RoundParticipant one : participants) {
-            if (hasCopy.test(one)) {
-                owners.add(one.owner);
+        for (RoundParticipant node : participants) {
+            if (hasCopy.test(node)) {
+                owners.add(node.owner);
             }
         }
         return owners.size();

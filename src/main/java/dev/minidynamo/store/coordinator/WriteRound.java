@@ -123,7 +123,8 @@ sealed class WriteRound extends RequestRound permits SiblingWriteRound {
         }
         int filled = filled();
         int reachable =
-                WriteQuorumRule.filled(participants, one -> fillsPlace(one) || mayFillPlace(one));
+                WriteQuorumRule.filled(
+                        participants, node -> fillsPlace(node) || mayFillPlace(node));
         VoteCount.State state = new VoteCount(filled, reachable - filled, needed).state();
         // If all replicas decline a write, the client learns that the write will never appear.
         boolean decided = state != VoteCount.State.IMPOSSIBLE || isOver() || !isDeclined();
@@ -143,19 +144,19 @@ sealed class WriteRound extends RequestRound permits SiblingWriteRound {
 
     private boolean mayFillPlace(RoundParticipant node) {
         RoundParticipant inRead = inPrecedingRead(node);
-        boolean open = !node.hasFailed() || mayBeReplaced(node);
+        boolean open = !node.hasFailed() || mayStillGetFallback(node);
         return open && (inRead == null || !inRead.hasFailed());
     }
 
     private @Nullable RoundParticipant inPrecedingRead(RoundParticipant node) {
-        return precedingRead == null ? null : precedingRead.participant(node.node);
+        return precedingRead == null ? null : precedingRead.participant(node.id);
     }
 
     /**
      * Whether the hint for an owner that has failed still waits for the answer of another owner.
      */
-    private boolean mayBeReplaced(RoundParticipant owner) {
-        return !owner.hasDeclined() && !owner.replaced && !fallbacks.isEmpty() && !isOver();
+    private boolean mayStillGetFallback(RoundParticipant owner) {
+        return !owner.hasDeclined() && !owner.hintSent && !fallbacks.isEmpty() && !isOver();
     }
 
     // ---- hints for owners that did not store the write
@@ -186,8 +187,8 @@ sealed class WriteRound extends RequestRound permits SiblingWriteRound {
     private List<RoundAction> hintsFor(Predicate<RoundParticipant> selected, long nowNanos) {
         List<RoundAction> actions = new ArrayList<>();
         for (RoundParticipant missing : participants.stream().filter(selected).toList()) {
-            if (!missing.replaced && admitHints()) {
-                missing.replaced = true;
+            if (!missing.hintSent && admitHints()) {
+                missing.hintSent = true;
                 actions.addAll(hintFor(missing, nowNanos));
             }
         }
@@ -226,10 +227,10 @@ sealed class WriteRound extends RequestRound permits SiblingWriteRound {
      */
     private @Nullable NodeId anotherOwner() {
         return participants.stream()
-                .filter(one -> one.isOwner() && (one.hasStored() || one.isOpen()))
-                .filter(one -> !one.node.equals(replicas.self()))
+                .filter(node -> node.isOwner() && (node.hasStored() || node.isOpen()))
+                .filter(node -> !node.id.equals(replicas.self()))
                 .min(Comparator.comparing(RoundParticipant::isOpen))
-                .map(one -> one.node)
+                .map(node -> node.id)
                 .orElse(null);
     }
 
@@ -243,10 +244,10 @@ sealed class WriteRound extends RequestRound permits SiblingWriteRound {
     /** Whether all answers so far are refusals that leave nothing behind, and no hint was sent. */
     private boolean isDeclined() {
         boolean declined = false;
-        for (RoundParticipant one : participants) {
-            declined |= one.hasDeclined();
-            boolean nothing = one.hasDeclined() || one.answer == Kind.DOWN;
-            if (!one.isOpen() && (one.replaced || !nothing)) {
+        for (RoundParticipant node : participants) {
+            declined |= node.hasDeclined();
+            boolean nothing = node.hasDeclined() || node.answer == Kind.DOWN;
+            if (!node.isOpen() && (node.hintSent || !nothing)) {
                 return false;
             }
         }
@@ -259,12 +260,12 @@ sealed class WriteRound extends RequestRound permits SiblingWriteRound {
         return new WriteOutcome.Rejected(why, replicas.reachableCopies(), needed, rounds);
     }
 
-    boolean metFullDisks() {
-        return participants.stream().anyMatch(one -> one.refusal == Reason.DISK_FULL);
+    boolean hasFullDisk() {
+        return participants.stream().anyMatch(node -> node.refusal == Reason.DISK_FULL);
     }
 
     @Override
-    Kind answerOf(RoundParticipant one) {
-        return one.hasUncountedHint && !one.hasStored() ? Kind.HINTED : one.answer;
+    Kind answerOf(RoundParticipant node) {
+        return node.hasUncountedHint && !node.hasStored() ? Kind.HINTED : node.answer;
     }
 }

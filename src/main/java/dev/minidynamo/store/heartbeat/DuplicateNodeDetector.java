@@ -16,8 +16,11 @@ import dev.minidynamo.store.protocol.RecordCountWatermark;
  */
 final class DuplicateNodeDetector {
 
+    /** Two running processes alternate far more often than this. */
     private static final long WINDOW_NANOS = 60_000_000_000L;
-    private static final int ENOUGH = 3;
+
+    /** A restart with a backup, and a late message, can each explain one change. */
+    private static final int MIN_CHANGES = 3;
 
     /** The process that sent the latest message, and the one before it; empty if unknown. */
     private String latest = "";
@@ -49,7 +52,7 @@ final class DuplicateNodeDetector {
         }
         changes = isRecent(nowNanos) ? changes + 1 : 1;
         changedNanos = nowNanos;
-        return changes == ENOUGH;
+        return changes == MIN_CHANGES;
     }
 
     private boolean isBack(String process) {
@@ -64,7 +67,7 @@ final class DuplicateNodeDetector {
 
     /** Whether a second process has been detected and was active in the last minute. */
     boolean isDetected(long nowNanos) {
-        return changes >= ENOUGH && isRecent(nowNanos);
+        return changes >= MIN_CHANGES && isRecent(nowNanos);
     }
 
     private boolean isRecent(long nowNanos) {

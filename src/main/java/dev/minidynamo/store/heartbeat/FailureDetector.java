@@ -1,5 +1,7 @@
 package dev.minidynamo.store.heartbeat;
 
+import static dev.minidynamo.store.ports.Clock.NANOS_PER_MILLI;
+
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.Scheduler;
@@ -42,8 +44,6 @@ public class FailureDetector {
         DOWN
     }
 
-    private static final long NANOS = 1_000_000;
-
     /** The time after which a heartbeat counts as unanswered. */
     private static final long PING_TIMEOUT_MILLIS = 1_000;
 
@@ -51,7 +51,7 @@ public class FailureDetector {
     private static final long OWN_STALL_MILLIS = 600;
 
     /** How long the clock of a silent peer still counts, because clocks drift only slowly. */
-    private static final long CLOCK_KEPT_NANOS = 600_000 * NANOS;
+    private static final long CLOCK_KEPT_NANOS = 600_000 * NANOS_PER_MILLI;
 
     /** The maximum difference between two clocks that agree. */
     private static final long AGREEMENT_MILLIS = 500;
@@ -61,8 +61,8 @@ public class FailureDetector {
     private final Scheduler scheduler;
     private final Transport transport;
     private final Map<NodeId, PeerState> peers = new LinkedHashMap<>();
-    private final PeerState own;
-    private final PeerState stranger;
+    private final PeerState selfState;
+    private final PeerState nonMemberState;
     private final List<BiConsumer<NodeId, Liveness>> listeners = new ArrayList<>();
     private final List<Consumer<NodeId>> secondProcessListeners = new ArrayList<>();
 
@@ -81,16 +81,16 @@ public class FailureDetector {
         this.transport = transport;
         tickNanos = clock.monotonicNanos();
         stallEndNanos = tickNanos;
-        own = new PeerState(self, tickNanos);
-        own.liveness = Liveness.UP;
-        own.mayAnswer = true;
-        stranger = new PeerState(self, tickNanos);
-        stranger.liveness = Liveness.DOWN;
-        watch(ring);
+        selfState = new PeerState(self, tickNanos);
+        selfState.liveness = Liveness.UP;
+        selfState.mayAnswer = true;
+        nonMemberState = new PeerState(self, tickNanos);
+        nonMemberState.liveness = Liveness.DOWN;
+        setMembers(ring);
     }
 
     /** Watches the nodes of this ring from now on, and no others. */
-    public final void watch(List<NodeId> ring) {
+    public final void setMembers(List<NodeId> ring) {
         peers.keySet().retainAll(ring);
         for (NodeId id : ring) {
             if (!id.equals(self)) {
@@ -102,7 +102,7 @@ public class FailureDetector {
     /** Sends the first heartbeats, and begins to check the peers at every tick. */
     public void start() {
         running = true;
-        leaveOutUntil(clock.monotonicNanos());
+        excludePause(clock.monotonicNanos());
         timer = scheduler.every(PeerState.TICK_MILLIS, this::tick);
         tick();
     }
@@ -114,7 +114,7 @@ public class FailureDetector {
 
     /** Returns what is known of a node. */
     public PeerState peer(NodeId node) {
-        return node.equals(self) ? own : peers.getOrDefault(node, stranger);
+        return node.equals(self) ? selfState : peers.getOrDefault(node, nonMemberState);
     }
 
     /** Returns the state of a node. This node is up; a node outside the ring is down. */
@@ -139,8 +139,8 @@ public class FailureDetector {
         return peer(node).mayAnswer;
     }
 
-    public void setOwnMayAnswer(boolean may) {
-        own.mayAnswer = may;
+    public void setOwnMayAnswer(boolean mayAnswer) {
+        selfState.mayAnswer = mayAnswer;
     }
 
     /**
@@ -170,7 +170,7 @@ public class FailureDetector {
         PeerState peer = peers.get(node);
         if (peer != null) {
             long now = now();
-            learn(peer, outcome, now - elapsedNanos, now);
+            recordOutcome(peer, outcome, now - elapsedNanos, now);
         }
     }
 
@@ -194,8 +194,8 @@ public class FailureDetector {
         int count = clocks.length;
         long median = clocks[(count - 1) / 2];
         int agreeing = 0;
-        for (long one : clocks) {
-            agreeing += Math.abs(one - median) <= AGREEMENT_MILLIS ? 1 : 0;
+        for (long millis : clocks) {
+            agreeing += Math.abs(millis - median) <= AGREEMENT_MILLIS ? 1 : 0;
         }
         return 2 * agreeing > count ? median : clocks[0];
     }
@@ -230,18 +230,18 @@ public class FailureDetector {
 
     public FailureDetectorStatus status() {
         long now = now();
-        long own = clock.wallMillis();
+        long wallMillis = clock.wallMillis();
         return new FailureDetectorStatus(
                 clockOffsetMillis(),
                 ownStalls,
-                peers.values().stream().map(peer -> peer.status(now, own)).toList());
+                peers.values().stream().map(peer -> peer.status(now, wallMillis)).toList());
     }
 
     private void tick() {
         long now = now();
         tickNanos = now;
         for (PeerState peer : List.copyOf(peers.values())) {
-            judge(peer, now);
+            updateLiveness(peer, now);
             if (peer.pingDue(now)) {
                 ping(peer);
             }
@@ -254,16 +254,16 @@ public class FailureDetector {
      */
     private long now() {
         long now = clock.monotonicNanos();
-        if (running && now - tickNanos >= OWN_STALL_MILLIS * NANOS) {
+        if (running && now - tickNanos >= OWN_STALL_MILLIS * NANOS_PER_MILLI) {
             ownStalls++;
-            leaveOutUntil(now);
+            excludePause(now);
         }
         return now;
     }
 
     /** Excludes the time since the last tick from the silence of all peers. */
-    private void leaveOutUntil(long now) {
-        peers.values().forEach(peer -> peer.heardNanos += now - tickNanos);
+    private void excludePause(long now) {
+        peers.values().forEach(peer -> peer.lastAnswerNanos += now - tickNanos);
         tickNanos = now;
         stallEndNanos = now;
     }
@@ -276,32 +276,32 @@ public class FailureDetector {
                 new Request.Ping(clock.wallMillis()),
                 Priority.CLIENT,
                 PING_TIMEOUT_MILLIS,
-                reply -> answered(peer, reply, sent));
+                reply -> onPingReply(peer, reply, sent));
     }
 
-    private void answered(PeerState peer, Reply reply, long sentNanos) {
+    private void onPingReply(PeerState peer, Reply reply, long sentNanos) {
         if (running && peers.get(peer.id) == peer) {
             long now = now();
             if (reply instanceof Reply.Pong pong) {
-                peer.pong(pong, sentNanos, now);
+                peer.recordPong(pong, sentNanos, now);
             }
-            learn(peer, reply, sentNanos, now);
+            recordOutcome(peer, reply, sentNanos, now);
         }
     }
 
-    private void learn(PeerState peer, Reply reply, long sentNanos, long nowNanos) {
+    private void recordOutcome(PeerState peer, Reply reply, long sentNanos, long nowNanos) {
         // This node may have been paused when the peer answered, and so have missed the answer.
         boolean missed = sentNanos - stallEndNanos < 0;
         if (!(reply instanceof Reply.Failed failed)) {
-            peer.heard(nowNanos);
-        } else if (!missed && peer.failed(failed, sentNanos, nowNanos) && running) {
+            peer.recordAnswer(nowNanos);
+        } else if (!missed && peer.recordFailure(failed, sentNanos, nowNanos) && running) {
             ping(peer);
         }
-        judge(peer, nowNanos);
+        updateLiveness(peer, nowNanos);
     }
 
-    private void judge(PeerState peer, long nowNanos) {
-        if (peer.judge(nowNanos)) {
+    private void updateLiveness(PeerState peer, long nowNanos) {
+        if (peer.updateLiveness(nowNanos)) {
             listeners.forEach(listener -> listener.accept(peer.id, peer.liveness));
         }
     }

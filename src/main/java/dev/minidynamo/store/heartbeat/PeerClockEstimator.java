@@ -1,5 +1,7 @@
 package dev.minidynamo.store.heartbeat;
 
+import dev.minidynamo.store.ports.Clock;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
@@ -15,7 +17,12 @@ import java.util.Deque;
  */
 final class PeerClockEstimator {
 
-    private static final int KEPT = 8;
+    /** As many as the clock filter of NTP keeps. */
+    private static final int MAX_SAMPLES = 8;
+
+    /**
+     * Two samples may differ by this much, besides their round trips, without a clock being set.
+     */
     private static final long SLACK_NANOS = 50_000_000;
 
     /**
@@ -31,11 +38,11 @@ final class PeerClockEstimator {
 
     void add(long sentNanos, long receivedNanos, long peerWallMillis) {
         long roundTrip = receivedNanos - sentNanos;
-        long base = peerWallMillis * 1_000_000 - (sentNanos + roundTrip / 2);
+        long base = peerWallMillis * Clock.NANOS_PER_MILLI - (sentNanos + roundTrip / 2);
         Sample sample = new Sample(roundTrip, base, receivedNanos);
         if (best != null && contradicts(best, sample)) {
             samples.clear();
-        } else if (samples.size() == KEPT) {
+        } else if (samples.size() == MAX_SAMPLES) {
             samples.removeLast();
         }
         samples.addFirst(sample);
@@ -54,6 +61,6 @@ final class PeerClockEstimator {
 
     /** Returns the peer's wall clock at a time of this node's monotonic clock; 0 if unknown. */
     long wallMillisAt(long nowNanos) {
-        return best == null ? 0 : Math.floorDiv(best.baseNanos + nowNanos, 1_000_000L);
+        return best == null ? 0 : Math.floorDiv(best.baseNanos + nowNanos, Clock.NANOS_PER_MILLI);
     }
 }

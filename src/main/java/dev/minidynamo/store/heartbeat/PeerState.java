@@ -1,5 +1,7 @@
 package dev.minidynamo.store.heartbeat;
 
+import static dev.minidynamo.store.ports.Clock.NANOS_PER_MILLI;
+
 import dev.minidynamo.store.heartbeat.FailureDetector.Liveness;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.protocol.BatchHeader;
@@ -20,9 +22,11 @@ public final class PeerState {
     /** The time between heartbeats to a peer that answers, or that is down. */
     private static final long PING_MILLIS = 500;
 
+    /** By then, a heartbeat and several repetitions have gone unanswered. */
     private static final long SUSPECT_AFTER_MILLIS = 1_400;
+
+    /** Longer than a usual pause of a process, and short enough to watch in a demonstration. */
     private static final long DOWN_AFTER_MILLIS = 2_500;
-    private static final long NANOS = 1_000_000;
 
     /**
      * The number of consecutive refused connections after which a peer is down. Each attempt must
@@ -32,14 +36,14 @@ public final class PeerState {
 
     final NodeId id;
     final PeerClockEstimator clock = new PeerClockEstimator();
-    private final DuplicateNodeDetector second = new DuplicateNodeDetector();
+    private final DuplicateNodeDetector duplicateDetector = new DuplicateNodeDetector();
     private final long startNanos;
 
     Liveness liveness = Liveness.SUSPECT;
-    private boolean everHeard;
-    long heardNanos;
+    private boolean everAnswered;
+    long lastAnswerNanos;
     long pingNanos = Long.MIN_VALUE / 2;
-    private boolean failedSinceHeard;
+    private boolean failedSinceAnswer;
 
     private int refusals;
     private long refusedNanos;
@@ -59,7 +63,7 @@ public final class PeerState {
     PeerState(NodeId id, long nowNanos) {
         this.id = id;
         this.startNanos = nowNanos;
-        this.heardNanos = nowNanos;
+        this.lastAnswerNanos = nowNanos;
         this.changedNanos = nowNanos;
     }
 
@@ -81,7 +85,7 @@ public final class PeerState {
         ringFingerprint = header.ringFingerprint();
         mayAnswer = !header.mark().equals(RecordCountWatermark.NONE);
         mark = mayAnswer ? header.mark() : mark;
-        return second.observe(process, before, header.mark(), nowNanos);
+        return duplicateDetector.observe(process, before, header.mark(), nowNanos);
     }
 
     /** Returns the fingerprint of the peer's ring at its last message; 0 before the first. */
@@ -116,7 +120,7 @@ public final class PeerState {
 
     /** Whether a request to the peer has failed, and the peer has never answered. */
     public boolean neverAnswered() {
-        return !everHeard && failedSinceHeard;
+        return !everAnswered && failedSinceAnswer;
     }
 
     /** Whether connections to the peer have been refused repeatedly since its last answer. */
@@ -125,20 +129,20 @@ public final class PeerState {
     }
 
     /** Records that the peer has answered, whatever the answer was. */
-    void heard(long nowNanos) {
-        everHeard = true;
-        heardNanos = nowNanos;
-        failedSinceHeard = false;
+    void recordAnswer(long nowNanos) {
+        everAnswered = true;
+        lastAnswerNanos = nowNanos;
+        failedSinceAnswer = false;
         refusals = 0;
     }
 
     /** Records the answer to a heartbeat. */
-    void pong(Reply.Pong pong, long sentNanos, long nowNanos) {
-        double millis = (nowNanos - sentNanos) / (double) NANOS;
+    void recordPong(Reply.Pong pong, long sentNanos, long nowNanos) {
+        double millis = (nowNanos - sentNanos) / (double) NANOS_PER_MILLI;
         roundTripMillis = roundTripMillis == 0 ? millis : roundTripMillis * 0.8 + millis * 0.2;
         long ago = pong.blankMillisAgo();
         blank = ago == 0;
-        seenBlank |= ago >= 0 && ago <= (sentNanos - startNanos) / NANOS;
+        seenBlank |= ago >= 0 && ago <= (sentNanos - startNanos) / NANOS_PER_MILLI;
         markSeen = pong.markSeen();
         clock.add(sentNanos, nowNanos, pong.wallMillis());
     }
@@ -151,9 +155,9 @@ public final class PeerState {
      *
      * @return whether to send a heartbeat at once
      */
-    boolean failed(Reply.Failed failed, long sentNanos, long nowNanos) {
+    boolean recordFailure(Reply.Failed failed, long sentNanos, long nowNanos) {
         boolean refused = failed.failure() == Failure.UNREACHABLE;
-        boolean outdated = !refused && everHeard && sentNanos - heardNanos < 0;
+        boolean outdated = !refused && everAnswered && sentNanos - lastAnswerNanos < 0;
         if (failed.failure() == Failure.NOT_SENT || outdated) {
             return false;
         }
@@ -162,9 +166,9 @@ public final class PeerState {
             refusals++;
             refusedNanos = nowNanos;
         }
-        boolean news = !failedSinceHeard;
-        failedSinceHeard = true;
-        return news && failed.failure() != Failure.TIMEOUT;
+        boolean isFirstFailure = !failedSinceAnswer;
+        failedSinceAnswer = true;
+        return isFirstFailure && failed.failure() != Failure.TIMEOUT;
     }
 
     /**
@@ -176,16 +180,16 @@ public final class PeerState {
                 liveness != Liveness.DOWN && silentMillis(nowNanos) > PING_MILLIS + TICK_MILLIS;
         long period = overdue ? TICK_MILLIS : PING_MILLIS;
         // Ticks are not exact. Without this tolerance, a heartbeat could be a whole tick late.
-        return nowNanos - pingNanos >= (period - TICK_MILLIS / 2) * NANOS;
+        return nowNanos - pingNanos >= (period - TICK_MILLIS / 2) * NANOS_PER_MILLI;
     }
 
     /** Updates the peer's liveness, and returns whether it has changed. */
-    boolean judge(long nowNanos) {
+    boolean updateLiveness(long nowNanos) {
         long silent = silentMillis(nowNanos);
         Liveness now = Liveness.UP;
         if (refusesConnections() || silent >= DOWN_AFTER_MILLIS) {
             now = Liveness.DOWN;
-        } else if (!everHeard || failedSinceHeard || silent >= SUSPECT_AFTER_MILLIS) {
+        } else if (!everAnswered || failedSinceAnswer || silent >= SUSPECT_AFTER_MILLIS) {
             now = Liveness.SUSPECT;
         }
         if (now == liveness) {
@@ -198,11 +202,11 @@ public final class PeerState {
     }
 
     long upMillis(long nowNanos) {
-        return liveness == Liveness.UP ? (nowNanos - changedNanos) / NANOS : 0;
+        return liveness == Liveness.UP ? (nowNanos - changedNanos) / NANOS_PER_MILLI : 0;
     }
 
     private long silentMillis(long nowNanos) {
-        return (nowNanos - heardNanos) / NANOS;
+        return (nowNanos - lastAnswerNanos) / NANOS_PER_MILLI;
     }
 
     FailureDetectorStatus.Peer status(long nowNanos, long ownWallMillis) {
@@ -216,13 +220,13 @@ public final class PeerState {
                 liveness,
                 phi,
                 silentMillis(nowNanos),
-                (nowNanos - changedNanos) / NANOS,
+                (nowNanos - changedNanos) / NANOS_PER_MILLI,
                 roundTripMillis,
                 offset,
                 mayAnswer,
                 blank,
                 timesDown,
                 lastFailure,
-                second.isDetected(nowNanos));
+                duplicateDetector.isDetected(nowNanos));
     }
 }

@@ -37,10 +37,11 @@ import java.util.function.Consumer;
  */
 final class HintDelivery {
 
+    /** A hint waits behind the requests of clients, and for a sync on its target. */
     private static final long TIMEOUT_MILLIS = 2_000;
 
-    private final HintRateLimiter window = new HintRateLimiter();
-    private final TargetHintQueue hints;
+    private final HintRateLimiter rateLimiter = new HintRateLimiter();
+    private final TargetHintQueue queue;
     private final LocalReplica replica;
     private final Transport transport;
     private final FailureDetector failureDetector;
@@ -52,26 +53,26 @@ final class HintDelivery {
      * The hints that the target has refused because it cannot read them, as keys and versions. They
      * are kept until they are too old, but not sent again.
      */
-    private final Map<Key, Version> aside = new HashMap<>();
+    private final Map<Key, Version> unreadable = new HashMap<>();
 
-    private int leaf;
+    private int nextLeaf;
     private boolean closed;
     private Scheduler.@Nullable Timer pause;
 
     private int outstanding;
-    private int taken;
-    private boolean turnedAway;
+    private int completed;
+    private boolean needsRetry;
     private long sentNanos;
 
     HintDelivery(
-            TargetHintQueue hints,
+            TargetHintQueue queue,
             LocalReplica replica,
             Transport transport,
             FailureDetector failureDetector,
             Scheduler scheduler,
             Clock clock,
             BooleanSupplier paused) {
-        this.hints = hints;
+        this.queue = queue;
         this.replica = replica;
         this.transport = transport;
         this.failureDetector = failureDetector;
@@ -86,11 +87,11 @@ final class HintDelivery {
     }
 
     int windowSize() {
-        return window.size();
+        return rateLimiter.size();
     }
 
-    void targetUp() {
-        window.reset();
+    void onTargetUp() {
+        rateLimiter.reset();
         resume();
     }
 
@@ -116,10 +117,10 @@ final class HintDelivery {
             return;
         }
         boolean up =
-                !paused.getAsBoolean() && failureDetector.liveness(hints.target) == Liveness.UP;
-        IndexEntryPage page = hints.page(up, leaf, window.size());
+                !paused.getAsBoolean() && failureDetector.liveness(queue.target) == Liveness.UP;
+        IndexEntryPage page = queue.page(up, nextLeaf, rateLimiter.size());
         boolean more = page.nextLeaf() != IndexEntryPage.END;
-        leaf = more ? page.nextLeaf() : 0;
+        nextLeaf = more ? page.nextLeaf() : 0;
         List<Key> due =
                 page.entries().stream()
                         .filter(hint -> isDue(hint, up))
@@ -127,30 +128,30 @@ final class HintDelivery {
                         .toList();
         if (!due.isEmpty()) {
             outstanding = 1;
-            hints.cells.read(due, read -> send(read, due.size()));
+            queue.cells.read(due, read -> send(read, due.size()));
         } else if (more && page.entries().isEmpty()) {
             scheduler.execute(this::proceed);
         }
     }
 
     private boolean isDue(IndexEntry hint, boolean up) {
-        return switch (hints.endingOf(hint.key(), hint.version())) {
+        return switch (queue.disposalOf(hint.key(), hint.version())) {
             case DELIVERED ->
                     up
                             && !replica.mayBeReaped(hint.version())
-                            && !hint.version().equals(aside.get(hint.key()));
+                            && !hint.version().equals(unreadable.get(hint.key()));
             case ADOPTED -> replica.mayAnswer();
             case DROPPED -> true;
         };
     }
 
     private void send(List<KeyCell> cells, int due) {
-        taken = 0;
-        turnedAway = cells.size() < due;
+        completed = 0;
+        needsRetry = cells.size() < due;
         sentNanos = clock.monotonicNanos();
         outstanding += cells.size();
         for (KeyCell hint : cells) {
-            Disposal disposal = hints.endingOf(hint.key(), hint.cell().version());
+            Disposal disposal = queue.disposalOf(hint.key(), hint.cell().version());
             switch (disposal) {
                 case DELIVERED -> deliver(hint);
                 case ADOPTED -> adopt(hint);
@@ -166,27 +167,27 @@ final class HintDelivery {
             return;
         }
         Request write = new Request.Write(hint.key(), hint.cell(), Request.Cause.HINT, null);
-        Consumer<Reply> heard = reply -> answered(hint, reply);
-        transport.send(hints.target, write, Priority.HINTS, TIMEOUT_MILLIS, heard);
+        Consumer<Reply> onReply = reply -> onReply(hint, reply);
+        transport.send(queue.target, write, Priority.HINTS, TIMEOUT_MILLIS, onReply);
     }
 
-    private void answered(KeyCell hint, Reply reply) {
+    private void onReply(KeyCell hint, Reply reply) {
         switch (reply) {
             case Reply.Written _, Reply.Superseded _ -> delete(hint, Disposal.DELIVERED);
             case Reply.Refused refusal -> {
-                hints.refused(refusal);
-                boolean unreadable =
+                queue.refused(refusal);
+                boolean cannotRead =
                         reply.isRefusal(Reason.UNREADABLE) || reply.isRefusal(Reason.UNSUPPORTED);
-                if (unreadable) {
-                    aside.put(hint.key(), hint.cell().version());
-                    hints.lost(hint.key(), Loss.SET_ASIDE);
+                if (cannotRead) {
+                    unreadable.put(hint.key(), hint.cell().version());
+                    queue.lost(hint.key(), Loss.SET_ASIDE);
                     finishAttempt();
                 } else {
                     retryLater();
                 }
             }
             default -> {
-                hints.failed(reply);
+                queue.failed(reply);
                 retryLater();
             }
         }
@@ -211,13 +212,13 @@ final class HintDelivery {
      * (P7).
      */
     private void delete(KeyCell hint, Disposal disposal) {
-        hints.cells.giveUp(
+        queue.cells.giveUp(
                 hint,
                 deleted -> {
-                    aside.remove(hint.key());
+                    unreadable.remove(hint.key());
                     if (deleted) {
-                        hints.ended(hint.key(), disposal);
-                        taken++;
+                        queue.countDisposal(hint.key(), disposal);
+                        completed++;
                         finishAttempt();
                     } else {
                         retryLater();
@@ -227,7 +228,7 @@ final class HintDelivery {
 
     /** Ends the attempt for a hint that has to be tried again. */
     private void retryLater() {
-        turnedAway = true;
+        needsRetry = true;
         finishAttempt();
     }
 
@@ -241,7 +242,7 @@ final class HintDelivery {
             return;
         }
         long elapsedMillis = (clock.monotonicNanos() - sentNanos) / Clock.NANOS_PER_MILLI;
-        long pauseMillis = window.answered(taken, turnedAway, elapsedMillis);
+        long pauseMillis = rateLimiter.onWindowEnded(completed, needsRetry, elapsedMillis);
         if (pauseMillis > 0) {
             pause = scheduler.after(pauseMillis, this::resume);
         } else {

@@ -46,7 +46,9 @@ import java.util.function.Consumer;
 public final class HintManager {
 
     private static final String DIRECTORY = "hints";
-    private static final long HOUSEKEEPING_MILLIS = 250;
+
+    /** The longest delay before a hint that has become due is noticed. */
+    private static final long MAINTENANCE_MILLIS = 250;
 
     private final Ring ring;
     private final LocalReplica replica;
@@ -188,7 +190,7 @@ public final class HintManager {
 
     /** Starts to deliver the hints. */
     public void start() {
-        timer = environment.scheduler().every("hints", HOUSEKEEPING_MILLIS, this::keepHouse);
+        timer = environment.scheduler().every("hints", MAINTENANCE_MILLIS, this::maintain);
         targets.values().forEach(target -> target.delivery.proceed());
     }
 
@@ -218,7 +220,7 @@ public final class HintManager {
     private static @Nullable NodeId parse(String name) {
         try {
             return new NodeId(name);
-        } catch (IllegalArgumentException stranger) {
+        } catch (IllegalArgumentException notANodeId) {
             return null;
         }
     }
@@ -236,16 +238,16 @@ public final class HintManager {
     private void onLivenessChange(NodeId peer, Liveness liveness) {
         Target target = targets.get(peer);
         if (target != null && liveness == Liveness.UP && !closed) {
-            target.delivery.targetUp();
+            target.delivery.onTargetUp();
         }
     }
 
     /** Frees disk space, and handles the hints that are due, such as those that are now too old. */
-    private void keepHouse() {
+    private void maintain() {
         for (Target target : List.copyOf(targets.values())) {
             target.queue.compactIfNeeded();
             target.delivery.proceed();
-            if (target.queue.isDoneWith()) {
+            if (target.queue.isObsolete()) {
                 targets.remove(target.id);
                 // A new log for the target would have the same directory.
                 waiting.put(target.id, new ArrayList<>());
@@ -390,8 +392,8 @@ public final class HintManager {
     }
 
     /** Pauses or resumes delivery; for tests and scenarios. */
-    public void setPaused(boolean now) {
-        paused = now;
+    public void setPaused(boolean value) {
+        paused = value;
     }
 
     public void dropAll(NodeId id) {
@@ -417,8 +419,8 @@ public final class HintManager {
     public void close(Runnable done) {
         closed = true;
         timer.cancel();
-        Runnable one = Scheduler.countdown(targets.size() + 1, done);
-        targets.values().forEach(target -> target.close(one));
-        environment.scheduler().execute(one);
+        Runnable countdown = Scheduler.countdown(targets.size() + 1, done);
+        targets.values().forEach(target -> target.close(countdown));
+        environment.scheduler().execute(countdown);
     }
 }

@@ -11,12 +11,25 @@ package dev.minidynamo.store.hints;
  */
 final class HintRateLimiter {
 
+    /** Enough hints to share one batch and one sync on the target. */
     private static final int MIN_SIZE = 64;
+
+    /** Bounds the memory of a window, and the time for which clients wait behind it. */
     private static final int MAX_SIZE = 256;
+
+    /** The growth of the window after a quick answer. */
     private static final int STEP = 32;
+
+    /** An idle target stores a window faster than this. */
     private static final long SLOW_MILLIS = 20;
+
+    /** Leaves even a fast target time for its clients. */
     private static final long MAX_PER_SECOND = 10_000;
+
+    /** The first pause after a window that has failed completely; it doubles each time. */
     private static final long MIN_PAUSE_MILLIS = 100;
+
+    /** The longest time until a target that refused hints gets the next ones. */
     private static final long MAX_PAUSE_MILLIS = 5_000;
 
     private int size = MIN_SIZE;
@@ -30,20 +43,20 @@ final class HintRateLimiter {
      * Records the result of one window, that is, of the hints that were sent together. Adjusts the
      * size of the next window, and returns how many milliseconds to pause before it.
      */
-    long answered(int taken, boolean turnedAway, long elapsedMillis) {
-        if (turnedAway && taken == 0) {
+    long onWindowEnded(int completed, boolean needsRetry, long elapsedMillis) {
+        if (needsRetry && completed == 0) {
             size = MIN_SIZE;
             pauseMillis = Math.clamp(pauseMillis * 2, MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS);
             return pauseMillis;
         }
         pauseMillis = 0;
-        boolean slow = turnedAway || elapsedMillis > SLOW_MILLIS;
+        boolean slow = needsRetry || elapsedMillis > SLOW_MILLIS;
         if (slow) {
             size = Math.max(MIN_SIZE, size / 2);
-        } else if (taken >= size) {
+        } else if (completed >= size) {
             size = Math.min(MAX_SIZE, size + STEP);
         }
-        long pace = taken * 1_000L / MAX_PER_SECOND - elapsedMillis;
+        long pace = completed * 1_000L / MAX_PER_SECOND - elapsedMillis;
         return Math.max(pace, slow ? Math.min(elapsedMillis / 2, MIN_PAUSE_MILLIS) : 0);
     }
 

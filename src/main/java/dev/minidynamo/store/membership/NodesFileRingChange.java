@@ -30,15 +30,15 @@ public record NodesFileRingChange(ClusterConfig file, long fingerprint) {
     }
 
     /**
-     * Returns the ring that follows {@code now} once all members have this file. Returns null if
-     * the file changes nothing, or if a member is leaving.
+     * Returns the ring that follows {@code current} once all members have this file. Returns null
+     * if the file changes nothing, or if a member is leaving.
      */
-    @Nullable Membership next(Membership now) {
+    @Nullable Membership next(Membership current) {
         ClusterConfig config =
-                now.ofFiles() && differs(now) ? file : now.config().withQuorumsOf(file);
-        return now.leaving() != null || config.equals(now.config())
+                current.ofFiles() && differs(current) ? file : current.config().withQuorumsOf(file);
+        return current.leaving() != null || config.equals(current.config())
                 ? null
-                : new Membership(now.changes() + 1, config, null, now.ofFiles());
+                : new Membership(current.changes() + 1, config, null, current.ofFiles());
     }
 
     /**
@@ -53,16 +53,16 @@ public record NodesFileRingChange(ClusterConfig file, long fingerprint) {
      * @param formerMembers the nodes that were removed before, and whose data the others have yet
      *     to replace
      */
-    String refusal(Membership now, Set<NodeId> formerMembers, Predicate<NodeId> isUp) {
-        Membership next = next(now);
-        List<NodeId> members = now.config().ids();
+    String refusal(Membership current, Set<NodeId> formerMembers, Predicate<NodeId> isUp) {
+        Membership next = next(current);
+        List<NodeId> members = current.config().ids();
         List<NodeId> removed =
                 members.stream().filter(member -> next != null && !next.contains(member)).toList();
         if (removed.isEmpty()) {
             return "";
         }
         boolean losesData =
-                removed.size() + formerMembers.size() >= now.config().w()
+                removed.size() + formerMembers.size() >= current.config().w()
                         && removed.stream().anyMatch(isUp);
         if (!losesData && 2 * removed.size() <= members.size()) {
             return "";
@@ -80,46 +80,46 @@ public record NodesFileRingChange(ClusterConfig file, long fingerprint) {
      * Returns the part of a change that only removes members; or the whole change if it adds none,
      * or if too few members would be left in between.
      */
-    static Membership removalFirst(Membership now, Membership next) {
+    static Membership removalFirst(Membership current, Membership next) {
         NodeId[] gone =
-                now.config().ids().stream()
+                current.config().ids().stream()
                         .filter(member -> !next.contains(member))
                         .toArray(NodeId[]::new);
-        boolean enoughLeft = now.config().nodes().size() - gone.length >= now.config().n();
-        return gone.length > 0 && next.hasNewMembers(now) && enoughLeft
-                ? now.without(gone).ofFiles(now.ofFiles())
+        boolean enoughLeft = current.config().nodes().size() - gone.length >= current.config().n();
+        return gone.length > 0 && next.hasNewMembers(current) && enoughLeft
+                ? current.without(gone).ofFiles(current.ofFiles())
                 : next;
     }
 
     /** Whether the file of another member leads to the same next ring. */
-    boolean agreesWith(Membership ofFile, Membership now) {
-        Membership next = next(now);
-        Membership theirs = new NodesFileRingChange(ofFile.config()).next(now);
+    boolean agreesWith(Membership ofFile, Membership current) {
+        Membership next = next(current);
+        Membership theirs = new NodesFileRingChange(ofFile.config()).next(current);
         return next != null
                 && theirs != null
                 && Ring.fingerprintOf(next) == Ring.fingerprintOf(theirs)
                 && next.config().hasQuorumsOf(theirs.config());
     }
 
-    private boolean differs(Membership now) {
-        return Ring.fingerprintOf(Membership.of(now.config())) != fingerprint;
+    private boolean differs(Membership current) {
+        return Ring.fingerprintOf(Membership.of(current.config())) != fingerprint;
     }
 
     /**
      * Returns a sentence for the operator if the file describes a different ring than the cluster
      * has, and all nodes together could change to it. Otherwise returns an empty string.
      */
-    String difference(Membership now) {
-        if (next(now) == null) {
+    String difference(Membership current) {
+        if (next(current) == null) {
             return "";
         }
         return "nodes.json names "
                 + describe(file)
                 + ", and the cluster has "
-                + describe(now.config())
+                + describe(current.config())
                 + ". This node goes on with the cluster's ring; to change that, restart every node"
                 + " with the same file."
-                + (now.config().hasQuorumsOf(now.config().withQuorumsOf(file))
+                + (current.config().hasQuorumsOf(current.config().withQuorumsOf(file))
                         ? ""
                         : " Until then, only sloppy requests use the r and w of nodes.json.");
     }

@@ -37,13 +37,20 @@ import java.util.function.Predicate;
  */
 public final class RingChangeCoordinator {
 
+    /** How often a node checks whether a change is due that no operator asks for. */
     private static final long TICK_MILLIS = 1_000;
-    private static final long ANSWER_MILLIS = 1_000;
-    private static final long ORDER_MILLIS = 4_000;
+
+    /** A member votes from memory, so a healthy one answers long before this. */
+    private static final long VOTE_TIMEOUT_MILLIS = 1_000;
+
+    /** The leader needs up to a second for each step: prepare, vote, write and broadcast. */
+    private static final long CHANGE_TIMEOUT_MILLIS = 4_000;
+
     private static final String OTHER_RING =
             "another change of the ring came first; look at it and ask again";
 
-    private static final String GONE_TOO = "; if it is gone for good too, take them out together";
+    private static final String REMOVAL_ADVICE =
+            "; if it is gone for good too, take them out together";
 
     private final NodeId self;
     private final Ring ring;
@@ -56,14 +63,14 @@ public final class RingChangeCoordinator {
     private final Scheduler scheduler;
 
     private Scheduler.Timer timer = () -> {};
-    private boolean ordering;
+    private boolean leading;
 
     /**
      * The highest epoch of the rings that other leaders may have written, as far as this node has
      * heard from the members. If such a leader died before it told any other node, only its disk
      * has the ring.
      */
-    private long possible = -1;
+    private long highestPossibleEpoch = -1;
 
     public RingChangeCoordinator(
             NodeId self,
@@ -87,8 +94,8 @@ public final class RingChangeCoordinator {
     }
 
     /** Sets how long a leaving node at least stays a member, so that clients can move away. */
-    public void setFarewellMillis(long millis) {
-        voter.farewell(millis);
+    public void setDrainMillis(long millis) {
+        voter.setDrainMillis(millis);
     }
 
     /** Returns what a leader has to know about this node before it changes the ring. */
@@ -112,7 +119,7 @@ public final class RingChangeCoordinator {
     }
 
     public void start() {
-        gossip.keepQuorums();
+        gossip.saveQuorums();
         timer = scheduler.every(TICK_MILLIS, this::tick);
     }
 
@@ -121,18 +128,18 @@ public final class RingChangeCoordinator {
     }
 
     private void tick() {
-        voter.noteLeaving();
+        voter.trackLeaving();
         gossip.agree();
-        Membership now = members();
-        Membership next = ownChange(now);
-        if (next != null && mayOrder(next)) {
-            order(next, false, _ -> {});
+        Membership current = members();
+        Membership next = automaticChange(current);
+        if (next != null && mayLead(next)) {
+            lead(next, /* removal= */ false, _ -> {});
         }
-        followFiles(now);
+        followFiles(current);
     }
 
-    private boolean mayOrder(Membership next) {
-        return !ordering && leader(next).equals(self);
+    private boolean mayLead(Membership next) {
+        return !leading && leader(next).equals(self);
     }
 
     private Membership members() {
@@ -141,11 +148,14 @@ public final class RingChangeCoordinator {
 
     public void handle(NodeId from, Request.ChangeRing change, Consumer<Reply> onReply) {
         switch (change.part()) {
-            case ORDER -> order(change.next(), false, onReply);
-            case ORDER_REMOVAL -> order(change.next(), true, onReply);
-            case AGREE -> onReply.accept(answer(voter.objection(from, change.next(), false)));
+            case ORDER -> lead(change.next(), /* removal= */ false, onReply);
+            case ORDER_REMOVAL -> lead(change.next(), /* removal= */ true, onReply);
+            case AGREE ->
+                    onReply.accept(
+                            answer(voter.objection(from, change.next(), /* removal= */ false)));
             case AGREE_TO_REMOVAL ->
-                    onReply.accept(answer(voter.objection(from, change.next(), true)));
+                    onReply.accept(
+                            answer(voter.objection(from, change.next(), /* removal= */ true)));
             case JOIN -> agreeToJoin(from, change.next(), onReply);
         }
     }
@@ -172,7 +182,7 @@ public final class RingChangeCoordinator {
         Part part = lacksAMember(next) ? Part.ORDER_REMOVAL : Part.ORDER;
         Request order = new Request.ChangeRing(next, part);
         Consumer<Reply> answered = reply -> done.accept(objection(leader, reply));
-        transport.send(leader, order, Priority.CLIENT, ORDER_MILLIS, answered);
+        transport.send(leader, order, Priority.CLIENT, CHANGE_TIMEOUT_MILLIS, answered);
     }
 
     /** Whether a member is removed at once, without handing over its data. */
@@ -189,23 +199,23 @@ public final class RingChangeCoordinator {
                 .orElse(self);
     }
 
-    private void order(Membership next, boolean removal, Consumer<Reply> onReply) {
-        Membership now = members();
-        if (ordering || next.epoch() != now.changes() + 1) {
+    private void lead(Membership next, boolean removal, Consumer<Reply> onReply) {
+        Membership current = members();
+        if (leading || next.epoch() != current.changes() + 1) {
             onReply.accept(answer(OTHER_RING));
             return;
         }
-        ordering = true;
-        if (next.hasNewMembers(now)) {
-            gossip.reach(next); // so that requests can be sent to new members
+        leading = true;
+        if (next.hasNewMembers(current)) {
+            gossip.notifyListeners(next); // so that requests can be sent to new members
         }
         TreeSet<NodeId> asked = new TreeSet<>(next.config().ids());
-        NodeId left = now.leaving();
+        NodeId left = current.leaving();
         if (left != null && !removal) {
             asked.add(left);
         }
         prepare(
-                asked.stream().filter(now::contains).toList(),
+                asked.stream().filter(current::contains).toList(),
                 replies -> {
                     // Earlier versions do not know from which owners they have to copy partitions.
                     Set<String> outdated =
@@ -220,17 +230,18 @@ public final class RingChangeCoordinator {
 
     /** Asks members for what this node has to know before it changes the ring. */
     private void prepare(Collection<NodeId> asked, Consumer<Map<NodeId, Reply>> done) {
-        Consumer<Map<NodeId, Reply>> heard =
+        Consumer<Map<NodeId, Reply>> onReplies =
                 replies -> {
                     for (Reply reply : replies.values()) {
                         if (reply instanceof Reply.Prepared prepared) {
-                            possible = Math.max(possible, prepared.agreed());
+                            highestPossibleEpoch =
+                                    Math.max(highestPossibleEpoch, prepared.agreed());
                         }
                     }
                     done.accept(replies);
                 };
         Request prepare = new Request.PrepareChange();
-        transport.sendAll(asked, _ -> prepare, Priority.CLIENT, ANSWER_MILLIS, heard);
+        transport.sendAll(asked, _ -> prepare, Priority.CLIENT, VOTE_TIMEOUT_MILLIS, onReplies);
     }
 
     /** Returns a sentence for each reply that objects, with {@code advice} after a failure. */
@@ -252,33 +263,34 @@ public final class RingChangeCoordinator {
 
     private void askToAgree(
             Membership next, boolean removal, Set<NodeId> asked, Consumer<Reply> onReply) {
-        Membership now = members();
+        Membership current = members();
         Part agree = removal ? Part.AGREE_TO_REMOVAL : Part.AGREE;
         Function<NodeId, Request> ask =
-                member -> new Request.ChangeRing(next, now.contains(member) ? agree : Part.JOIN);
+                member ->
+                        new Request.ChangeRing(next, current.contains(member) ? agree : Part.JOIN);
         Predicate<Reply> objects = reply -> !(reply instanceof Reply.Done);
-        Consumer<Map<NodeId, Reply>> heard =
+        Consumer<Map<NodeId, Reply>> onReplies =
                 replies ->
                         decide(
                                 next,
-                                objections(replies, objects, removal ? GONE_TOO : ""),
+                                objections(replies, objects, removal ? REMOVAL_ADVICE : ""),
                                 onReply);
-        transport.sendAll(asked, ask, Priority.CLIENT, ANSWER_MILLIS, heard);
+        transport.sendAll(asked, ask, Priority.CLIENT, VOTE_TIMEOUT_MILLIS, onReplies);
     }
 
     private void decide(Membership next, Set<String> objections, Consumer<Reply> onReply) {
-        Membership now = members();
-        if (next.epoch() != now.changes() + 1) {
+        Membership current = members();
+        if (next.epoch() != current.changes() + 1) {
             objections.add(OTHER_RING);
         }
         if (!objections.isEmpty()) {
-            ordering = false;
-            gossip.reach(now);
+            leading = false;
+            gossip.notifyListeners(current);
             onReply.accept(answer(String.join("; ", objections)));
             return;
         }
-        Membership outranking = next.outranking(now, possible);
-        gossip.learn(outranking, () -> tellAll(outranking, onReply));
+        Membership outranking = next.outranking(current, highestPossibleEpoch);
+        gossip.adoptIfNewer(outranking, () -> broadcast(outranking, onReply));
     }
 
     /**
@@ -286,18 +298,19 @@ public final class RingChangeCoordinator {
      * The reply is an objection if this node could not write the new ring to its disk, or has
      * adopted another one.
      */
-    private void tellAll(Membership next, Consumer<Reply> onReply) {
-        ordering = false;
-        List<NodeId> others = next.config().ids().stream().filter(o -> !o.equals(self)).toList();
-        Scheduler.forEach(others, gossip::exchange, () -> onReply.accept(answer(whatKept(next))));
+    private void broadcast(Membership next, Consumer<Reply> onReply) {
+        leading = false;
+        List<NodeId> others =
+                next.config().ids().stream().filter(member -> !member.equals(self)).toList();
+        Scheduler.forEach(others, gossip::exchange, () -> onReply.accept(answer(failureOf(next))));
     }
 
-    private String whatKept(Membership next) {
-        Membership now = members();
-        if (now.epoch() < next.epoch()) {
+    private String failureOf(Membership next) {
+        Membership current = members();
+        if (current.epoch() < next.epoch()) {
             return self + " could not write the new ring to its disk in time";
         }
-        return Ring.fingerprintOf(now) == Ring.fingerprintOf(next) ? "" : OTHER_RING;
+        return Ring.fingerprintOf(current) == Ring.fingerprintOf(next) ? "" : OTHER_RING;
     }
 
     private static String objection(NodeId node, Reply reply) {
@@ -316,14 +329,14 @@ public final class RingChangeCoordinator {
      * has handed over its data. Or it gives all members the {@code r} and {@code w} of the leader
      * if they differ; this is a change of the ring, so that the members compare their data.
      */
-    private @Nullable Membership ownChange(Membership now) {
-        NodeId left = now.leaving();
+    private @Nullable Membership automaticChange(Membership current) {
+        NodeId left = current.leaving();
         if (left != null) {
-            return now.without(left).ofFiles(now.ofFiles());
+            return current.without(left).ofFiles(current.ofFiles());
         }
-        boolean allUp = now.config().ids().stream().allMatch(failureDetector::isUp);
-        return gossip.quorumsDiffer() && now.epoch() >= 0 && allUp
-                ? new Membership(now.changes() + 1, now.config(), null, now.ofFiles())
+        boolean allUp = current.config().ids().stream().allMatch(failureDetector::isUp);
+        return gossip.quorumsDiffer() && current.epoch() >= 0 && allUp
+                ? new Membership(current.changes() + 1, current.config(), null, current.ofFiles())
                 : null;
     }
 
@@ -336,27 +349,30 @@ public final class RingChangeCoordinator {
      * may never happen while a dead member is part of the ring, so the members that the file lacks
      * are then removed first.
      */
-    private void followFiles(Membership now) {
+    private void followFiles(Membership current) {
 
-        Membership next = nodesFile.next(now);
+        Membership next = nodesFile.next(current);
         List<NodeId> listed =
-                now.staying().stream().filter(nodesFile.file().ids()::contains).sorted().toList();
-        if (next == null || ordering || listed.indexOf(self) != 0 || !fileRefusal().isEmpty()) {
+                current.staying().stream()
+                        .filter(nodesFile.file().ids()::contains)
+                        .sorted()
+                        .toList();
+        if (next == null || leading || listed.indexOf(self) != 0 || !fileRefusal().isEmpty()) {
             return;
         }
         Predicate<Reply> sameFile =
                 reply ->
-                        reply instanceof Reply.Prepared is
-                                && nodesFile.agreesWith(is.ofFile(), now);
+                        reply instanceof Reply.Prepared prepared
+                                && nodesFile.agreesWith(prepared.ofFile(), current);
         prepare(
                 listed,
                 replies -> {
-                    if (replies.values().stream().allMatch(sameFile) && members().equals(now)) {
+                    if (replies.values().stream().allMatch(sameFile) && members().equals(current)) {
                         boolean unfinished =
                                 antiEntropy.isRingChanging()
                                         || !listed.stream().allMatch(failureDetector::mayAnswer);
                         Membership step =
-                                unfinished ? NodesFileRingChange.removalFirst(now, next) : next;
+                                unfinished ? NodesFileRingChange.removalFirst(current, next) : next;
                         change(step, _ -> {});
                     }
                 });

@@ -10,7 +10,10 @@ import dev.minidynamo.store.ports.Scheduler;
  */
 public final class DiskReadPacer {
 
+    /** Ends a task on a fast disk. */
     private static final int MAX_READS_PER_TASK = 64;
+
+    /** Ends a task on a slow disk. */
     private static final long MAX_NANOS_PER_TASK = 1_000_000;
 
     private final Scheduler scheduler;

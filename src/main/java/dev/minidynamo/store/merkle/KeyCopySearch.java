@@ -63,7 +63,8 @@ public final class KeyCopySearch {
                     boolean accepted =
                             fingerprint == ring.fingerprint()
                                     && nodes.stream()
-                                            .allMatch(one -> isUsable.test(one, replies.get(one)));
+                                            .allMatch(
+                                                    node -> isUsable.test(node, replies.get(node)));
                     if (accepted && rounds > 1) {
                         ask(rounds - 1, fingerprint, all, done);
                     } else {

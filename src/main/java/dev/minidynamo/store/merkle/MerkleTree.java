@@ -51,15 +51,15 @@ public final class MerkleTree implements IndexChangeListener {
 
     public MerkleTree(NodeId self, Ring ring) {
         this.self = self;
-        arrange(ring);
+        updateOwnership(ring);
     }
 
-    public void arrange(Ring ring) {
+    public void updateOwnership(Ring ring) {
         owned = ring.ownedBy(self);
         shared.clear();
         ring.nodes()
                 .forEach(node -> shared.put(node, PartitionSets.and(owned, ring.ownedBy(node))));
-        notOwned = strays().stream().mapToLong(p -> entries[p]).sum();
+        notOwned = partitionsNotOwned().stream().mapToLong(p -> entries[p]).sum();
     }
 
     @Override
@@ -68,9 +68,9 @@ public final class MerkleTree implements IndexChangeListener {
         partitions[partition] ^= mix(leaves[leaf], leaf);
         leaves[leaf] ^= hashBefore ^ hashAfter;
         partitions[partition] ^= mix(leaves[leaf], leaf);
-        int more = (hashAfter == 0 ? 0 : 1) - (hashBefore == 0 ? 0 : 1);
-        entries[partition] += more;
-        notOwned += owned.get(partition) ? 0 : more;
+        int added = (hashAfter == 0 ? 0 : 1) - (hashBefore == 0 ? 0 : 1);
+        entries[partition] += added;
+        notOwned += owned.get(partition) ? 0 : added;
         filled.set(partition, entries[partition] > 0);
     }
 
@@ -155,7 +155,7 @@ public final class MerkleTree implements IndexChangeListener {
     }
 
     /** Returns the partitions in which this node has entries although it does not own them. */
-    public BitSet strays() {
+    public BitSet partitionsNotOwned() {
         return PartitionSets.without(filled, owned);
     }
 

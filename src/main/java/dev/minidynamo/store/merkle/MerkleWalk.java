@@ -27,13 +27,13 @@ import java.util.function.IntFunction;
  * that differ.
  *
  * <p>This class sends nothing. The caller sends each {@link #next} request, and passes the reply to
- * {@link #answered}. The walk goes down to the entries of a few partitions before it continues with
+ * {@link #onReply}. The walk goes down to the entries of a few partitions before it continues with
  * other partitions, so that differences are repaired early.
  */
 public final class MerkleWalk {
 
     /** The number of tree nodes of each level whose children are requested at once. */
-    private static final int[] AT_ONCE = {1, 8, 64};
+    private static final int[] MAX_PARENTS_PER_REQUEST = {1, 8, 64};
 
     /** The timestamp of a {@link #mark} if its sender may have lost keys of the partition. */
     private static final long INCOMPLETE = 1;
@@ -51,7 +51,7 @@ public final class MerkleWalk {
         final BitSet answeredFor;
 
         /** Those of which the peer has lost nothing that it stored as an owner. */
-        final BitSet whole;
+        final BitSet intact;
 
         /** The entries of the peer that this node lacks, or of which it may have older versions. */
         final List<LeafEntry> newer = new ArrayList<>();
@@ -66,7 +66,7 @@ public final class MerkleWalk {
         private Differences(BitSet partitions, BitSet shared) {
             this.partitions = partitions;
             this.answeredFor = PartitionSets.and(partitions, shared);
-            this.whole = PartitionSets.and(partitions, shared);
+            this.intact = PartitionSets.and(partitions, shared);
         }
 
         /**
@@ -74,19 +74,19 @@ public final class MerkleWalk {
          * this node has several, they belong to different keys. Keys with the same token are
          * fetched together.
          */
-        private void compare(List<MerkleLeafEntry> own, LeafEntry theirs) {
-            missing.remove(theirs.token());
-            if (own.stream().noneMatch(entry -> entry.hash() == theirs.hash())) {
+        private void compare(List<MerkleLeafEntry> local, LeafEntry remote) {
+            missing.remove(remote.token());
+            if (local.stream().noneMatch(entry -> entry.hash() == remote.hash())) {
                 count++;
-                if (own.isEmpty() || own.stream().anyMatch(held -> mayReplace(theirs, held))) {
-                    newer.add(theirs);
+                if (local.isEmpty() || local.stream().anyMatch(held -> mayReplace(remote, held))) {
+                    newer.add(remote);
                 }
             }
         }
 
-        private static boolean mayReplace(LeafEntry theirs, MerkleLeafEntry held) {
+        private static boolean mayReplace(LeafEntry remote, MerkleLeafEntry held) {
             return held.siblings()
-                    || LastWriteWinsRule.mayReplace(theirs.timestamp(), held.timestamp());
+                    || LastWriteWinsRule.mayReplace(remote.timestamp(), held.timestamp());
         }
     }
 
@@ -130,7 +130,9 @@ public final class MerkleWalk {
      * else for the children of the deepest tree nodes that differ.
      */
     @Nullable Request next() {
-        for (int i = 0; i < AT_ONCE[MerkleTree.PARTITION_LEVEL] && !unlisted.isEmpty(); i++) {
+        for (int i = 0;
+                i < MAX_PARENTS_PER_REQUEST[MerkleTree.PARTITION_LEVEL] && !unlisted.isEmpty();
+                i++) {
             int partition = unlisted.nextSetBit(0);
             unlisted.clear(partition);
             for (int leaf = 0; leaf < MerkleTree.LEAVES_PER_PARTITION; leaf++) {
@@ -147,7 +149,9 @@ public final class MerkleWalk {
         }
         for (int above = MerkleTree.PARTITION_LEVEL; above >= 0 && asked.isEmpty(); above--) {
             level = above + 1;
-            for (int i = 0; i < AT_ONCE[above] && !differing.get(above).isEmpty(); i++) {
+            for (int i = 0;
+                    i < MAX_PARENTS_PER_REQUEST[above] && !differing.get(above).isEmpty();
+                    i++) {
                 askForChildren(differing.get(above).remove());
             }
         }
@@ -164,7 +168,7 @@ public final class MerkleWalk {
     }
 
     /** Evaluates the reply to the last request. Returns null if it does not fit the request. */
-    @Nullable Differences answered(Reply reply) {
+    @Nullable Differences onReply(Reply reply) {
         return switch (reply) {
             case Reply.Hashes(List<Long> hashes)
                     when leaves.isEmpty() && hashes.size() == asked.size() ->
@@ -175,11 +179,11 @@ public final class MerkleWalk {
         };
     }
 
-    private Differences compareHashes(List<Long> theirs) {
+    private Differences compareHashes(List<Long> remote) {
         BitSet same = new BitSet();
-        for (int i = 0; i < theirs.size(); i++) {
+        for (int i = 0; i < remote.size(); i++) {
             int index = asked.get(i);
-            if (theirs.get(i) == tree.hash(level, index, peer)) {
+            if (remote.get(i) == tree.hash(level, index, peer)) {
                 same.set(
                         MerkleTree.firstPartition(level, index),
                         MerkleTree.endPartition(level, index));
@@ -192,27 +196,27 @@ public final class MerkleWalk {
         return new Differences(same, hashed);
     }
 
-    private @Nullable Differences compareEntries(List<LeafEntry> theirs) {
+    private @Nullable Differences compareEntries(List<LeafEntry> remote) {
         BitSet partitions = new BitSet();
-        Map<Long, List<MerkleLeafEntry>> own = new HashMap<>();
+        Map<Long, List<MerkleLeafEntry>> local = new HashMap<>();
         for (int leaf : leaves) {
             partitions.set(leaf / MerkleTree.LEAVES_PER_PARTITION);
             for (MerkleLeafEntry entry : ownEntries.apply(leaf)) {
-                own.computeIfAbsent(entry.token(), _ -> new ArrayList<>(1)).add(entry);
+                local.computeIfAbsent(entry.token(), _ -> new ArrayList<>(1)).add(entry);
             }
         }
         leaves.clear();
         Differences found = new Differences(partitions, hashed);
-        found.missing.addAll(own.keySet());
-        for (LeafEntry entry : theirs) {
+        found.missing.addAll(local.keySet());
+        for (LeafEntry entry : remote) {
             int partition = Ring.partitionOf(entry.token());
             if (!partitions.get(partition)) {
                 return null;
             } else if (entry.hash() == 0) {
                 found.answeredFor.clear(partition);
-                found.whole.set(partition, entry.timestamp() == COMPLETE);
+                found.intact.set(partition, entry.timestamp() == COMPLETE);
             } else {
-                found.compare(own.getOrDefault(entry.token(), List.of()), entry);
+                found.compare(local.getOrDefault(entry.token(), List.of()), entry);
             }
         }
         return found;

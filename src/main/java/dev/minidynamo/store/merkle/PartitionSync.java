@@ -17,7 +17,7 @@ public final class PartitionSync {
 
     /** Prepares one round with each peer, about the given partitions. */
     public PartitionSync(MerkleSyncFactory syncs, Map<NodeId, BitSet> partitions) {
-        partitions.forEach((peer, these) -> rounds.add(syncs.ofAllEntries(peer, these)));
+        partitions.forEach((peer, ofPeer) -> rounds.add(syncs.ofAllEntries(peer, ofPeer)));
     }
 
     /** Starts the first round; {@code done} runs after the last one, unless they are cancelled. */

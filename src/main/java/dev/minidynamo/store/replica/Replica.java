@@ -157,13 +157,13 @@ public final class Replica {
     private Reply read(Request.Read read) {
         Cell hinted = read.hints() ? hints.find(read.key()) : null;
         boolean sloppy = read.hints();
-        ReadEligibility may = mayAnswer.apply(read.key());
-        if (may == ReadEligibility.NOT_COMPARED) {
+        ReadEligibility eligibility = mayAnswer.apply(read.key());
+        if (eligibility == ReadEligibility.NOT_COMPARED) {
             // This node may hold only an old hint, from the time before it became an owner. The
             // coordinator would count this hint as the copy of an owner.
             return MAY_NOT_ANSWER;
         }
-        if (!may.allows(sloppy)) {
+        if (!eligibility.allows(sloppy)) {
             IndexEntry held = store.meta(read.key());
             boolean outdated =
                     hinted == null

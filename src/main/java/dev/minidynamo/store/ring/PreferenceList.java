@@ -12,19 +12,19 @@ import java.util.Set;
  * All nodes of the ring, except one that is leaving it, in the order in which they are responsible
  * for a partition (Dynamo, SOSP 2007, §4.3 and §4.6).
  *
- * @param primaries the first N nodes of the list, which own the partition's keys
- * @param fallbacks the other nodes, in the order in which they stand in for a dead primary
+ * @param owners the first N nodes of the list, which own the partition's keys
+ * @param fallbacks the other nodes, in the order in which they stand in for a dead owner
  */
-public record PreferenceList(List<NodeId> primaries, List<NodeId> fallbacks) {
+public record PreferenceList(List<NodeId> owners, List<NodeId> fallbacks) {
 
     public PreferenceList {
-        primaries = List.copyOf(primaries);
+        owners = List.copyOf(owners);
         fallbacks = List.copyOf(fallbacks);
     }
 
     /**
      * Creates the list from the nodes in clockwise order. The first node of each zone precedes all
-     * others, so that the primaries are in different zones if possible.
+     * others, so that the owners are in different zones if possible.
      */
     static PreferenceList of(List<NodeId> walk, ClusterConfig config) {
         List<NodeId> spread = new ArrayList<>();
@@ -39,7 +39,7 @@ public record PreferenceList(List<NodeId> primaries, List<NodeId> fallbacks) {
         return new PreferenceList(spread.subList(0, n), spread.subList(n, spread.size()));
     }
 
-    public boolean isPrimary(NodeId node) {
-        return primaries.contains(node);
+    public boolean isOwner(NodeId node) {
+        return owners.contains(node);
     }
 }

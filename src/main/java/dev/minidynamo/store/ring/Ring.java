@@ -34,10 +34,10 @@ public final class Ring {
 
     private static final BitSet NONE = new BitSet();
 
-    private volatile Layout now;
+    private volatile Layout layout;
 
     public Ring(Membership members) {
-        now = new Layout(members);
+        layout = new Layout(members);
     }
 
     public Ring(ClusterConfig config) {
@@ -46,21 +46,21 @@ public final class Ring {
 
     /** Copies a ring. */
     public Ring(Ring other) {
-        now = other.now;
+        layout = other.layout;
     }
 
     /** Replaces the members and tokens by those of another ring. */
-    public void become(Ring other) {
-        now = other.now;
+    public void replaceWith(Ring other) {
+        layout = other.layout;
     }
 
     public Membership members() {
-        return now.members;
+        return layout.members;
     }
 
     /** Returns all nodes, in the order of {@code nodes.json}. */
     public List<NodeId> nodes() {
-        return now.nodes;
+        return layout.nodes;
     }
 
     public boolean contains(NodeId node) {
@@ -74,7 +74,7 @@ public final class Ring {
 
     /** Returns all tokens, clockwise from zero. */
     public List<Vnode> vnodes() {
-        return now.vnodes;
+        return layout.vnodes;
     }
 
     /** Returns the partition of a token, from 0 to {@link #PARTITIONS} - 1. */
@@ -83,7 +83,7 @@ public final class Ring {
     }
 
     public PreferenceList preferenceList(int partition) {
-        return now.preferenceLists[partition];
+        return layout.preferenceLists[partition];
     }
 
     public PreferenceList preferenceList(Key key) {
@@ -92,25 +92,25 @@ public final class Ring {
 
     /** Returns the N nodes that store the keys of a partition. */
     public List<NodeId> owners(int partition) {
-        return preferenceList(partition).primaries();
+        return preferenceList(partition).owners();
     }
 
     public List<NodeId> owners(Key key) {
-        return preferenceList(key).primaries();
+        return preferenceList(key).owners();
     }
 
     public boolean isOwner(NodeId node, Key key) {
-        return preferenceList(key).isPrimary(node);
+        return preferenceList(key).isOwner(node);
     }
 
     /** Returns all preference lists, without repetitions. */
     public List<PreferenceList> preferenceLists() {
-        return now.distinctLists;
+        return layout.distinctLists;
     }
 
     /** Whether both of two concurrent writes of this key are kept. */
     public boolean keepsSiblings(Key key) {
-        for (byte[] prefix : now.siblings) {
+        for (byte[] prefix : layout.siblings) {
             if (key.startsWith(prefix)) {
                 return true;
             }
@@ -120,7 +120,7 @@ public final class Ring {
 
     /** Returns the partitions that a node owns. The caller must not modify the set. */
     public BitSet ownedBy(NodeId node) {
-        return now.owned.getOrDefault(node, NONE);
+        return layout.owned.getOrDefault(node, NONE);
     }
 
     /** Returns the share of all replicas that {@code node} owns. All shares together are 1. */
@@ -130,7 +130,7 @@ public final class Ring {
 
     /** Returns a hash that two rings share only if they assign every key to the same nodes. */
     public long fingerprint() {
-        return now.fingerprint;
+        return layout.fingerprint;
     }
 
     /** Returns the {@link #fingerprint} of the ring of these members. */
@@ -145,7 +145,7 @@ public final class Ring {
 
     /** Returns the members and settings as text, for the error about different rings. */
     public String describe() {
-        return describe(now.members);
+        return describe(layout.members);
     }
 
     private static String describe(Membership members) {
@@ -196,7 +196,7 @@ public final class Ring {
                     PreferenceList list = PreferenceList.of(walkFrom(i), config);
                     distinct.add(list);
                     Arrays.fill(preferenceLists, first, end, list);
-                    for (NodeId owner : list.primaries()) {
+                    for (NodeId owner : list.owners()) {
                         owned.computeIfAbsent(owner, _ -> new BitSet()).set(first, end);
                     }
                 }
@@ -222,11 +222,11 @@ public final class Ring {
         }
 
         private List<NodeId> walkFrom(int start) {
-            Set<NodeId> met = new LinkedHashSet<>();
-            for (int i = 0; i < vnodes.size() && met.size() < nodes.size(); i++) {
-                met.add(vnodes.get((start + i) % vnodes.size()).node());
+            Set<NodeId> visited = new LinkedHashSet<>();
+            for (int i = 0; i < vnodes.size() && visited.size() < nodes.size(); i++) {
+                visited.add(vnodes.get((start + i) % vnodes.size()).node());
             }
-            return List.copyOf(met);
+            return List.copyOf(visited);
         }
     }
 }

@@ -73,7 +73,7 @@ final class VectorPruner {
             done.run();
             return;
         }
-        new KeyCopySearch(ring, requests, new Request.Read(key, null, true), this::tellsAll)
+        new KeyCopySearch(ring, requests, new Request.Read(key, null, true), this::isCompleteReply)
                 .run((replies, complete) -> {
                     if (complete) {
                         store(key, merged(held, replies).prunedUpTo(floor), done);
@@ -84,7 +84,7 @@ final class VectorPruner {
     }
 
     /** A node that has to catch up may answer with only a part of what it holds. */
-    private boolean tellsAll(NodeId member, Reply reply) {
+    private boolean isCompleteReply(NodeId member, Reply reply) {
         return (reply instanceof Reply.Found || reply instanceof Reply.Missing)
                 && failureDetector.mayAnswer(member);
     }

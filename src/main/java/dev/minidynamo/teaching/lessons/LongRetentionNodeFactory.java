@@ -16,7 +16,7 @@ record LongRetentionNodeFactory(SimNodeFactory usual) implements SimNodeFactory 
     private static final int FACTOR = 3;
 
     @Override
-    public NodeAssembly assembly(NodeOptions options, NodeEnvironment ports) {
+    public NodeAssembly assembly(NodeOptions options, NodeEnvironment environment) {
         HintOptions hints = options.hints();
         AntiEntropyOptions repair = options.antiEntropy();
         NodeOptions longer =
@@ -40,6 +40,6 @@ record LongRetentionNodeFactory(SimNodeFactory usual) implements SimNodeFactory 
                                 repair.graceMillis() * FACTOR,
                                 repair.reapPeriodMillis()),
                         options.coordinator());
-        return usual.assembly(longer, ports);
+        return usual.assembly(longer, environment);
     }
 }

@@ -43,7 +43,7 @@ public final class MerkleWalkRecorder {
         }
         if (request instanceof Request.TreeHashes level
                 && reply instanceof Reply.Hashes theirs
-                && own.antiEntropy().answers().treeHashes(peer.id, level)
+                && own.antiEntropy().handler().treeHashes(peer.id, level)
                         instanceof Reply.Hashes mine) {
             comparisons.add(
                     new Recording.Comparison(

@@ -139,7 +139,7 @@ public final class ReplayBuilder {
         if (nodes.stream().anyMatch(node -> copies.at(node, key, NodeCopyHistory.ALWAYS) != null)) {
             new Ring(rings.getFirst().members())
                     .preferenceList(key)
-                    .primaries()
+                    .owners()
                     .forEach(owner ->
                             at(NodeCopyHistory.ALWAYS, () -> state.holdsUnknown(owner, key)));
         }
@@ -293,7 +293,7 @@ public final class ReplayBuilder {
     }
 
     private List<Integer> order(PreferenceList list) {
-        return Stream.concat(list.primaries().stream(), list.fallbacks().stream())
+        return Stream.concat(list.owners().stream(), list.fallbacks().stream())
                 .map(nodes::indexOf)
                 .toList();
     }

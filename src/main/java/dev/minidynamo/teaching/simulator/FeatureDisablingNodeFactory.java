@@ -31,24 +31,25 @@ import java.util.function.Consumer;
  * @param usesHorizon false if the nodes believe that each peer has consented to every removal of
  *     tombstones, and knows of none
  */
-public record FeatureDisablingNodeFactory(Set<OptionalStoreFeature> parts, boolean usesHorizon)
+public record FeatureDisablingNodeFactory(Set<OptionalStoreFeature> disabled, boolean usesHorizon)
         implements SimNodeFactory {
 
     private static final long ANSWER_MILLIS = 200;
     private static final Reply OFF = new Reply.Refused(Reason.UNSUPPORTED, "this part is disabled");
 
-    public FeatureDisablingNodeFactory(Set<OptionalStoreFeature> parts) {
-        this(parts, true);
+    public FeatureDisablingNodeFactory(Set<OptionalStoreFeature> disabled) {
+        this(disabled, true);
     }
 
     public FeatureDisablingNodeFactory withoutHorizon() {
-        return new FeatureDisablingNodeFactory(parts, false);
+        return new FeatureDisablingNodeFactory(disabled, false);
     }
 
     @Override
-    public NodeAssembly assembly(NodeOptions options, NodeEnvironment ports) {
-        NodeEnvironment lacking = SimNodeFactory.withRemote(ports, sendingThrough(ports));
-        if (!parts.contains(OptionalStoreFeature.SIBLINGS)) {
+    public NodeAssembly assembly(NodeOptions options, NodeEnvironment environment) {
+        NodeEnvironment lacking =
+                SimNodeFactory.withRemote(environment, sendingThrough(environment));
+        if (!disabled.contains(OptionalStoreFeature.SIBLINGS)) {
             return new PartialNode(options, lacking);
         }
         ClusterConfig c = options.cluster();
@@ -71,56 +72,61 @@ public record FeatureDisablingNodeFactory(Set<OptionalStoreFeature> parts, boole
      * they get a fake success. The replies are delayed, because some callers repeat a request as
      * soon as it has been answered.
      */
-    private Transport sendingThrough(NodeEnvironment ports) {
+    private Transport sendingThrough(NodeEnvironment environment) {
         return (to, request, priority, timeout, onReply) -> {
-            Reply instead = instead(request);
+            Reply fake = substituteReply(request);
             if (request instanceof Request.Ping
-                    && parts.contains(OptionalStoreFeature.HEARTBEATS)) {
-                long now = ports.clock().wallMillis();
+                    && disabled.contains(OptionalStoreFeature.HEARTBEATS)) {
+                long now = environment.clock().wallMillis();
                 Reply alive = new Reply.Pong(now, true, -1L, RecordCountWatermark.NONE);
-                ports.scheduler().after(ANSWER_MILLIS, () -> onReply.accept(alive));
-            } else if (instead == null) {
-                ports.remote().send(to, request, priority, timeout, onReply);
+                environment.scheduler().after(ANSWER_MILLIS, () -> onReply.accept(alive));
+            } else if (fake == null) {
+                environment.remote().send(to, request, priority, timeout, onReply);
             } else {
-                Consumer<Reply> lie =
-                        reply -> onReply.accept(reply instanceof Reply.Pong ? instead : reply);
+                Consumer<Reply> substitute =
+                        reply -> onReply.accept(reply instanceof Reply.Pong ? fake : reply);
                 Consumer<Reply> later =
-                        reply -> ports.scheduler().after(ANSWER_MILLIS, () -> lie.accept(reply));
-                ports.remote().send(to, new Request.Ping(0), priority, timeout, later);
+                        reply ->
+                                environment
+                                        .scheduler()
+                                        .after(ANSWER_MILLIS, () -> substitute.accept(reply));
+                environment.remote().send(to, new Request.Ping(0), priority, timeout, later);
             }
         };
     }
 
-    private @Nullable Reply instead(Request request) {
+    private @Nullable Reply substituteReply(Request request) {
         return switch (request) {
-            case Request.Write write -> instead(write);
+            case Request.Write write -> substituteReply(write);
             case Request.TreeHashes _, Request.LeafList _, Request.Fetch _ ->
-                    parts.contains(OptionalStoreFeature.ANTI_ENTROPY) ? OFF : null;
+                    disabled.contains(OptionalStoreFeature.ANTI_ENTROPY) ? OFF : null;
             default -> null;
         };
     }
 
-    private @Nullable Reply instead(Request.Write write) {
+    private @Nullable Reply substituteReply(Request.Write write) {
         if (write.hintFor() != null) {
             boolean forgotten =
                     write.cell() instanceof Cell.Tombstone
-                            && parts.contains(OptionalStoreFeature.TOMBSTONES);
-            return parts.contains(OptionalStoreFeature.HINTS)
+                            && disabled.contains(OptionalStoreFeature.TOMBSTONES);
+            return disabled.contains(OptionalStoreFeature.HINTS)
                     ? OFF
                     : forgotten ? new Reply.Written() : null;
         }
         return switch (write.cause()) {
             case READ_REPAIR ->
-                    parts.contains(OptionalStoreFeature.READ_REPAIR) ? new Reply.Written() : null;
-            case ANTI_ENTROPY -> parts.contains(OptionalStoreFeature.ANTI_ENTROPY) ? OFF : null;
+                    disabled.contains(OptionalStoreFeature.READ_REPAIR)
+                            ? new Reply.Written()
+                            : null;
+            case ANTI_ENTROPY -> disabled.contains(OptionalStoreFeature.ANTI_ENTROPY) ? OFF : null;
             default -> null;
         };
     }
 
     private final class PartialNode extends Production {
 
-        PartialNode(NodeOptions options, NodeEnvironment ports) {
-            super(options, ports);
+        PartialNode(NodeOptions options, NodeEnvironment environment) {
+            super(options, environment);
         }
 
         @Override
@@ -157,11 +163,11 @@ public record FeatureDisablingNodeFactory(Set<OptionalStoreFeature> parts, boole
         protected RequestHandler handler(
                 RequestHandler real, Ring ring, WalStore store, HintManager hints) {
             return (from, request, onReply) -> {
-                Reply instead = instead(request);
-                if (instead == null) {
-                    real.handle(from, request, forgetting(store, request, onReply));
+                Reply fake = substituteReply(request);
+                if (fake == null) {
+                    real.handle(from, request, removingTombstones(store, request, onReply));
                 } else {
-                    onReply.accept(instead);
+                    onReply.accept(fake);
                 }
             };
         }
@@ -170,14 +176,14 @@ public record FeatureDisablingNodeFactory(Set<OptionalStoreFeature> parts, boole
          * If tombstones are disabled, removes each tombstone as soon as it has replaced the older
          * value.
          */
-        private Consumer<Reply> forgetting(
-                WalStore held, Request request, Consumer<Reply> onReply) {
-            if (!parts.contains(OptionalStoreFeature.TOMBSTONES)
+        private Consumer<Reply> removingTombstones(
+                WalStore store, Request request, Consumer<Reply> onReply) {
+            if (!disabled.contains(OptionalStoreFeature.TOMBSTONES)
                     || !(request instanceof Request.Write write)
                     || !(write.cell() instanceof Cell.Tombstone delete)) {
                 return onReply;
             }
-            return reply -> held.giveUp(write.key(), delete.version(), _ -> onReply.accept(reply));
+            return reply -> store.giveUp(write.key(), delete.version(), _ -> onReply.accept(reply));
         }
     }
 }

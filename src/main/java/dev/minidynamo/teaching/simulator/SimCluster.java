@@ -174,6 +174,6 @@ public final class SimCluster {
     }
 
     public List<SimNode> owners(int ring, Key key) {
-        return ring(ring).preferenceList(key).primaries().stream().map(this::node).toList();
+        return ring(ring).preferenceList(key).owners().stream().map(this::node).toList();
     }
 }

@@ -125,7 +125,7 @@ public record SimClusterSpec(
     /** Returns the indexes of all nodes of a ring in the order of a key's preference list. */
     public static List<Integer> order(Ring ring, Key key) {
         PreferenceList list = ring.preferenceList(key);
-        return Stream.concat(list.primaries().stream(), list.fallbacks().stream())
+        return Stream.concat(list.owners().stream(), list.fallbacks().stream())
                 .map(SimClusterSpec::index)
                 .toList();
     }

@@ -22,7 +22,7 @@ public interface SimNodeFactory {
 
     SimNodeFactory PRODUCTION = Production::new;
 
-    NodeAssembly assembly(NodeOptions options, NodeEnvironment ports);
+    NodeAssembly assembly(NodeOptions options, NodeEnvironment environment);
 
     /** Returns the check that decides which batches of requests a node accepts. */
     default Admission admission(Node node, ClusterConfig config) {
@@ -34,8 +34,8 @@ public interface SimNodeFactory {
     }
 
     /** Returns a copy of the ports with another transport to the peers. */
-    static NodeEnvironment withRemote(NodeEnvironment p, Transport remote) {
-        return p.withRemote(remote);
+    static NodeEnvironment withRemote(NodeEnvironment environment, Transport remote) {
+        return environment.withRemote(remote);
     }
 
     /** Returns the reason to refuse a batch of requests, or null to accept it. */
@@ -46,8 +46,8 @@ public interface SimNodeFactory {
     /** Assembles nodes as in production, except that all simulations share the computed rings. */
     class Production extends NodeAssembly {
 
-        public Production(NodeOptions options, NodeEnvironment ports) {
-            super(options, ports);
+        public Production(NodeOptions options, NodeEnvironment environment) {
+            super(options, environment);
         }
 
         @Override

@@ -67,7 +67,7 @@ public final class SimNodeOptions {
     }
 
     /** Returns the maximum size of the hints for one target. */
-    public static long mostHintBytes(Comparison comparison) {
+    public static long maxHintBytes(Comparison comparison) {
         return retentionFactor(comparison) * (64 << 10);
     }
 
@@ -112,7 +112,7 @@ public final class SimNodeOptions {
                 config,
                 store,
                 new HintOptions(
-                        mostHintBytes(comparison),
+                        maxHintBytes(comparison),
                         HintOptions.of(true, sync).maxHintsPerTarget(),
                         factor * HINT_AGE_MILLIS,
                         sync,
@@ -122,14 +122,14 @@ public final class SimNodeOptions {
     }
 
     private static CoordinatorOptions coordinator(long maxOperationMillis, SiblingLimits limits) {
-        CoordinatorOptions usual = CoordinatorOptions.of(MAX_IN_FLIGHT_BYTES);
+        CoordinatorOptions defaults = CoordinatorOptions.of(MAX_IN_FLIGHT_BYTES);
         return new CoordinatorOptions(
-                usual.fallbackAfterMillis(),
-                usual.maxDriftMillis(),
-                usual.maxInFlightBytes(),
+                defaults.fallbackAfterMillis(),
+                defaults.maxDriftMillis(),
+                defaults.maxInFlightBytes(),
                 YOUNG_MILLIS,
                 maxOperationMillis,
                 limits,
-                usual.maxLargeReadBytes());
+                defaults.maxLargeReadBytes());
     }
 }

@@ -214,14 +214,14 @@ final class ModelCluster extends ScenarioOperations {
     void resendSettings() {}
 
     private boolean owns(String node, String key) {
-        return ring.preferenceList(Key.utf8(key)).isPrimary(new NodeId(node));
+        return ring.preferenceList(Key.utf8(key)).isOwner(new NodeId(node));
     }
 
     @Override
     synchronized String join() {
         stores.put("n4", new TreeMap<>());
         hintsFor.put("n4", new TreeMap<>());
-        ring.become(new Ring(ring.members().with(member("n4"))));
+        ring.replaceWith(new Ring(ring.members().with(member("n4"))));
         if (bug != Bug.FORGETS_WHO_JOINS) {
             settle();
         }
@@ -231,7 +231,7 @@ final class ModelCluster extends ScenarioOperations {
 
     @Override
     synchronized boolean leave(String node) {
-        ring.become(new Ring(ring.members().without(new NodeId(node))));
+        ring.replaceWith(new Ring(ring.members().without(new NodeId(node))));
         stores.remove(node).forEach((key, cell) -> nodes().forEach(o -> merge(o, key, cell)));
         return true;
     }

@@ -320,11 +320,11 @@ class KeyValueTest extends AbstractOneNodeTest {
     void aNodeThatHasYetToBeLetInSaysSo() throws IOException {
         Ring own = new Ring(node.ring);
         ClusterConfig.Member other = new ClusterConfig.Member(new NodeId("n2"), "h:2", "", null);
-        node.ring.become(new Ring(node.config.withNodes(List.of(other))));
+        node.ring.replaceWith(new Ring(node.config.withNodes(List.of(other))));
 
         RawHttp.Answer answer = put("/kv/early", "v");
 
-        node.ring.become(own);
+        node.ring.replaceWith(own);
         assertThat(answer.status()).isEqualTo(503);
         assertThat(answer.text())
                 .contains("n1 is not a member of the ring", "\"outcome\":\"rejected\"");

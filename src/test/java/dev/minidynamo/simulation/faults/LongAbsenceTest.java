@@ -23,7 +23,7 @@ class LongAbsenceTest {
     @ParameterizedTest(name = "the fallback is back {0} ms after the owner")
     @ValueSource(ints = {-2_000, 0, 10_000})
     @DisplayName("P1: what one owner and a fallback took outlives the absence of both")
-    void whatAnOwnerAndAFallbackTookOutlivesTheAbsenceOfBoth(int later) {
+    void aWriteOnAnOwnerAndAFallbackSurvivesALongOutageOfBoth(int later) {
         SimScript script = new SimScript(4, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
         Key key = SimClusterSpec.key(0);
         List<Integer> order = script.order(0);

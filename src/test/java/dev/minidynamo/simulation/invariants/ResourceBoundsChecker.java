@@ -65,7 +65,7 @@ public final class ResourceBoundsChecker {
             check(
                     node,
                     target.bytes(),
-                    SimNodeOptions.mostHintBytes(cluster.spec.comparison()) + cellBytes,
+                    SimNodeOptions.maxHintBytes(cluster.spec.comparison()) + cellBytes,
                     "bytes of hints for " + target.target());
         }
     }

@@ -74,7 +74,7 @@ class RingFaultsTest {
         BitSet pending = filled.antiEntropy().partitionsToCompare();
         assertThat(pending.stream())
                 .isNotEmpty()
-                .allMatch(p -> filled.ring().preferenceList(p).isPrimary(dead));
+                .allMatch(p -> filled.ring().preferenceList(p).isOwner(dead));
         assertThat(script.change(0, now -> now.without(dead))).isEmpty();
         assertThat(script.runUntil(() -> script.isSettled(0, 1, 2, 4), 20_000)).isTrue();
     }

@@ -42,7 +42,7 @@ class SlowPeerDuringAJoinTest {
         keys.forEach(key -> script.put(1, key, 3, QuorumMode.SLOPPY));
         List<Key> read =
                 keys.stream()
-                        .filter(key -> next.preferenceList(key).isPrimary(SimClusterSpec.id(0)))
+                        .filter(key -> next.preferenceList(key).isOwner(SimClusterSpec.id(0)))
                         .limit(60)
                         .toList();
         script.node(3).bootAsNewcomer();

@@ -31,7 +31,7 @@ class StrictReadsDuringAJoinTest {
         Ring next = SimCluster.ring(script.cluster.spec.config(0b1111));
         return IntStream.iterate(0, i -> i + 1)
                 .mapToObj(SimClusterSpec::key)
-                .filter(key -> !next.preferenceList(key).isPrimary(SimClusterSpec.id(2)))
+                .filter(key -> !next.preferenceList(key).isOwner(SimClusterSpec.id(2)))
                 .findFirst()
                 .orElseThrow();
     }

@@ -41,7 +41,7 @@ final class LeakyCoordinator extends ForwardingCoordinator {
             return;
         }
         Cell cell = new Cell.Live(version, value.bytes(), value.contentType(), Cell.NEVER);
-        for (NodeId node : parts.ring().preferenceList(key).primaries()) {
+        for (NodeId node : parts.ring().preferenceList(key).owners()) {
             if (!node.equals(parts.options().self())) {
                 parts.ports()
                         .remote()

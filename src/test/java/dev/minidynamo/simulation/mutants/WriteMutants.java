@@ -246,7 +246,7 @@ final class WriteMutants {
                         if (request instanceof Request.Read read
                                 && SimCluster.ring(options.cluster())
                                                 .preferenceList(read.key())
-                                                .primaries()
+                                                .owners()
                                                 .indexOf(to)
                                         >= needed) {
                             Reply none = new Reply.Failed(Reply.Failure.UNREACHABLE, "planted");

@@ -52,7 +52,7 @@ class SiblingFaultsTest {
     }
 
     @Test
-    void whatWasRepeatedAfterA503DoesNotComeBackOnceItHasBeenReplaced() {
+    void aWriteRepeatedAfterA503StaysReplaced() {
         cluster(3, SyncMode.ALWAYS);
         List.of(1, 2).forEach(other -> script.cut(0, other));
         isWritten(1, "milk", fails(0, "milk", null));
@@ -63,7 +63,7 @@ class SiblingFaultsTest {
     }
 
     @Test
-    void whatReplacedSomethingIsRepeatedWithTheContextThatTheAnswerGives() {
+    void aFailedWriteIsRepeatedWithTheContextOfItsAnswer() {
         cluster(3, SyncMode.ALWAYS);
         isWritten(0, "milk", null);
         script.run(1_000);
@@ -188,7 +188,7 @@ class SiblingFaultsTest {
 
     private boolean isOwner(int node) {
         SimNode one = script.node(node);
-        return one.node().ring().preferenceList(cart).isPrimary(one.id);
+        return one.node().ring().preferenceList(cart).isOwner(one.id);
     }
 
     @Test

@@ -167,7 +167,7 @@ class ConvergenceTest {
         List<Long> tokens =
                 IntStream.range(0, 500).mapToObj(i -> Key.utf8("key-" + i).token()).toList();
         List<Reply> replies = new ArrayList<>();
-        node.antiEntropy.answers().fetch(net.node(2).id, new Request.Fetch(tokens), replies::add);
+        node.antiEntropy.handler().fetch(net.node(2).id, new Request.Fetch(tokens), replies::add);
         int max = reads[0];
         while (replies.isEmpty()) {
             int before = reads[0];

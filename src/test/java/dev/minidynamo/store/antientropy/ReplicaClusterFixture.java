@@ -86,7 +86,7 @@ public final class ReplicaClusterFixture {
             Cell cell = net.live(60_000, 20);
             net.ring
                     .preferenceList(Key.utf8(key))
-                    .primaries()
+                    .owners()
                     .forEach(owner -> net.nodes.get(owner).put(key, cell));
         }
         net.loop.runFor(100);
@@ -119,13 +119,11 @@ public final class ReplicaClusterFixture {
         for (int leaf = 0; leaf < MerkleTree.LEAVES; leaf++) {
             int partition = leaf / MerkleTree.LEAVES_PER_PARTITION;
             List<MerkleLeafEntry> expected =
-                    nodes.get(ring.preferenceList(partition).primaries().getFirst())
-                            .store
-                            .leaf(leaf);
+                    nodes.get(ring.preferenceList(partition).owners().getFirst()).store.leaf(leaf);
             for (ReplicaNode node : nodes.values()) {
                 List<MerkleLeafEntry> own = node.store.leaf(leaf);
                 if (!own.equals(
-                        ring.preferenceList(partition).isPrimary(node.id) ? expected : List.of())) {
+                        ring.preferenceList(partition).isOwner(node.id) ? expected : List.of())) {
                     return false;
                 }
             }

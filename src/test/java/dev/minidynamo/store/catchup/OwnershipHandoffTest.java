@@ -35,7 +35,7 @@ class OwnershipHandoffTest {
         net.startFresh();
         Key key = Key.utf8("only");
         ReplicaNode stranger = net.nodes.get(net.ring.preferenceList(key).fallbacks().getFirst());
-        ReplicaNode dead = net.nodes.get(net.ring.preferenceList(key).primaries().get(1));
+        ReplicaNode dead = net.nodes.get(net.ring.preferenceList(key).owners().get(1));
         dead.kill();
         net.loop.runFor(5_000);
         Cell cell = net.live(60_000, 30);
@@ -58,7 +58,7 @@ class OwnershipHandoffTest {
         net.startFresh();
         Key key = Key.utf8("only");
         List<ReplicaNode> owners =
-                net.ring.preferenceList(key).primaries().stream().map(net.nodes::get).toList();
+                net.ring.preferenceList(key).owners().stream().map(net.nodes::get).toList();
         ReplicaNode stranger = net.nodes.get(net.ring.preferenceList(key).fallbacks().getFirst());
         stranger.put(
                 "only",

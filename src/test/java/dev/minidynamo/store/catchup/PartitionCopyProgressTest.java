@@ -35,7 +35,7 @@ class PartitionCopyProgressTest {
             int spare,
             boolean answers,
             String why) {
-        assertThat(new PartitionCopyProgress(n, w, kept, whole, others).suffice(spare))
+        assertThat(new PartitionCopyProgress(n, w, kept, whole, others).isEnough(spare))
                 .as(why)
                 .isEqualTo(answers);
     }

@@ -37,7 +37,7 @@ class PendingPartitionsTest {
         net.startFresh();
         for (int i = 0; i < KEYS; i++) {
             write("key-" + i, net.live(60_000, 20));
-            if (net.ring.preferenceList(Key.utf8("key-" + i)).isPrimary(net.node(1).id)) {
+            if (net.ring.preferenceList(Key.utf8("key-" + i)).isOwner(net.node(1).id)) {
                 kept = "key-" + i;
             } else {
                 gained = "key-" + i;
@@ -50,7 +50,7 @@ class PendingPartitionsTest {
     private void write(String key, Cell cell) {
         net.ring
                 .preferenceList(Key.utf8(key))
-                .primaries()
+                .owners()
                 .forEach(owner -> net.nodes.get(owner).put(key, cell));
     }
 
@@ -94,7 +94,7 @@ class PendingPartitionsTest {
     }
 
     @Test
-    void aNodeThatRestartsBeforeItHasComparedStillHasToAndNotAgainAfterwards() {
+    void anUnfinishedComparisonSurvivesARestartAndAFinishedOneIsNotRepeated() {
         start(1, 2);
         net.loop.runFor(10_000);
         net.node(1).kill();
@@ -111,7 +111,7 @@ class PendingPartitionsTest {
 
     @Test
     @DisplayName("P5: a partition that was lost and is owned again has to be compared anew")
-    void whatWasLostAndRegainedIsComparedAnew() {
+    void aPartitionThatWasGivenUpAndRegainedIsComparedAgain() {
         start(1, 2, 3);
         assertThat(net.loop.runUntil(() -> allIsCompared(3), 10_000)).isTrue();
         net.loop.runFor(2_000);
@@ -139,13 +139,13 @@ class PendingPartitionsTest {
         net.loop.runFor(2_000);
         for (int vnodes : new int[] {16, 5}) {
             Ring before = new Ring(net.ring);
-            net.ring.become(net.ringOf(net.ids, vnodes));
+            net.ring.replaceWith(net.ringOf(net.ids, vnodes));
             net.node(1).antiEntropy.ringChanged(before, false);
         }
         net.loop.runFor(1_000);
         assertThat(net.node(1).store.completePartitions().known().stream())
                 .isNotEmpty()
-                .allMatch(p -> net.ring.preferenceList(p).isPrimary(net.node(1).id));
+                .allMatch(p -> net.ring.preferenceList(p).isOwner(net.node(1).id));
     }
 
     @Test
@@ -163,11 +163,11 @@ class PendingPartitionsTest {
     }
 
     @Test
-    void aNodeThatWasAwayIsNotBlockedByOneThatHasGainedAndBuriesNothingOnItsWord() {
+    void aReturningNodeCatchesUpAndKeepsItsKeysWhileANewOwnerLacksThem() {
         String last = "last";
         while (net.ringOf(net.ids)
                 .preferenceList(Ring.partitionOf(token(last)))
-                .isPrimary(net.node(1).id)) {
+                .isOwner(net.node(1).id)) {
             last += "+";
         }
         net.node(2).startAndWait();

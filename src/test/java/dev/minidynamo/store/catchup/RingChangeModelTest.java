@@ -49,7 +49,7 @@ class RingChangeModelTest {
     private record Change(List<Integer> owners, List<Integer> w, boolean fenced, Rule rule) {
 
         Change(List<Integer> owners, List<Integer> w) {
-            this(owners, w, true, PartitionCopyProgress::suffice);
+            this(owners, w, true, PartitionCopyProgress::isEnough);
         }
     }
 
@@ -333,8 +333,9 @@ class RingChangeModelTest {
     @DisplayName("The model finds each fault that is planted")
     void theModelFindsPlantedFaults() {
         List<Integer> w = List.of(2, 2);
-        assertThat(failure(new Change(JOIN, w, false, PartitionCopyProgress::suffice))).isNotNull();
-        assertThat(failure(new Change(JOIN, w, true, (copies, _) -> copies.whole() > 0)))
+        assertThat(failure(new Change(JOIN, w, false, PartitionCopyProgress::isEnough)))
+                .isNotNull();
+        assertThat(failure(new Change(JOIN, w, true, (copies, _) -> copies.intactOwners() > 0)))
                 .isNotNull();
         assertThat(failure(new Change(SAME, List.of(2, 3), true, (copies, _) -> copies.kept())))
                 .isNotNull();

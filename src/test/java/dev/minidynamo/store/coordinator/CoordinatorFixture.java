@@ -79,20 +79,20 @@ final class CoordinatorFixture implements Transport {
 
     private static List<NodeId> order(Ring ring) {
         PreferenceList list = ring.preferenceList(KEY);
-        List<NodeId> order = new ArrayList<>(list.primaries());
+        List<NodeId> order = new ArrayList<>(list.owners());
         order.addAll(list.fallbacks());
         return order;
     }
 
     /** The first owner of the key leaves the ring; the others move up by one place. */
     void firstOwnerLeaves() {
-        ring.become(new Ring(ring.members().without(order.removeFirst())));
+        ring.replaceWith(new Ring(ring.members().without(order.removeFirst())));
         assertThat(order(ring)).isEqualTo(order);
     }
 
     /** The same, but it is there until it has handed over what it holds; it is named last then. */
     void firstOwnerBeginsToLeave() {
-        ring.become(new Ring(ring.members().leaving(order.getFirst())));
+        ring.replaceWith(new Ring(ring.members().leaving(order.getFirst())));
         order.add(order.removeFirst());
         assertThat(order(ring)).isEqualTo(order.subList(0, order.size() - 1));
     }
@@ -100,7 +100,7 @@ final class CoordinatorFixture implements Transport {
     /** From now on, all keys keep siblings. */
     void keysBeginToKeepSiblings() {
         ClusterConfig c = ring.members().config();
-        ring.become(
+        ring.replaceWith(
                 new Ring(
                         new ClusterConfig(
                                 c.cluster(),

@@ -38,7 +38,7 @@ class ListOperationTest {
     }
 
     @Test
-    void whatAllOwnersTellIsListedAtOnce() {
+    void keysThatAllOwnersReturnAreListedAtOnce() {
         fixture.list(10);
         for (int node = 0; node < 3; node++) {
             fixture.lists(node, page(false, "a", "b"));
@@ -47,7 +47,7 @@ class ListOperationTest {
     }
 
     @Test
-    void aKeyThatAnOwnerDoesNotTellIsListedUnlessItIsDeletedThere() {
+    void aKeyThatOneOwnerOmitsIsListedUnlessItIsDeletedThere() {
         fixture.list(10);
         fixture.lists(0, page(false, "a", "b", "c"));
         fixture.lists(1, page(false, "c"));

@@ -140,7 +140,7 @@ class FailureDetectorTest {
         HeartbeatFixture net = started(1, 3);
         net.node(2).pause();
         net.loop.runFor(600);
-        net.node(1).failureDetector.watch(List.of(net.node(1).id, net.node(3).id));
+        net.node(1).failureDetector.setMembers(List.of(net.node(1).id, net.node(3).id));
         net.node(1).changes.clear();
         net.loop.runFor(5_000);
         assertThat(net.node(1).changes).isEmpty();
@@ -226,7 +226,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void aPeerThatDiesWhileThisNodeStandsStillIsFoundAfterwards() {
+    void aPeerThatDiesWhileThisNodeIsPausedIsDetectedAfterwards() {
         HeartbeatFixture net = started(3, 3);
         net.node(1).pause();
         net.node(2).pause();
@@ -276,7 +276,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void whatAPeerSaysOfItsStateIsKnownFromItsLastHeartbeat() {
+    void theStateOfAPeerIsKnownFromItsLastHeartbeat() {
         HeartbeatFixture net = new HeartbeatFixture(1, 2);
         net.node(2).synchronised = false;
         net.node(2).blankMillisAgo = 0;

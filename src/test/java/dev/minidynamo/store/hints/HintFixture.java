@@ -99,7 +99,7 @@ final class HintFixture implements Clock, Transport {
 
     /** Changes the members of the ring. */
     void setMembers(NodeId... members) {
-        ring.become(ringOf(members));
+        ring.replaceWith(ringOf(members));
     }
 
     private static Ring ringOf(NodeId... ids) {

@@ -69,7 +69,7 @@ class HintManagerTest {
     }
 
     @Test
-    void theSameVersionTwiceIsOneHintAndBothHearWhenItIsDurable() {
+    void theSameVersionTwiceIsOneHintAndBothWritesAreAnswered() {
         HintFixture fixture = HintFixture.started();
         Cell cell = fixture.cell("v");
         int[] stored = {0};

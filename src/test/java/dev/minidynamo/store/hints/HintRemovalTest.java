@@ -49,7 +49,7 @@ class HintRemovalTest {
     }
 
     @Test
-    void whatIsDroppedByHandStaysDropped() {
+    void hintsThatAnOperatorDropsStayDropped() {
         HintFixture fixture = HintFixture.started();
         fixture.storeMany(N2, 0, 5);
         fixture.hints().dropAll(N2);

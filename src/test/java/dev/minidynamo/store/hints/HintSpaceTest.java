@@ -29,7 +29,7 @@ import java.util.List;
 class HintSpaceTest {
 
     @Test
-    void whatComesOnTopOfTheLimitIsDroppedCountedAndReported() {
+    void hintsBeyondTheLimitAreDroppedCountedAndReported() {
         HintFixture fixture = new HintFixture(1);
         fixture.options = new HintOptions(3_000, 200_000, 3 * 3_600_000L, SyncMode.ALWAYS, 4 << 20);
         fixture.start();

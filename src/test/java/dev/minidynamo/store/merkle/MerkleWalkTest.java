@@ -72,7 +72,7 @@ class MerkleWalkTest {
         Found found = new Found();
         for (Request request = walk.next(); request != null; request = walk.next()) {
             Reply reply = answer(request);
-            Differences differences = walk.answered(reply);
+            Differences differences = walk.onReply(reply);
             if (reply instanceof Reply.Hashes) {
                 differences.partitions.stream().forEach(equal::add);
             }
@@ -111,8 +111,7 @@ class MerkleWalkTest {
             int partition = Ring.partitionOf(token);
             MerkleLeafEntry a = own.entries.get(token);
             MerkleLeafEntry b = peer.entries.get(token);
-            boolean shared =
-                    RING.preferenceList(partition).primaries().containsAll(List.of(N1, N2));
+            boolean shared = RING.preferenceList(partition).owners().containsAll(List.of(N1, N2));
             if (!shared || (a != null && a.equals(b))) {
                 continue;
             }
@@ -186,9 +185,9 @@ class MerkleWalkTest {
         own.put(new MerkleLeafEntry(42, 1, 7, false));
         MerkleWalk descent = new MerkleWalk(own.tree, N2, own::leaf, all());
         descent.next();
-        assertThat(descent.answered(new Reply.Hashes(List.of(1L, 2L)))).isNull();
-        assertThat(descent.answered(new Reply.Refused(Reply.Reason.OVERLOADED, "busy"))).isNull();
-        assertThat(descent.answered(new Reply.Done())).isNull();
+        assertThat(descent.onReply(new Reply.Hashes(List.of(1L, 2L)))).isNull();
+        assertThat(descent.onReply(new Reply.Refused(Reply.Reason.OVERLOADED, "busy"))).isNull();
+        assertThat(descent.onReply(new Reply.Done())).isNull();
     }
 
     @Test
@@ -205,13 +204,13 @@ class MerkleWalkTest {
         own.put(new MerkleLeafEntry(sharedToken(), 1, 7, false));
         Request request = walk.next();
         while (request instanceof Request.TreeHashes) {
-            walk.answered(answer(request));
+            walk.onReply(answer(request));
             request = walk.next();
         }
-        Differences found = walk.answered(marked(answer(request)));
+        Differences found = walk.onReply(marked(answer(request)));
         assertThat(found.partitions.cardinality()).isOne();
         assertThat(found.answeredFor.isEmpty()).isTrue();
-        assertThat(found.whole.isEmpty()).isTrue();
+        assertThat(found.intact.isEmpty()).isTrue();
     }
 
     private long sharedToken() {

@@ -67,8 +67,8 @@ class RingTest {
         NodeId added = new NodeId("n" + (nodes + 1));
         int taken = 0;
         for (int p = 0; p < Ring.PARTITIONS; p++) {
-            List<NodeId> now = new ArrayList<>(after.preferenceList(p).primaries());
-            List<NodeId> then = before.preferenceList(p).primaries();
+            List<NodeId> now = new ArrayList<>(after.preferenceList(p).owners());
+            List<NodeId> then = before.preferenceList(p).owners();
             if (now.remove(added)) {
                 taken++;
                 assertThat(then).containsAll(now);
@@ -85,8 +85,8 @@ class RingTest {
         Ring ring = new Ring(cluster(7, 16, 3));
         for (int p = 0; p < Ring.PARTITIONS; p++) {
             PreferenceList list = ring.preferenceList(p);
-            assertThat(list.primaries()).hasSize(3);
-            Set<NodeId> all = new HashSet<>(list.primaries());
+            assertThat(list.owners()).hasSize(3);
+            Set<NodeId> all = new HashSet<>(list.owners());
             all.addAll(list.fallbacks());
             assertThat(all).hasSize(7);
             assertThat(list.fallbacks()).hasSize(4);
@@ -98,7 +98,7 @@ class RingTest {
         Ring ring = new Ring(cluster(6, 64, 3, "a", "b", "c"));
         for (int p = 0; p < Ring.PARTITIONS; p++) {
             Set<Integer> zones = new HashSet<>();
-            for (NodeId node : ring.preferenceList(p).primaries()) {
+            for (NodeId node : ring.preferenceList(p).owners()) {
                 zones.add((Integer.parseInt(node.value().substring(1)) - 1) % 3);
             }
             assertThat(zones).hasSize(3);
@@ -110,7 +110,7 @@ class RingTest {
         Ring ring = new Ring(cluster(4, 64, 3, "a", "b"));
         IntStream.range(0, Ring.PARTITIONS)
                 .forEach(p ->
-                        assertThat(ring.preferenceList(p).primaries())
+                        assertThat(ring.preferenceList(p).owners())
                                 .doesNotHaveDuplicates()
                                 .hasSize(3));
     }

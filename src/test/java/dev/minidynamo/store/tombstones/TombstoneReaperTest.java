@@ -40,13 +40,13 @@ class TombstoneReaperTest {
     private void putOnOwners(Cell cell) {
         net.ring
                 .preferenceList(KEY)
-                .primaries()
+                .owners()
                 .forEach(owner -> net.nodes.get(owner).put("key", cell));
         net.loop.runFor(10);
     }
 
     private ReplicaNode owner(int index) {
-        return net.nodes.get(net.ring.preferenceList(KEY).primaries().get(index));
+        return net.nodes.get(net.ring.preferenceList(KEY).owners().get(index));
     }
 
     private ReplicaNode nonOwner() {
@@ -130,7 +130,7 @@ class TombstoneReaperTest {
     }
 
     @Test
-    void aNonOwnerWithAnOlderCopyHoldsItBackUntilTheCopyHasLeft() {
+    void anOlderCopyOnANonOwnerDelaysTheRemovalOfATombstone() {
         putOnOwners(tombstone);
         nonOwner().put("key", net.live(12 * ReplicaClusterFixture.DAY, 5));
         net.loop.runFor(PASSES);
@@ -158,7 +158,7 @@ class TombstoneReaperTest {
             Cell cell = net.tombstone(11 * ReplicaClusterFixture.DAY);
             net.ring
                     .preferenceList(Key.utf8(key))
-                    .primaries()
+                    .owners()
                     .forEach(owner -> net.nodes.get(owner).put(key, cell));
         }
         net.loop.runFor(PASSES);

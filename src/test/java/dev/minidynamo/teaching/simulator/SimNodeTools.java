@@ -14,7 +14,7 @@ public final class SimNodeTools {
 
     /** Whether a node owns the key on the ring that it has. */
     public static boolean owns(SimNode node, Key key) {
-        return node.cluster.ring(node.ring()).preferenceList(key).isPrimary(node.id);
+        return node.cluster.ring(node.ring()).preferenceList(key).isOwner(node.id);
     }
 
     /** Whether any of its processes has ever been ready. */

@@ -41,10 +41,12 @@ public final class NoteTakingAssembly extends NodeAssembly {
      */
     public NoteTakingAssembly(
             NodeOptions options,
-            NodeEnvironment ports,
+            NodeEnvironment environment,
             ReplayNoteBuffer buffer,
             Supplier<List<Note.Fault>> faults) {
-        super(options, ports.withRemote(new MessageNoteTaker(buffer).sending(ports.remote())));
+        super(
+                options,
+                environment.withRemote(new MessageNoteTaker(buffer).sending(environment.remote())));
 
         this.buffer = buffer;
         this.faults = faults;

@@ -155,9 +155,9 @@ public final class OperatorPlanGenerator {
                 .filter(isNew)
                 .anyMatch(node ->
                         ring.preferenceLists().stream()
-                                .filter(list -> list.isPrimary(node))
-                                .allMatch(list ->
-                                        list.primaries().stream().filter(isNew).count() >= w));
+                                .filter(list -> list.isOwner(node))
+                                .allMatch(
+                                        list -> list.owners().stream().filter(isNew).count() >= w));
     }
 
     private SimClusterSpec replaceDiskDuringJoin() {
