@@ -123,7 +123,8 @@ class LostDiskTest {
 
     @ParameterizedTest(name = "which is cut off: {0}")
     @ValueSource(booleans = {false, true})
-    @DisplayName("P3: a first start without one member waits only until that has not answered")
+    @DisplayName(
+            "P3: a first start waits three seconds for a silent member, but not for a dead one")
     void aFreshClusterStartsWithoutItsDeadMember(boolean cutOff) {
         ReplicaClusterFixture net = new ReplicaClusterFixture(1, 3, 3, 2);
         for (int n = 1; n <= 2; n++) {
@@ -135,6 +136,9 @@ class LostDiskTest {
         net.loop.runFor(50);
         net.node(1).put("early", net.live(0, 20));
         net.node(2).put("early", net.live(0, 20));
+        if (cutOff) { // n3 may be running, with the only copies of older keys.
+            assertThat(net.firstTwoSynchronise(2_500)).isFalse();
+        }
         assertThat(net.firstTwoSynchronise(1_500)).isTrue();
     }
 
