@@ -60,7 +60,7 @@ final class LocalCopiesReader {
         boolean complete =
                 keys.stream().filter(key -> store.meta(key) != null).count() == store.entries();
         long hintsReceived = changes.hintsReceived();
-        LogSpaceMap layout = store.layout();
+        LogSpaceMap layout = node.store().layout();
         StoreStatus.Start start = node.store().status().start();
         read(
                 keys,

@@ -3,15 +3,15 @@ package dev.minidynamo.store.hints;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.store.storage.IndexedCellLog;
+import dev.minidynamo.store.storage.CellLogFactory;
 
 import java.util.function.Consumer;
 
 /** What hinted handoff needs to know about this node's own copies, and may do to them. */
 public interface LocalReplica {
 
-    /** Returns the ports for logs of hints, which share the store's memory and disk reserve. */
-    IndexedCellLog.Ports logPorts();
+    /** Returns the factory for logs of hints, which share the store's memory and disk reserve. */
+    CellLogFactory logPorts();
 
     /** Whether this node is one of the key's owners. */
     boolean isOwner(Key key);

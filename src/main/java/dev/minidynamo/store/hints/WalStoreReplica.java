@@ -7,7 +7,7 @@ import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.DiskWorker;
 import dev.minidynamo.store.ring.Ring;
-import dev.minidynamo.store.storage.IndexedCellLog;
+import dev.minidynamo.store.storage.CellLogFactory;
 import dev.minidynamo.store.storage.WalStore;
 
 import java.util.function.Consumer;
@@ -38,7 +38,7 @@ public final class WalStoreReplica implements LocalReplica {
     }
 
     @Override
-    public IndexedCellLog.Ports logPorts() {
+    public CellLogFactory logPorts() {
         return store.portsFor(hintWorker);
     }
 

@@ -9,6 +9,7 @@ import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.protocol.Reply.Reason;
 import dev.minidynamo.store.storage.IndexBucket.Slot;
 import dev.minidynamo.store.storage.wal.LogOptions;
+import dev.minidynamo.store.storage.wal.SegmentedLog;
 import dev.minidynamo.store.version.CellMerge;
 import dev.minidynamo.store.version.LastWriteWinsRule;
 
@@ -36,10 +37,13 @@ final class CellWriter {
     private static final Reply TOO_LARGE =
             new Reply.Refused(Reason.OVERLOADED, "the values of the key are too large to merge");
 
-    private final IndexedCellLog cells;
+    private final SegmentedLog log;
+    private final KeyIndex index;
+    private final CellRecord.Form form;
+    private final CellReader reader;
     private final Map<Key, QueuedCell> queued = new HashMap<>();
     private final Set<Key> leaving = new HashSet<>();
-    long queuedBytes;
+    private long queuedBytes;
 
     /** A cell that waits to be written to the log, or is being written. */
     private static final class QueuedCell {
@@ -68,8 +72,15 @@ final class CellWriter {
         }
     }
 
-    CellWriter(IndexedCellLog cells) {
-        this.cells = cells;
+    CellWriter(SegmentedLog log, KeyIndex index, CellRecord.Form form, CellReader reader) {
+        this.log = log;
+        this.index = index;
+        this.form = form;
+        this.reader = reader;
+    }
+
+    long queuedBytes() {
+        return queuedBytes;
     }
 
     /**
@@ -106,7 +117,7 @@ final class CellWriter {
 
     void apply(Key key, Cell cell, Consumer<Reply> done) {
         QueuedCell before = queued.get(key);
-        Slot slot = before == null ? cells.index.find(key) : null;
+        Slot slot = before == null ? index.find(key) : null;
         if (before != null && CellMerge.includes(before.cell, cell)) {
             (cell.equals(before.cell) ? before.same : before.older).add(done);
         } else if (before != null) {
@@ -123,7 +134,7 @@ final class CellWriter {
      * decide, so the durable cell is not read from disk.
      */
     private void applyToHeld(Key key, Cell cell, Slot slot, Consumer<Reply> done) {
-        Version held = cells.index.version(slot);
+        Version held = index.version(slot);
         int order = LastWriteWinsRule.compare(cell.version(), held);
         if (slot.siblings() || cell instanceof Siblings) {
             joinWithHeld(key, cell, slot, done); // The versions alone cannot decide.
@@ -143,7 +154,7 @@ final class CellWriter {
      * because the new cell may lack values that the damaged one had.
      */
     private void joinWithHeld(Key key, Cell cell, Slot slot, Consumer<Reply> done) {
-        KeyCell current = slot.damaged() ? null : cells.readOrTell(slot);
+        KeyCell current = slot.damaged() ? null : reader.readOrReportDamage(slot);
         if (current == null) {
             append(key, cell, done);
         } else if (CellMerge.includes(current.cell(), cell)) {
@@ -157,18 +168,18 @@ final class CellWriter {
 
     private void append(Key key, Cell cell, Consumer<Reply> done) {
         byte[] encoded = CellRecord.encode(key, cell);
-        byte[] payload = cells.form.wrap(encoded);
+        byte[] payload = form.wrap(encoded);
         if (payload.length > LogOptions.MAX_RECORD_BYTES) {
             done.accept(TOO_LARGE);
             return;
         }
         QueuedCell entry = new QueuedCell(cell, queued.get(key), done);
         CellRecord record = CellRecord.of(key, cell, encoded);
-        cells.log.append(
+        log.append(
                 payload,
                 !cell.hasValue(),
                 (position, frameBytes) -> {
-                    cells.index.put(record, position, frameBytes);
+                    index.put(record, position, frameBytes);
                     takeOff(key, entry, payload.length);
                     entry.answer(new Reply.Written(), new Reply.Superseded(cell.version()));
                 },
@@ -200,24 +211,25 @@ final class CellWriter {
      * Removes the cell of a key; see {@link IndexedCellLog#giveUp(Key, Version, Consumer)}. If
      * another cell is merged with it meanwhile, the result stays, even if it has the same version.
      *
-     * @param hash the hash that the record must have, or 0 if the version is enough to identify it
+     * @param hash the hash that the record must have, or null if the version is enough to identify
+     *     it
      */
-    void giveUp(Key key, Version version, long hash, Consumer<Boolean> done) {
+    void giveUp(Key key, Version version, @Nullable Long hash, Consumer<Boolean> done) {
         Slot held = held(key, version, hash);
         if (held == null || isBusy(key)) {
             done.accept(false);
             return;
         }
         long content = held.hash();
-        cells.log.append(
-                cells.form.wrap(CellRecord.encodeGivenUp(key, version)),
+        log.append(
+                form.wrap(CellRecord.encodeGivenUp(key, version)),
                 true, // urgent, because it frees space
                 (position, frameBytes) ->
-                        cells.log.whenSynced(() -> {
+                        log.whenSynced(() -> {
                             leaving.remove(key);
                             Slot slot = held(key, version, content);
                             if (slot != null) {
-                                cells.index.remove(slot);
+                                index.remove(slot);
                             }
                             done.accept(slot != null);
                         }),
@@ -228,12 +240,12 @@ final class CellWriter {
         leaving.add(key);
     }
 
-    private @Nullable Slot held(Key key, Version version, long hash) {
-        Slot slot = cells.index.find(key);
+    private @Nullable Slot held(Key key, Version version, @Nullable Long hash) {
+        Slot slot = index.find(key);
         boolean same =
                 slot != null
-                        && cells.index.version(slot).equals(version)
-                        && (hash == 0 || hash == slot.hash());
+                        && index.version(slot).equals(version)
+                        && (hash == null || hash == slot.hash());
         return same ? slot : null;
     }
 }

@@ -1,10 +1,13 @@
 package dev.minidynamo.store.storage;
 
+import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.SiblingsCodec;
 import dev.minidynamo.store.storage.IndexBucket.Slot;
 import dev.minidynamo.store.storage.KeyIndex.Place;
+import dev.minidynamo.store.storage.wal.DiskSpaceReserve;
 import dev.minidynamo.store.storage.wal.LogPosition;
+import dev.minidynamo.store.storage.wal.SegmentedLog;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +35,14 @@ final class Compactor {
     private static final double MAX_DEAD_SHARE = 0.4;
     private static final String DISK_FULL = "Compaction stopped because the disk is full.";
 
-    private final IndexedCellLog cells;
+    private final SegmentedLog log;
+    private final KeyIndex index;
+    private final CellRecord.Form form;
+    private final CellReader reader;
+    private final CellWriter writer;
+    private final DiskSpaceReserve reserve;
+    private final Scheduler scheduler;
+    private final Clock clock;
     private final List<Consumer<String>> waiting = new ArrayList<>();
     private boolean running;
 
@@ -52,8 +62,23 @@ final class Compactor {
     private long lastAtMillis;
     private String lastOutcome = "";
 
-    Compactor(IndexedCellLog cells) {
-        this.cells = cells;
+    Compactor(
+            SegmentedLog log,
+            KeyIndex index,
+            CellRecord.Form form,
+            CellReader reader,
+            CellWriter writer,
+            DiskSpaceReserve reserve,
+            Scheduler scheduler,
+            Clock clock) {
+        this.log = log;
+        this.index = index;
+        this.form = form;
+        this.reader = reader;
+        this.writer = writer;
+        this.reserve = reserve;
+        this.scheduler = scheduler;
+        this.clock = clock;
     }
 
     StoreStatus.Compaction status() {
@@ -67,18 +92,15 @@ final class Compactor {
      * needed.
      */
     void runIfNeeded(long fromBytes) {
-        boolean worthIt =
-                cells.log.bytes() >= fromBytes
-                        || cells.log.isSpaceShort()
-                        || cells.index.entries == 0;
-        if (!running && !cells.closed && worthIt && tooMuchIsDead()) {
+        boolean worthIt = log.bytes() >= fromBytes || log.isSpaceShort() || index.entries == 0;
+        if (!running && !log.isClosed() && worthIt && tooMuchIsDead()) {
             start(false);
         }
     }
 
     private boolean tooMuchIsDead() {
-        long total = cells.log.recordBytes();
-        return total - cells.index.liveBytes > MAX_DEAD_SHARE * total;
+        long total = log.recordBytes();
+        return total - index.liveBytes > MAX_DEAD_SHARE * total;
     }
 
     void runAll(Consumer<String> done) {
@@ -88,7 +110,7 @@ final class Compactor {
 
     private void start(boolean everySegment) {
         all = everySegment;
-        last = cells.log.end().segment();
+        last = log.end().segment();
         if (!running) {
             running = true;
             nextSegment();
@@ -96,22 +118,22 @@ final class Compactor {
     }
 
     private void nextSegment() {
-        if (cells.closed) {
+        if (log.isClosed()) {
             return;
         }
-        segment = cells.log.firstSegment();
+        segment = log.firstSegment();
         leaf = 0;
         refusal = null;
         if (segment > last || !(all || tooMuchIsDead())) {
-            end("Compacted the log to " + cells.log.recordBytes() + " bytes.");
-        } else if (segment < cells.log.end().segment()) {
+            end("Compacted the log to " + log.recordBytes() + " bytes.");
+        } else if (segment < log.end().segment()) {
             copySome();
         } else {
-            cells.log.rotate(() -> {
-                if (segment < cells.log.end().segment()) {
+            log.rotate(() -> {
+                if (segment < log.end().segment()) {
                     copySome();
                 } else {
-                    end(cells.log.isSpaceShort() ? DISK_FULL : "There is nothing to compact.");
+                    end(log.isSpaceShort() ? DISK_FULL : "There is nothing to compact.");
                 }
             });
         }
@@ -122,27 +144,27 @@ final class Compactor {
      * tasks can run on the event loop before the next step.
      */
     private void copySome() {
-        if (cells.closed) {
+        if (log.isClosed()) {
             return;
         }
         if (refusal != null) {
             end(refusal);
             return;
         }
-        long left = cells.index.liveBytesIn(segment);
+        long left = index.liveBytesIn(segment);
         if (left == 0) {
             drop();
             return;
         }
-        if (!cells.ports.space().mayCopy(left)) {
+        if (!reserve.mayCopy(left)) {
             end(DISK_FULL);
             return;
         }
         List<Place> chunk = new ArrayList<>();
         int bytes = 0;
         int to = Math.min(leaf + LEAVES_PER_STEP, KeyIndex.LEAVES);
-        for (; leaf < to && bytes < CHUNK_BYTES; leaf = cells.index.nextLeaf(leaf + 1)) {
-            for (Slot slot : cells.index.slots(leaf)) {
+        for (; leaf < to && bytes < CHUNK_BYTES; leaf = index.nextLeaf(leaf + 1)) {
+            for (Slot slot : index.slots(leaf)) {
                 if (LogPosition.segmentOf(slot.position()) == segment) {
                     chunk.add(Place.of(slot));
                     bytes += slot.frameBytes();
@@ -152,15 +174,15 @@ final class Compactor {
         boolean onceMore = leaf == KeyIndex.LEAVES; // for keys that were being written
         leaf = onceMore ? 0 : leaf;
         if (chunk.isEmpty()) {
-            cells.ports.node().scheduler().after(onceMore ? 1 : 0, this::copySome);
+            scheduler.after(onceMore ? 1 : 0, this::copySome);
             return;
         }
         chunk.sort(Comparator.comparingLong(Place::position));
-        cells.readRecords(chunk, payloads -> append(chunk, payloads));
+        reader.readRecords(chunk, payloads -> append(chunk, payloads));
     }
 
     private void append(List<Place> chunk, List<@Nullable ByteBuffer> payloads) {
-        Scheduler scheduler = cells.ports.node().scheduler();
+
         Runnable oneEnded =
                 Scheduler.countdown(chunk.size(), () -> scheduler.execute(this::copySome));
         for (int i = 0; i < chunk.size(); i++) {
@@ -169,26 +191,26 @@ final class Compactor {
     }
 
     private void append(Place place, @Nullable ByteBuffer payload, Runnable ended) {
-        Slot slot = cells.index.find(place);
+        Slot slot = index.find(place);
         byte[] bytes =
                 slot == null || payload == null
                         ? new byte[0]
                         : SiblingsCodec.bytes(payload, payload.remaining());
-        List<CellRecord> records = cells.form.readKnown(ByteBuffer.wrap(bytes));
+        List<CellRecord> records = form.readKnown(ByteBuffer.wrap(bytes));
         if (slot != null && records.isEmpty()) {
-            cells.meetDamage(slot);
+            reader.reportDamage(slot);
         }
-        if (records.isEmpty() || cells.cellWriter.isBusy(records.getFirst().key())) {
+        if (records.isEmpty() || writer.isBusy(records.getFirst().key())) {
             ended.run();
             return;
         }
-        cells.log.append(
+        log.append(
                 bytes,
-                true,
+                /* urgent= */ true,
                 (position, frameBytes) -> {
-                    Slot now = cells.index.find(place);
+                    Slot now = index.find(place);
                     if (now != null) {
-                        cells.index.move(now, position, frameBytes);
+                        index.move(now, position, frameBytes);
                         movedBytes += frameBytes;
                     }
                     ended.run();
@@ -200,8 +222,8 @@ final class Compactor {
     }
 
     private void drop() {
-        long before = cells.log.bytes();
-        cells.log.dropBefore(
+        long before = log.bytes();
+        log.dropBefore(
                 segment + 1,
                 dropped -> {
                     if (dropped == 0) {
@@ -209,14 +231,14 @@ final class Compactor {
                         return;
                     }
                     segmentsDone += dropped;
-                    freedBytes += Math.max(0, before - cells.log.bytes());
+                    freedBytes += Math.max(0, before - log.bytes());
                     nextSegment();
                 });
     }
 
     private void end(String outcome) {
         running = false;
-        lastAtMillis = cells.ports.node().clock().wallMillis();
+        lastAtMillis = clock.wallMillis();
         lastOutcome = outcome;
         List<Consumer<String>> callbacks = List.copyOf(waiting);
         waiting.clear();

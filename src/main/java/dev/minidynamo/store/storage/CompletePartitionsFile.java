@@ -1,7 +1,9 @@
 package dev.minidynamo.store.storage;
 
 import dev.minidynamo.store.ports.Disk;
+import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.storage.wal.ChecksummedFile;
+import dev.minidynamo.store.storage.wal.DiskSpaceReserve;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,12 +20,14 @@ public final class CompletePartitionsFile {
     private final StateFileWriter fileWriter;
     private BitSet partitions;
 
-    CompletePartitionsFile(IndexedCellLog.Ports ports, StoreOptions options, BitSet atStart) {
+    CompletePartitionsFile(
+            NodeEnvironment ports, DiskSpaceReserve space, StoreOptions options, BitSet atStart) {
         this.partitions = atStart;
         this.fileWriter =
                 new StateFileWriter(
                         ports,
-                        file(ports.node().disk(), options)::write,
+                        space,
+                        file(ports.disk(), options)::write,
                         () -> partitions.toByteArray());
     }
 

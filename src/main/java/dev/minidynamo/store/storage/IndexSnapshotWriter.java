@@ -29,7 +29,6 @@ final class IndexSnapshotWriter {
     private final NodeEnvironment ports;
     private final DiskWorker worker;
     private final StoreOptions options;
-    private final IndexedCellLog cells;
     private final SegmentedLog log;
     private final KeyIndex index;
     private final String path;
@@ -42,6 +41,7 @@ final class IndexSnapshotWriter {
     private long written;
     private long startedNanos;
 
+    private LogPosition lastMark;
     private long lastAtMillis;
     private long lastMillis;
     private long lastBytes;
@@ -50,15 +50,24 @@ final class IndexSnapshotWriter {
     /**
      * @param lastMark the point up to which the existing snapshot covers the log
      */
-    IndexSnapshotWriter(IndexedCellLog cells, StoreOptions options, LogPosition lastMark) {
-        this.ports = cells.ports.node();
+    IndexSnapshotWriter(
+            SegmentedLog log,
+            KeyIndex index,
+            NodeEnvironment ports,
+            StoreOptions options,
+            LogPosition lastMark) {
+        this.ports = ports;
         this.worker = ports.backgroundWorker();
         this.options = options;
-        this.cells = cells;
-        this.log = cells.log;
-        this.index = cells.index;
+        this.log = log;
+        this.index = index;
         this.path = path(options);
-        cells.snapshotMark = lastMark;
+        this.lastMark = lastMark;
+    }
+
+    /** Returns the point up to which the last complete snapshot covers the log. */
+    LogPosition lastMark() {
+        return lastMark;
     }
 
     static String path(StoreOptions options) {
@@ -72,8 +81,8 @@ final class IndexSnapshotWriter {
 
     /** Returns the number of log bytes that a start would replay on top of the last snapshot. */
     private long logBytesSince() {
-        long segments = log.end().segment() - cells.snapshotMark.segment();
-        long offset = log.end().offset() - cells.snapshotMark.offset();
+        long segments = log.end().segment() - lastMark.segment();
+        long offset = log.end().offset() - lastMark.offset();
         return Math.min(log.bytes(), segments * options.log().segmentBytes() + offset);
     }
 
@@ -178,7 +187,7 @@ final class IndexSnapshotWriter {
     }
 
     private void finish() {
-        cells.snapshotMark = mark;
+        lastMark = mark;
         lastBytes = bytes;
         lastAtMillis = ports.clock().wallMillis();
         lastMillis = (ports.clock().monotonicNanos() - startedNanos) / 1_000_000;

@@ -4,15 +4,9 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
 import dev.minidynamo.store.model.Version;
-import dev.minidynamo.store.ports.DiskWorker;
-import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Reply.KeyCell;
 import dev.minidynamo.store.storage.IndexBucket.Slot;
-import dev.minidynamo.store.storage.KeyIndex.Place;
-import dev.minidynamo.store.storage.wal.DiskSpaceReserve;
-import dev.minidynamo.store.storage.wal.LogOpenRequest;
-import dev.minidynamo.store.storage.wal.LogOptions;
 import dev.minidynamo.store.storage.wal.LogPosition;
 import dev.minidynamo.store.storage.wal.LogSpaceMap;
 import dev.minidynamo.store.storage.wal.LogSpaceMapBuilder;
@@ -21,101 +15,74 @@ import dev.minidynamo.store.storage.wal.SegmentedLog;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /**
  * A log on disk with the newest cell of each key, and an index in memory with the position of each
  * cell in the log (Sheehy and Smith, "Bitcask", 2010).
  *
  * <p>A node has one such log for its own data, and one for each peer with the writes that this peer
- * missed (hints). After it was opened, it is used only on the event loop.
+ * missed (hints). {@link CellLogFactory} opens it; after that, it is used only on the event loop.
  */
 public final class IndexedCellLog {
 
     /** With more keys, {@link #layout} estimates where the live records lie. */
     private static final int MAX_LOCATED_RECORDS = 512;
 
-    final Ports ports;
-    final SegmentedLog log;
-    final KeyIndex index;
-    final CellRecord.Form form;
-    final CellWriter cellWriter = new CellWriter(this);
-    final Compactor compactor = new Compactor(this);
-    private Consumer<IndexEntry> damaged = entry -> {};
-    boolean closed;
+    private final SegmentedLog log;
+    private final KeyIndex index;
+    private final CellReader reader;
+    private final CellWriter writer;
+    private final Compactor compactor;
+    private final IndexMemoryBudget memory;
+    private final long unknownRecords;
 
-    /** The point up to which a snapshot of the index covers the log. */
-    LogPosition snapshotMark = LogPosition.START;
-
-    /** The number of intact records whose format this program does not know. */
-    long unknownRecords;
-
-    /**
-     * The services that a log needs. Only {@code writer} writes the log. {@code reader} reads
-     * records that the event loop should not read itself, for example those that compaction copies.
-     */
-    public record Ports(
-            NodeEnvironment node,
-            DiskWorker writer,
-            DiskWorker reader,
-            IndexMemoryBudget memory,
-            DiskSpaceReserve space) {}
-
-    /**
-     * Opens the log of a directory, which is created if it does not exist. Runs on the log's
-     * writer, before {@link #start}.
-     */
-    public static IndexedCellLog read(Ports ports, LogOptions options, CellRecord.Form form)
-            throws IOException {
-        IndexedCellLog cells =
-                new IndexedCellLog(ports, options, form, new KeyIndex(), LogOpenRequest.ALL);
-        cells.log.acknowledgeDamage();
-        return cells;
-    }
-
-    /**
-     * Opens a log and replays it on top of an index from a snapshot. The caller must record the
-     * damage, and then call {@link SegmentedLog#acknowledgeDamage}.
-     */
     IndexedCellLog(
-            Ports ports,
-            LogOptions options,
-            CellRecord.Form form,
+            SegmentedLog log,
             KeyIndex index,
-            LogOpenRequest request)
-            throws IOException {
-        this.ports = ports;
-        this.form = form;
+            CellReader reader,
+            CellWriter writer,
+            Compactor compactor,
+            IndexMemoryBudget memory,
+            long unknownRecords) {
+        this.log = log;
         this.index = index;
-        this.log =
-                new SegmentedLog(
-                        new SegmentedLog.Ports(ports.node, ports.writer, ports.space),
-                        options,
-                        request,
-                        this::replay);
+        this.reader = reader;
+        this.writer = writer;
+        this.compactor = compactor;
+        this.memory = memory;
+        this.unknownRecords = unknownRecords;
     }
 
-    private void replay(long position, int frameBytes, ByteBuffer payload) {
-        List<CellRecord> records = form.readKnown(payload);
-        records.forEach(record -> index.replay(record, position, frameBytes));
-        unknownRecords += records.isEmpty() ? 1 : 0;
+    SegmentedLog log() {
+        return log;
+    }
+
+    KeyIndex index() {
+        return index;
+    }
+
+    CellReader reader() {
+        return reader;
+    }
+
+    Compactor compactor() {
+        return compactor;
+    }
+
+    /** Returns the number of intact records whose format this program does not know. */
+    long unknownRecords() {
+        return unknownRecords;
     }
 
     /**
      * Starts to accept cells; {@code damaged} is called for entries that turn out to be unreadable.
      */
     public void start(Consumer<IndexEntry> damaged) {
-        this.damaged = damaged;
-        ports.memory.include(index);
+        reader.onDamage(damaged);
+        memory.include(index);
         log.start();
     }
 
@@ -127,13 +94,9 @@ public final class IndexedCellLog {
         return unknownRecords + log.recovery().damage().size();
     }
 
-    void meetDamage(Slot slot) {
-        damaged.accept(index.meta(slot));
-    }
-
     public void apply(Key key, Cell cell, Consumer<Reply> done) {
-        if (!closed) {
-            cellWriter.apply(key, cell, done);
+        if (!log.isClosed()) {
+            writer.apply(key, cell, done);
         }
     }
 
@@ -144,8 +107,8 @@ public final class IndexedCellLog {
      *     removed, for example because the disk is full
      */
     public void giveUp(Key key, Version version, Consumer<Boolean> done) {
-        if (!closed) {
-            cellWriter.giveUp(key, version, 0, done);
+        if (!log.isClosed()) {
+            writer.giveUp(key, version, null, done);
         }
     }
 
@@ -154,10 +117,10 @@ public final class IndexedCellLog {
      * Consumer)}.
      */
     public void giveUp(KeyCell cell, Consumer<Boolean> done) {
-        if (!closed) {
+        if (!log.isClosed()) {
             boolean siblings = cell.cell() instanceof Siblings;
-            long hash = siblings ? CellRecord.of(cell.key(), cell.cell()).hash() : 0;
-            cellWriter.giveUp(cell.key(), cell.cell().version(), hash, done);
+            Long hash = siblings ? CellRecord.of(cell.key(), cell.cell()).hash() : null;
+            writer.giveUp(cell.key(), cell.cell().version(), hash, done);
         }
     }
 
@@ -168,13 +131,12 @@ public final class IndexedCellLog {
      */
     public boolean holdsOlderThan(Key key, Version delete) {
         IndexEntry held = meta(key);
-        return (held != null && held.mayBeHiddenBy(delete))
-                || cellWriter.holdsOlderThan(key, delete);
+        return (held != null && held.mayBeHiddenBy(delete)) || writer.holdsOlderThan(key, delete);
     }
 
     /** Whether a cell with a version from before a time is still being written. */
     public boolean isWritingBefore(long millis) {
-        return cellWriter.isWritingBefore(millis);
+        return writer.isWritingBefore(millis);
     }
 
     /** Returns the entry of a key in the index, or null. */
@@ -186,36 +148,19 @@ public final class IndexedCellLog {
     /** Reads the cell of a key; returns null if there is none or it is damaged. */
     public @Nullable Cell read(Key key) {
         Slot slot = index.find(key);
-        KeyCell stored = slot == null || slot.damaged() ? null : readOrTell(slot);
+        KeyCell stored = slot == null || slot.damaged() ? null : reader.readOrReportDamage(slot);
         return stored == null ? null : stored.cell();
+    }
+
+    /** Returns the newest cell of a key that is still being written, or null. */
+    @Nullable Cell queued(Key key) {
+        return writer.queued(key);
     }
 
     /** Like {@link #read(Key)}, but includes cells that are not on disk yet. */
     public @Nullable Cell readNewest(Key key) {
-        Cell queued = cellWriter.queued(key);
+        Cell queued = writer.queued(key);
         return queued == null ? read(key) : queued;
-    }
-
-    /** Reads the cell of an entry; reports the damage and returns null if it is damaged. */
-    @Nullable KeyCell readOrTell(Slot slot) {
-        KeyCell stored = read(slot);
-        if (stored == null) {
-            meetDamage(slot);
-        }
-        return stored;
-    }
-
-    /** Reads a cell; returns null if it is damaged, without reporting the damage. */
-    @Nullable KeyCell read(Slot slot) {
-        return decode(slot.hash(), log.read(slot.position(), slot.frameBytes()));
-    }
-
-    private @Nullable KeyCell decode(long hash, @Nullable ByteBuffer payload) {
-        List<CellRecord> records = payload == null ? List.of() : form.readKnown(payload);
-        if (records.isEmpty() || records.getFirst().hash() != hash) {
-            return null;
-        }
-        return new KeyCell(records.getFirst().key(), records.getFirst().cell());
     }
 
     /**
@@ -226,86 +171,19 @@ public final class IndexedCellLog {
         return index.page(slot -> slot.wallMillis() < beforeMillis, fromLeaf, limit);
     }
 
-    /**
-     * Reads cells on a worker. Leaves out cells that are missing or damaged, and those that a write
-     * has replaced, or a compaction has moved, during the read.
-     */
+    /** Reads cells on a worker; see {@link CellReader#read(List, Consumer)}. */
     public void read(List<Key> keys, Consumer<List<KeyCell>> done) {
-        List<Place> places =
-                keys.stream().map(index::find).filter(Objects::nonNull).map(Place::of).toList();
-        readRecords(
-                places,
-                payloads -> {
-                    List<KeyCell> cells = new ArrayList<>();
-                    for (int i = 0; i < places.size(); i++) {
-                        Slot slot = index.find(places.get(i));
-                        KeyCell cell = slot == null ? null : decode(slot.hash(), payloads.get(i));
-                        if (cell != null) {
-                            cells.add(cell);
-                        } else if (slot != null) {
-                            meetDamage(slot);
-                        }
-                    }
-                    done.accept(cells);
-                });
+        reader.read(keys, done);
     }
 
-    /**
-     * Reads cells on a worker, as they are at the time of this call. Leaves out cells that are
-     * missing or damaged. Does not report damage, so that it starts no repair.
-     */
+    /** Reads cells on a worker without starting a repair; see {@link CellReader#peek}. */
     public void peek(List<Key> keys, Consumer<Map<Key, Cell>> done) {
-        List<Slot> slots =
-                keys.stream().map(index::find).filter(s -> s != null && !s.damaged()).toList();
-        List<Long> hashes = slots.stream().map(Slot::hash).toList();
-        List<Supplier<@Nullable ByteBuffer>> records =
-                slots.stream().map(at -> log.reading(at.position(), at.frameBytes())).toList();
-        ports.reader.submit(
-                () -> {
-                    Map<Key, Cell> cells = new HashMap<>();
-                    for (int i = 0; i < records.size(); i++) {
-                        KeyCell stored = decode(hashes.get(i), records.get(i).get());
-                        if (stored != null) {
-                            cells.put(stored.key(), stored.cell());
-                        }
-                    }
-                    return cells;
-                },
-                done,
-                impossible -> done.accept(Map.of()));
-    }
-
-    /** Reads records on a worker. The result contains null for each record that cannot be read. */
-    void readRecords(List<Place> places, Consumer<List<@Nullable ByteBuffer>> done) {
-        readRecords(places, payloads -> payloads, done);
-    }
-
-    /** Reads records on a worker and drops them, so that the operating system has them cached. */
-    void cacheRecords(List<Place> places, Runnable done) {
-        readRecords(places, _ -> List.of(), _ -> done.run());
-    }
-
-    private void readRecords(
-            List<Place> places,
-            UnaryOperator<List<@Nullable ByteBuffer>> keep,
-            Consumer<List<@Nullable ByteBuffer>> done) {
-        List<Supplier<@Nullable ByteBuffer>> records =
-                places.stream()
-                        .map(place -> log.reading(place.position(), place.frameBytes()))
-                        .toList();
-        ports.reader.submit(
-                () -> keep.apply(records.stream().map(Supplier::get).toList()),
-                payloads -> {
-                    if (!closed) {
-                        done.accept(payloads);
-                    }
-                },
-                impossible -> {});
+        reader.peek(keys, done);
     }
 
     /** Whether the memory has no room for one more entry; see {@link IndexMemoryBudget#isFull}. */
     public boolean isMemoryFull(boolean urgent) {
-        return ports.memory.isFull(urgent);
+        return memory.isFull(urgent);
     }
 
     public long entries() {
@@ -327,15 +205,15 @@ public final class IndexedCellLog {
 
     /** Returns the size of the live records and of those that are still being written, in bytes. */
     public long bytes() {
-        return index.liveBytes + cellWriter.queuedBytes;
+        return index.liveBytes + writer.queuedBytes();
     }
 
-    public LogStatus log() {
+    public LogStatus status() {
         return log.status();
     }
 
     /** Returns where the live records lie. The cost does not grow with the number of keys. */
-    public LogSpaceMap layout() {
+    LogSpaceMap layout(LogPosition snapshotMark) {
         LogSpaceMapBuilder layout = new LogSpaceMapBuilder(log);
         if (index.entries > MAX_LOCATED_RECORDS) {
             layout.addSegments(index::liveBytesIn);
@@ -355,8 +233,8 @@ public final class IndexedCellLog {
     }
 
     public void close(Runnable done) {
-        closed = true;
-        ports.memory.leaveOut(index);
+
+        memory.leaveOut(index);
         log.close(done);
     }
 }

@@ -3,6 +3,7 @@ package dev.minidynamo.store.storage;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.storage.IndexBucket.Slot;
 import dev.minidynamo.store.storage.KeyIndex.Place;
+import dev.minidynamo.store.storage.wal.SegmentedLog;
 
 import java.util.List;
 
@@ -19,19 +20,29 @@ final class StalledDiskReadGuard {
     private static final long SLOW_WRITE_NANOS = 100_000_000;
     private static final long TIMEOUT_MILLIS = 200;
 
+    private final SegmentedLog log;
+    private final KeyIndex index;
+    private final CellReader reader;
     private final StateFileWriter clockFile;
-    private final IndexedCellLog cells;
+    private final Scheduler scheduler;
     private int stuck;
 
-    StalledDiskReadGuard(IndexedCellLog cells, StateFileWriter clockFile) {
-        this.cells = cells;
+    StalledDiskReadGuard(
+            SegmentedLog log,
+            KeyIndex index,
+            CellReader reader,
+            StateFileWriter clockFile,
+            Scheduler scheduler) {
+        this.log = log;
+        this.index = index;
+        this.reader = reader;
         this.clockFile = clockFile;
+        this.scheduler = scheduler;
     }
 
     /** Whether a write has been under way for so long that the disk may hang. */
     boolean isDiskSlow() {
-        return cells.log.writingNanos() > SLOW_WRITE_NANOS
-                || clockFile.writingNanos() > SLOW_WRITE_NANOS;
+        return log.writingNanos() > SLOW_WRITE_NANOS || clockFile.writingNanos() > SLOW_WRITE_NANOS;
     }
 
     /**
@@ -39,7 +50,7 @@ final class StalledDiskReadGuard {
      * if this takes too long.
      */
     void once(long token, Runnable read, Runnable givenUp) {
-        List<Slot> entries = isDiskSlow() ? cells.index.find(token) : List.of();
+        List<Slot> entries = isDiskSlow() ? index.find(token) : List.of();
         List<Place> records = entries.stream().map(Place::of).toList();
         if (records.isEmpty()) {
             read.run();
@@ -52,7 +63,7 @@ final class StalledDiskReadGuard {
 
     private void await(List<Place> records, Runnable read, Runnable givenUp) {
         boolean[] late = {false};
-        Scheduler scheduler = cells.ports.node().scheduler();
+
         Scheduler.Timer timeoutTimer =
                 scheduler.after(
                         TIMEOUT_MILLIS,
@@ -61,7 +72,7 @@ final class StalledDiskReadGuard {
                             stuck++;
                             givenUp.run();
                         });
-        cells.cacheRecords(
+        reader.cacheRecords(
                 records,
                 () -> {
                     timeoutTimer.cancel();

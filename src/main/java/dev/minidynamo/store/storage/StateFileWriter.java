@@ -34,9 +34,13 @@ final class StateFileWriter {
         void write(byte[] contents) throws IOException;
     }
 
-    StateFileWriter(IndexedCellLog.Ports ports, Writing file, Supplier<byte[]> contents) {
-        this.ports = ports.node();
-        this.space = ports.space();
+    StateFileWriter(
+            NodeEnvironment ports,
+            DiskSpaceReserve space,
+            Writing file,
+            Supplier<byte[]> contents) {
+        this.ports = ports;
+        this.space = space;
         this.file = file;
         this.contents = contents;
     }

@@ -12,7 +12,20 @@ import dev.minidynamo.store.storage.wal.LogOptions;
 public record StoreOptions(
         String cluster, NodeId node, LogOptions log, long indexBytes, Maintenance upkeep) {
 
-    private static final long MEBIBYTE = 1 << 20;
+    /** One segment, so that a compaction can still copy a segment when the disk is full. */
+    private static final long RESERVE_BYTES = 32 << 20;
+
+    /** No limit, with room for the share by which urgent keys may exceed it. */
+    private static final long UNLIMITED_INDEX_BYTES = Long.MAX_VALUE / 2;
+
+    /** Bounds the part of the log that a start has to replay. */
+    private static final long SNAPSHOT_BYTES = 64 << 20;
+
+    /** Four segments. Compacting a smaller log would copy much and free little. */
+    private static final long COMPACT_BYTES = 128 << 20;
+
+    /** The check is cheap, and the log grows by only a few segments in this time. */
+    private static final long MAINTENANCE_MILLIS = 5_000;
 
     /**
      * When a snapshot of the index is written, and when the log is compacted.
@@ -30,9 +43,13 @@ public record StoreOptions(
         return new StoreOptions(
                 cluster,
                 node,
-                LogOptions.defaults("kv", CellRecord.VERSION).withReserve(32 * MEBIBYTE),
-                Long.MAX_VALUE / 2,
-                new Maintenance(64 * MEBIBYTE, Long.MAX_VALUE, 128 * MEBIBYTE, 5000));
+                LogOptions.defaults("kv", CellRecord.VERSION).withReserve(RESERVE_BYTES),
+                UNLIMITED_INDEX_BYTES,
+                new Maintenance(
+                        SNAPSHOT_BYTES,
+                        /* snapshotMillis= */ Long.MAX_VALUE,
+                        COMPACT_BYTES,
+                        MAINTENANCE_MILLIS));
     }
 
     public StoreOptions withLog(LogOptions options) {

@@ -18,8 +18,8 @@ import dev.minidynamo.store.protocol.Reply.Failure;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.Transport;
 import dev.minidynamo.store.ring.Ring;
+import dev.minidynamo.store.storage.CellLogFactory;
 import dev.minidynamo.store.storage.IndexMemoryBudget;
-import dev.minidynamo.store.storage.IndexedCellLog;
 import dev.minidynamo.store.storage.wal.DiskSpaceReserve;
 import dev.minidynamo.store.storage.wal.LogOptions;
 import dev.minidynamo.store.storage.wal.SyncMode;
@@ -129,9 +129,8 @@ final class HintFixture implements Clock, Transport {
         int takes;
 
         @Override
-        public IndexedCellLog.Ports logPorts() {
-            return new IndexedCellLog.Ports(
-                    ports, ports.hintWorker(), ports.hintWorker(), memory, space);
+        public CellLogFactory logPorts() {
+            return new CellLogFactory(ports, ports.hintWorker(), ports.hintWorker(), memory, space);
         }
 
         @Override

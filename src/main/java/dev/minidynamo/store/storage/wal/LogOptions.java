@@ -31,11 +31,24 @@ public record LogOptions(
     /** The maximum size of a record. */
     public static final int MAX_RECORD_BYTES = 8 << 20;
 
-    private static final long MEBIBYTE = 1 << 20;
+    /** Holds several of the largest records, and is still copied quickly by a compaction. */
+    private static final long SEGMENT_BYTES = 32 << 20;
+
+    /** One whole batch, so that few syncs have to write a new length of the file. */
+    private static final long GROW_BYTES = MAX_BATCH_BYTES;
+
+    /** Bounds the memory that writes take while the disk hangs. */
+    private static final long MAX_QUEUE_BYTES = 64 << 20;
 
     public static LogOptions defaults(String directory, int version) {
         return new LogOptions(
-                directory, version, SyncMode.ALWAYS, 32 * MEBIBYTE, 4 * MEBIBYTE, 64 * MEBIBYTE, 0);
+                directory,
+                version,
+                SyncMode.ALWAYS,
+                SEGMENT_BYTES,
+                GROW_BYTES,
+                MAX_QUEUE_BYTES,
+                /* reserveBytes= */ 0);
     }
 
     public LogOptions withSync(SyncMode mode) {

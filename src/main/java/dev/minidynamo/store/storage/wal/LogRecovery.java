@@ -46,20 +46,21 @@ final class LogRecovery {
             RecoveryResult recovery) {}
 
     LogRecovery(
-            SegmentedLog.Ports log,
+            NodeEnvironment ports,
+            DiskSpaceReserve space,
             LogOptions options,
             LogOpenRequest request,
             LogOpenRequest.Replay replay)
             throws IOException {
-        this.ports = log.node();
-        this.space = log.space();
+        this.ports = ports;
+        this.space = space;
         this.options = options;
         this.request = request;
         this.replay = replay;
         this.from = request.from();
-        this.files = new SegmentFiles(this.ports.disk(), options.directory());
-        this.quarantine = new DamageQuarantine(this.ports.disk());
-        this.manifest = new LogSegmentFinder(this.ports, options, damage, notes).find();
+        this.files = new SegmentFiles(ports.disk(), options.directory());
+        this.quarantine = new DamageQuarantine(ports.disk());
+        this.manifest = new LogSegmentFinder(ports, options, damage, notes).find();
     }
 
     /**

@@ -20,7 +20,7 @@ public final class LogSpaceMapBuilder {
     public LogSpaceMapBuilder(SegmentedLog log) {
         this.log = log;
         long offset = 0;
-        for (SegmentManifest.Segment segment : log.manifest.segments()) {
+        for (SegmentManifest.Segment segment : log.manifest().segments()) {
             starts.put(segment.id(), offset);
             long size = segment.sealed() ? segment.bytes() : log.end().offset();
             offset += Math.max(0, size - SegmentHeader.BYTES);
@@ -73,7 +73,7 @@ public final class LogSpaceMapBuilder {
      */
     public LogSpaceMap build(LogPosition snapshot, long liveRecords) {
         long end = log.end().sequence();
-        long records = end - log.manifest.segments().getFirst().baseSequence();
+        long records = end - log.manifest().segments().getFirst().baseSequence();
         return new LogSpaceMap(
                 bytes,
                 records,

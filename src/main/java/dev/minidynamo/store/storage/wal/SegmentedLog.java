@@ -33,6 +33,9 @@ public final class SegmentedLog {
 
     private static final long SYNC_AGAIN_MILLIS = 1_000;
 
+    /** Enough for a 99th percentile, and few enough to show the present state of the disk. */
+    private static final int SYNCS_PER_LATENCY_PERIOD = 1024;
+
     private final NodeEnvironment ports;
     private final DiskWorker worker;
     private final LogOptions options;
@@ -45,7 +48,7 @@ public final class SegmentedLog {
     private final List<Runnable> afterRotation = new ArrayList<>();
     private final List<Runnable> afterSync = new ArrayList<>();
     private Scheduler.@Nullable Timer syncTimer;
-    SegmentManifest manifest;
+    private SegmentManifest manifest;
     private LogPosition end;
     private LogPosition durable;
     private long appended;
@@ -54,13 +57,6 @@ public final class SegmentedLog {
     private long busySinceNanos;
     private boolean failed;
     private @Nullable Runnable closed;
-
-    /**
-     * The parts of a node that a log uses.
-     *
-     * @param worker the only worker that writes the log
-     */
-    public record Ports(NodeEnvironment node, DiskWorker worker, DiskSpaceReserve space) {}
 
     /** Called on the event loop once a record is as durable as {@link SyncMode} says. */
     public interface Durable {
@@ -77,23 +73,28 @@ public final class SegmentedLog {
     }
 
     /**
-     * Opens the log of a directory, or creates it if there is none. Runs on the log's worker.
-     * Records can be appended after {@link #start}.
+     * Opens the log of a directory, or creates it if there is none. Runs on {@code worker}, the
+     * only one that writes the log. Records can be appended after {@link #start}.
      */
     public SegmentedLog(
-            Ports ports, LogOptions options, LogOpenRequest request, LogOpenRequest.Replay replay)
+            NodeEnvironment ports,
+            DiskWorker worker,
+            DiskSpaceReserve space,
+            LogOptions options,
+            LogOpenRequest request,
+            LogOpenRequest.Replay replay)
             throws IOException {
-        LogRecovery.Ready ready = new LogRecovery(ports, options, request, replay).recover();
-        this.ports = ports.node;
-        this.worker = ports.worker;
-        this.space = ports.space;
+        LogRecovery.Ready ready = new LogRecovery(ports, space, options, request, replay).recover();
+        this.ports = ports;
+        this.worker = worker;
+        this.space = space;
         this.options = options;
         this.recovery = ready.recovery();
         this.manifest = ready.manifest();
         this.readers = ready.readers();
         this.end = ready.end();
         this.durable = ready.end();
-        this.writer = new LogWriter(ports.node, options, space, ready);
+        this.writer = new LogWriter(ports, options, space, ready);
         this.queue = new GroupCommitQueue(options);
     }
 
@@ -156,6 +157,14 @@ public final class SegmentedLog {
 
     public LogPosition durable() {
         return durable;
+    }
+
+    SegmentManifest manifest() {
+        return manifest;
+    }
+
+    public boolean isClosed() {
+        return closed != null;
     }
 
     public long firstSegment() {
@@ -258,7 +267,7 @@ public final class SegmentedLog {
 
     private void synced(LogPosition upTo, long nanos) {
         syncs.record(nanos);
-        if (syncs.count() % 1024 == 0) {
+        if (syncs.count() % SYNCS_PER_LATENCY_PERIOD == 0) {
             syncs.roll();
         }
         if (upTo.position() > durable.position()) {

@@ -68,7 +68,9 @@ final class LogFixture {
                 .submit(
                         () ->
                                 new SegmentedLog(
-                                        new SegmentedLog.Ports(ports, ports.logWorker(), space),
+                                        ports,
+                                        ports.logWorker(),
+                                        space,
                                         options,
                                         request,
                                         this::replay),
