@@ -37,12 +37,12 @@ public class NodeLifecycle implements SmartLifecycle {
 
     NodeLifecycle(
             Node node,
-            EventLoop loopCaller,
+            EventLoop loop,
             HttpTransport transport,
             LinkFaults linkFaults,
             ApiOptions options) {
         this.node = node;
-        this.loopCaller = new EventLoopCaller(loopCaller, Long.MAX_VALUE);
+        this.loopCaller = new EventLoopCaller(loop, Long.MAX_VALUE);
         this.transport = transport;
         this.linkFaults = linkFaults;
         this.drainMillis = options.timeouts().drainMillis();

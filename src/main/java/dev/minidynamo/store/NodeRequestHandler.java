@@ -96,7 +96,7 @@ final class NodeRequestHandler implements RequestHandler {
                                     clock.wallMillis(),
                                     antiEntropy.mayAnswer() == ReadEligibility.YES,
                                     antiEntropy.blankMillisAgo(),
-                                    failureDetector.peer(from).mark()));
+                                    failureDetector.peer(from).watermark()));
             case Request.TreeHashes hashes ->
                     onReply.accept(antiEntropy.handler().treeHashes(from, hashes));
             case Request.LeafList leaves -> onReply.accept(antiEntropy.handler().leafList(leaves));

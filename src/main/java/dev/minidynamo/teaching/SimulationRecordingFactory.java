@@ -59,12 +59,12 @@ public final class SimulationRecordingFactory {
         List<VisitorAction> actions = VisitorAction.all(query.getOrDefault("do", List.of()));
         LessonRunOverrides overrides =
                 new LessonRunOverrides(
-                        actions, some("without", query, OptionalStoreFeature.values()));
+                        actions, constantsOf("without", query, OptionalStoreFeature.values()));
         List<String> seeds = query.getOrDefault("seed", List.of());
         if (!seeds.isEmpty()) {
-            Set<FaultKind> faults = kinds(some("faults", query, FaultGroup.values()));
+            Set<FaultKind> faults = kinds(constantsOf("faults", query, FaultGroup.values()));
             SimulationPlan plan = PlanGenerator.of(number("seed", seeds.getFirst()), faults);
-            return new PlanRecorder(only(faults, plan), overrides).record();
+            return new PlanRecorder(withOnlyFaults(faults, plan), overrides).record();
         }
         List<String> puzzles = query.getOrDefault("puzzle", List.of());
         if (!puzzles.isEmpty()) {
@@ -75,20 +75,20 @@ public final class SimulationRecordingFactory {
             int run = count("run", query.getOrDefault("run", List.of("1")).getFirst());
             return RuleExercise.of(rules.getFirst()).run(run, overrides);
         }
-        Map<String, Integer> knobs = new TreeMap<>();
+        Map<String, Integer> settings = new TreeMap<>();
         for (String name : ADJUSTABLE_SETTINGS) {
             for (String value : query.getOrDefault(name, List.of())) {
-                knobs.put(name, count(name, value));
+                settings.put(name, count(name, value));
             }
         }
         Lesson lesson = lesson(String.join("", query.getOrDefault("lesson", List.of())));
-        LessonSetup setup = lesson.stage().with(knobs).withSpares(overrides.newcomers());
-        return LessonScript.tell(lesson, setup, overrides);
+        LessonSetup setup = lesson.stage().with(settings).withSpares(overrides.newcomers());
+        return LessonScript.record(lesson, setup, overrides);
     }
 
     private static Lesson lesson(String name) {
         return Stream.concat(LessonCatalog.ALL.stream(), Stream.of(LessonCatalog.OWN))
-                .filter(one -> one.name().equals(name))
+                .filter(lesson -> lesson.name().equals(name))
                 .findFirst()
                 .orElseThrow(
                         () -> new NoSuchElementException("There is no lesson \"" + name + "\"."));
@@ -96,7 +96,7 @@ public final class SimulationRecordingFactory {
 
     private static Puzzle puzzle(String name) {
         return PuzzleCatalog.ALL.stream()
-                .filter(one -> one.name().equals(name))
+                .filter(puzzle -> puzzle.name().equals(name))
                 .findFirst()
                 .orElseThrow(
                         () -> new NoSuchElementException("There is no puzzle \"" + name + "\"."));
@@ -119,21 +119,21 @@ public final class SimulationRecordingFactory {
      * Returns the constants that a parameter names. The names can be separated by commas, or the
      * parameter can be repeated. Throws an exception if a name is unknown.
      */
-    private static <E extends Enum<E>> Set<E> some(
+    private static <E extends Enum<E>> Set<E> constantsOf(
             String parameter, Map<String, List<String>> query, E[] known) {
         String names = String.join(",", query.getOrDefault(parameter, List.of()));
         List<String> wanted = VisitorAction.split(names, ",");
-        Set<E> some = new LinkedHashSet<>(List.of(known));
-        some.removeIf(one -> !wanted.remove(one.name()));
+        Set<E> chosen = new LinkedHashSet<>(List.of(known));
+        chosen.removeIf(one -> !wanted.remove(one.name()));
         if (!wanted.isEmpty()) {
             throw new IllegalArgumentException(
                     parameter + " is " + names + "; it must be some of " + List.of(known) + ".");
         }
-        return some;
+        return chosen;
     }
 
     /** Leaves out the faults that a seed's theme adds although the visitor has not chosen them. */
-    private static SimulationPlan only(Set<FaultKind> faults, SimulationPlan plan) {
+    private static SimulationPlan withOnlyFaults(Set<FaultKind> faults, SimulationPlan plan) {
         List<PlanStep> steps =
                 plan.steps().stream()
                         .filter(step ->

@@ -61,10 +61,10 @@ public record StaleReadOdds(List<Moment> moments) {
         int nodes = number(query, "nodes", LessonSetup.MAX_NODES);
         int n = number(query, "n", nodes);
         long micros = 1_000L * number(query, "millis", 100);
-        Map<String, Integer> knobs = new HashMap<>(Map.of("n", n));
-        List.of("r", "w").forEach(knob -> knobs.put(knob, number(query, knob, n)));
+        Map<String, Integer> settings = new HashMap<>(Map.of("n", n));
+        List.of("r", "w").forEach(setting -> settings.put(setting, number(query, setting, n)));
         SimNetwork.Rates network = new SimNetwork.Rates(0, 0, 0, 100, micros);
-        SimClusterSpec spec = LessonSetup.of(nodes).with(knobs).spec(network);
+        SimClusterSpec spec = LessonSetup.of(nodes).with(settings).spec(network);
         Pair pair = new Pair(spec, number(query, "part", 1_000));
         List<Moment> moments = new ArrayList<>();
         for (int i = 0; i < MOMENTS; i++) {
@@ -73,9 +73,9 @@ public record StaleReadOdds(List<Moment> moments) {
         return new StaleReadOdds(moments);
     }
 
-    private static int number(Map<String, List<String>> query, String name, int most) {
+    private static int number(Map<String, List<String>> query, String name, int max) {
         String value = String.join("", query.getOrDefault(name, List.of()));
-        return LessonSetup.within(name, SimulationRecordingFactory.count(name, value), most);
+        return LessonSetup.requireInRange(name, SimulationRecordingFactory.count(name, value), max);
     }
 
     /** A client that writes and a client that reads, each through random nodes of their cluster. */
@@ -103,7 +103,7 @@ public record StaleReadOdds(List<Moment> moments) {
                 Version newest = write();
                 run(micros);
                 expected += chanceToMiss(newest);
-                old += isOld(newest) ? 1 : 0;
+                old += isStale(newest) ? 1 : 0;
                 run(4 * cluster.spec.rates().maxMicros()); // so that all copies are the same again
             }
             return new Moment(micros, RUNS, old, expected);
@@ -112,20 +112,20 @@ public record StaleReadOdds(List<Moment> moments) {
         private Version write() {
             written = null;
             ValueToWrite value = new ValueToWrite(new byte[1], Cell.DEFAULT_CONTENT_TYPE, 0);
-            any().put(key, value, options(cluster.spec.w()), outcome -> written = outcome);
+            randomNode().put(key, value, options(cluster.spec.w()), outcome -> written = outcome);
             cluster.loop.runUntil(() -> written != null, TIMEOUT_MILLIS);
             return ((WriteOutcome.Written) Objects.requireNonNull(written)).version();
         }
 
-        private boolean isOld(Version newest) {
+        private boolean isStale(Version newest) {
             read = null;
-            any().get(key, options(cluster.spec.r()), outcome -> read = outcome);
+            randomNode().get(key, options(cluster.spec.r()), outcome -> read = outcome);
             cluster.loop.runUntil(() -> read != null, TIMEOUT_MILLIS);
             return !(read instanceof ReadOutcome.Value found)
                     || newest.isNewerThan(found.cell().version());
         }
 
-        private QuorumCoordinator any() {
+        private QuorumCoordinator randomNode() {
             SimNode node = cluster.nodes.get(random.nextInt(cluster.nodes.size()));
             return Objects.requireNonNull(node.node()).coordinator();
         }
@@ -151,7 +151,7 @@ public record StaleReadOdds(List<Moment> moments) {
         }
 
         private boolean holds(SimNode owner, Version version) {
-            IndexEntry held = Objects.requireNonNull(owner.node()).store().meta(key);
+            IndexEntry held = Objects.requireNonNull(owner.node()).store().entry(key);
             return held != null && held.version().equals(version);
         }
     }

@@ -73,7 +73,7 @@ class DynamoPaperTest {
     @Test
     @DisplayName("4.1 get returns the object, or conflicting versions with a context for the put")
     void aContextSaysWhatAWriteReplaces() {
-        cluster.cluster.observe(new SimClusterListener() {});
+        cluster.cluster.setListener(new SimClusterListener() {});
         put(0, cart, "milk", null);
         put(1, cart, "bread", null);
         cluster.run(1_000);
@@ -107,7 +107,7 @@ class DynamoPaperTest {
     @Test
     @DisplayName("4.4 versions that branched are kept, and one that has seen them replaces them")
     void branchedVersionsAreKept() {
-        cluster.cluster.observe(new SimClusterListener() {});
+        cluster.cluster.setListener(new SimClusterListener() {});
         put(0, cart, "v1", null);
         Siblings seen = ((ReadOutcome.Several) cluster.get(0, cart, 2, QuorumMode.SLOPPY)).held();
         put(1, cart, "v2", seen.context());
@@ -178,10 +178,10 @@ class DynamoPaperTest {
     @DisplayName("4.8, 4.9 a node that is added hears of its keys, and gets them from their owners")
     void aNodeThatIsAddedGetsItsKeys() {
         cluster = new SimScript(5, 1, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
-        cluster.cluster.observe(new SimClusterListener() {});
+        cluster.cluster.setListener(new SimClusterListener() {});
         List<Key> keys = IntStream.range(0, 40).mapToObj(SimClusterSpec::key).toList();
-        keys.forEach(one -> put(0, one, "v", null));
-        cluster.cluster.operator.wish(0b11111);
+        keys.forEach(key -> put(0, key, "v", null));
+        cluster.cluster.operator.setDesiredMembers(0b11111);
         SimNode added = cluster.node(4);
         assertThat(cluster.runUntil(() -> hasItsKeys(added, keys), 60_000)).isTrue();
     }

@@ -55,7 +55,7 @@ class SeedRunnerTest {
 
     @Tag("thorough")
     @Test
-    void aFailureTellsOneCommandAndASmallScenario() {
+    void aFailurePrintsOneCommandAndASmallPlan() {
         Matcher report =
                 reportOf(mutant("a write that failed or was refused counts as acknowledged"));
         int before = Integer.parseInt(report.group(3));

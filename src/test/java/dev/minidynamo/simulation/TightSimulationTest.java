@@ -56,13 +56,13 @@ class TightSimulationTest {
     private static void allPass(Stream<SimulationPlan> plans) {
         Stream<String> failures =
                 plans.parallel()
-                        .flatMap(one ->
+                        .flatMap(plan ->
                                 Stream.of(
-                                                withOrdinaryKeys(one, SimNodeFactory.PRODUCTION),
-                                                withSiblings(one, SimNodeFactory.PRODUCTION))
+                                                withOrdinaryKeys(plan, SimNodeFactory.PRODUCTION),
+                                                withSiblings(plan, SimNodeFactory.PRODUCTION))
                                         .filter(Objects::nonNull)
                                         .map(violation ->
-                                                one.seed() + ": " + violation.getMessage()));
+                                                plan.seed() + ": " + violation.getMessage()));
         assertThat(failures).isEmpty();
     }
 

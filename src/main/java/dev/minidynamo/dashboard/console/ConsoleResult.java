@@ -46,8 +46,8 @@ public record ConsoleResult(
         boolean binary =
                 response != null
                         && response.siblings().stream()
-                                .anyMatch(one ->
-                                        chosen.fallsBackToHex(one.bytes(), one.contentType()));
+                                .anyMatch(value ->
+                                        chosen.fallsBackToHex(value.bytes(), value.contentType()));
         return binary ? ConsoleValueFormat.HEX : chosen;
     }
 
@@ -83,7 +83,7 @@ public record ConsoleResult(
     /** Returns the fallbacks that have acknowledged a write. They store it as a hint. */
     private static List<Replica> fallbacks(ExplainResponse response) {
         return response.replicas().stream()
-                .filter(one -> one.standsFor() != null && one.kind() == Kind.ACK)
+                .filter(replica -> replica.standsFor() != null && replica.kind() == Kind.ACK)
                 .toList();
     }
 
@@ -108,7 +108,9 @@ public record ConsoleResult(
         for (ExplainResponse.Round round : response.rounds()) {
             rounds.put(
                     response.rounds().size() == 1 ? "" : title(form, response, round.round()),
-                    asked(response, round).map(one -> row(form, response, one, cluster)).toList());
+                    asked(response, round)
+                            .map(replica -> row(form, response, replica, cluster))
+                            .toList());
         }
         byte[] value = response.valueBase64();
         return new ConsoleResult(
@@ -168,7 +170,7 @@ public record ConsoleResult(
             ExplainResponse response, ClusterConfig config, int unreachable) {
         boolean read = List.of("found", "not found").contains(String.valueOf(response.outcome()));
         long answeringOwners =
-                answered(response).stream().filter(one -> one.standsFor() == null).count();
+                answered(response).stream().filter(replica -> replica.standsFor() == null).count();
         return read
                 && !isStrict(response)
                 && Math.max(config.n() - answeringOwners, unreachable) >= config.w();
@@ -179,7 +181,8 @@ public record ConsoleResult(
         int count = answered(response).size();
         String answering =
                 count == 1 ? "the one replica that answered" : "the replicas that answered";
-        boolean late = response.replicas().stream().anyMatch(one -> one.kind() == Kind.PENDING);
+        boolean late =
+                response.replicas().stream().anyMatch(replica -> replica.kind() == Kind.PENDING);
         String others = late ? "Others had not answered yet" : "Others could not be reached";
         if (!unreachable.isEmpty()) {
             others = node + " cannot reach " + DisplayFormat.list(unreachable);
@@ -216,7 +219,7 @@ public record ConsoleResult(
                     "%s on %s, but W=%d. The others have no space left."
                             .formatted(capitalize(done), acks, response.required());
             case "unavailable" ->
-                    response.replicas().stream().allMatch(one -> one.kind().isSkipped())
+                    response.replicas().stream().allMatch(replica -> replica.kind().isSkipped())
                             ? "Refused: too few of the key's replicas can be reached (R=%d)."
                                     .formatted(response.required())
                             : "Refused: %s (%s answered, R=%d)."

@@ -174,13 +174,13 @@ public final class ControlService {
     }
 
     public String growTo(int count) {
-        int snapshot;
-        while ((snapshot = poller.snapshot().config().nodes().size()) < count) {
+        int size;
+        while ((size = poller.snapshot().config().nodes().size()) < count) {
             add("");
             // It takes a moment until the new node is seen as up. Before that, add() refuses.
             await(() -> describeUnavailable(poller.snapshot()).isEmpty());
         }
-        return "The cluster has " + snapshot + " nodes now. Each gets its share of the keys.";
+        return "The cluster has " + size + " nodes now. Each gets its share of the keys.";
     }
 
     public List<String> addresses() {
@@ -329,13 +329,14 @@ public final class ControlService {
             }
         }
         failures.addAll(clearLinkFaults());
-        failures.addAll(tellNodes("POST", ANTI_ENTROPY, "{\"enabled\":true,\"seconds\":0}"));
-        failures.addAll(tellNodes("POST", HINTS, "{\"paused\":false,\"seconds\":0}"));
+        failures.addAll(
+                sendToRunningNodes("POST", ANTI_ENTROPY, "{\"enabled\":true,\"seconds\":0}"));
+        failures.addAll(sendToRunningNodes("POST", HINTS, "{\"paused\":false,\"seconds\":0}"));
         return failures;
     }
 
     /** Sends a request to all running nodes; returns a sentence for each that did not accept it. */
-    public List<String> tellNodes(String method, String path, String json) {
+    public List<String> sendToRunningNodes(String method, String path, String json) {
         List<String> failures = new ArrayList<>();
         Body body = Body.of("application/json", json);
         for (NodeProcessView node : supervisor.views()) {

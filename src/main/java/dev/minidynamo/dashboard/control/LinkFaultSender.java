@@ -60,10 +60,10 @@ final class LinkFaultSender {
     List<String> clear() {
         List<String> failures = new ArrayList<>();
         for (NodeProcessView node : supervisor.views()) {
-            String failureOfA = send("DELETE", node, null);
-            if (failureOfA != null
+            String failure = send("DELETE", node, null);
+            if (failure != null
                     && node.state() != ProcessState.STARTING) { // a new process has no faults
-                failures.add(failureOfA);
+                failures.add(failure);
             }
         }
         return failures;

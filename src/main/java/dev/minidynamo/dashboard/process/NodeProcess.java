@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  * <p>The state is what this class observes. If another program pauses the process, the state is
  * paused; if another program kills the process, the state is crashed. A crashed node is restarted
  * after a delay, which doubles with each restart from {@value #FIRST_BACKOFF_MILLIS} ms to {@value
- * #LAST_BACKOFF_MILLIS} ms. These nodes are not restarted:
+ * #MAX_BACKOFF_MILLIS} ms. These nodes are not restarted:
  *
  * <ul>
  *   <li>a node that the user killed

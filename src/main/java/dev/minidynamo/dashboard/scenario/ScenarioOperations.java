@@ -177,12 +177,14 @@ class ScenarioOperations extends ScenarioClient {
      */
     void resendSettings() throws InterruptedException {
         for (Map.Entry<String, String> order : settings.entrySet()) {
-            retry(() -> control.tellNodes("POST", order.getKey(), order.getValue()));
+            retry(() -> control.sendToRunningNodes("POST", order.getKey(), order.getValue()));
         }
     }
 
     void dropHints(String target) throws InterruptedException {
-        retry(() -> control.tellNodes("DELETE", ControlService.HINTS + "?target=" + target, ""));
+        retry(() ->
+                control.sendToRunningNodes(
+                        "DELETE", ControlService.HINTS + "?target=" + target, ""));
     }
 
     /**

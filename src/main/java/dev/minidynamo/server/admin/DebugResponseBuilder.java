@@ -87,9 +87,9 @@ final class DebugResponseBuilder {
     }
 
     static String snapshotTick(StoreOptions options) {
-        String growth = "every " + options.upkeep().snapshotBytes() + " bytes of log";
-        return options.upkeep().snapshotMillis() == Long.MAX_VALUE
+        String growth = "every " + options.maintenance().snapshotBytes() + " bytes of log";
+        return options.maintenance().snapshotMillis() == Long.MAX_VALUE
                 ? growth
-                : growth + " and every " + options.upkeep().snapshotMillis() + " ms";
+                : growth + " and every " + options.maintenance().snapshotMillis() + " ms";
     }
 }

@@ -22,8 +22,8 @@ public class HealthController {
     private final EventLoopCaller loopCaller;
     private final @Nullable Node node;
 
-    HealthController(Scheduler loopCaller, ObjectProvider<Node> node) {
-        this.loopCaller = new EventLoopCaller(loopCaller, TIMEOUT_MILLIS);
+    HealthController(Scheduler loop, ObjectProvider<Node> node) {
+        this.loopCaller = new EventLoopCaller(loop, TIMEOUT_MILLIS);
         this.node = node.getIfAvailable();
     }
 

@@ -58,7 +58,7 @@ final class LocalCopiesReader {
         Set<Key> keys = recentKeys();
         keys.addAll(wanted);
         boolean complete =
-                keys.stream().filter(key -> store.meta(key) != null).count() == store.entries();
+                keys.stream().filter(key -> store.entry(key) != null).count() == store.entries();
         long hintsReceived = changes.hintsReceived();
         LogSpaceMap layout = node.store().layout();
         StoreStatus.Start start = node.store().status().start();
@@ -159,7 +159,7 @@ final class LocalCopiesReader {
             Collection<Key> keys,
             Consumer<Map<Key, Held>> done) {
         long now = node.failureDetector().clusterMillis();
-        List<IndexEntry> entries = keys.stream().map(log::meta).filter(Objects::nonNull).toList();
+        List<IndexEntry> entries = keys.stream().map(log::entry).filter(Objects::nonNull).toList();
         Map<Key, Held> found = new LinkedHashMap<>();
         for (IndexEntry entry : entries) {
             found.put(

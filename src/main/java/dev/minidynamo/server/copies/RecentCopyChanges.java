@@ -59,12 +59,12 @@ final class RecentCopyChanges {
     private Consumer<Reply> recording(NodeId from, Request.Write write, Consumer<Reply> onReply) {
         // A repair is also acknowledged if the node already had the cell.
         boolean repair = write.cause() != Cause.CLIENT && write.hintFor() == null;
-        IndexEntry before = repair ? store.meta(write.key()) : null;
+        IndexEntry before = repair ? store.entry(write.key()) : null;
         return reply -> {
             if (write.cause() == Cause.HINT && reply.isStored()) {
                 hintsReceived++;
             }
-            boolean unchanged = repair && Objects.equals(before, store.meta(write.key()));
+            boolean unchanged = repair && Objects.equals(before, store.entry(write.key()));
             if (reply instanceof Reply.Written && !unchanged) {
                 add(from, write);
             }

@@ -96,7 +96,7 @@ public final class OutdatedCellDropper {
         } else if (owners.stream().anyMatch(owner -> mayHaveRemoved(owner, cell))) {
             cells.drop(cell, onDecided);
         } else {
-            onDecided.accept(owners.stream().allMatch(horizon::hasHeard));
+            onDecided.accept(owners.stream().allMatch(horizon::hasMessageFrom));
         }
     }
 
@@ -121,7 +121,7 @@ public final class OutdatedCellDropper {
 
         @Override
         public void drop(IndexEntry cell, Consumer<Boolean> done) {
-            store.giveUp(
+            store.remove(
                     cell.key(),
                     cell.version(),
                     gone -> {

@@ -119,7 +119,7 @@ public final class OwnershipHandoff {
     private void dropIf(boolean everyOwnerHasIt, KeyCell stored) {
         // After another change of the ring, this node may own the copy again.
         if (everyOwnerHasIt && !stopped && !ring.isOwner(self, stored.key())) {
-            store.giveUp(stored, this::ended);
+            store.remove(stored, this::ended);
         } else {
             ended(false);
         }

@@ -55,8 +55,8 @@ public final class PeerState {
     boolean mayAnswer;
     private long markTimestamp;
     private long ringFingerprint;
-    private RecordCountWatermark mark = RecordCountWatermark.NONE;
-    private @Nullable RecordCountWatermark markSeen;
+    private RecordCountWatermark watermark = RecordCountWatermark.NONE;
+    private @Nullable RecordCountWatermark watermarkSeen;
     private boolean blank;
     private boolean seenBlank;
 
@@ -80,12 +80,12 @@ public final class PeerState {
         // Messages with the same timestamp may arrive in the wrong order. Then the data seems to
         // shrink although there is no second process.
         RecordCountWatermark before =
-                header.timestamp() > markTimestamp ? mark : RecordCountWatermark.NONE;
+                header.timestamp() > markTimestamp ? watermark : RecordCountWatermark.NONE;
         markTimestamp = header.timestamp();
         ringFingerprint = header.ringFingerprint();
-        mayAnswer = !header.mark().equals(RecordCountWatermark.NONE);
-        mark = mayAnswer ? header.mark() : mark;
-        return duplicateDetector.observe(process, before, header.mark(), nowNanos);
+        mayAnswer = !header.watermark().equals(RecordCountWatermark.NONE);
+        watermark = mayAnswer ? header.watermark() : watermark;
+        return duplicateDetector.observe(process, before, header.watermark(), nowNanos);
     }
 
     /** Returns the fingerprint of the peer's ring at its last message; 0 before the first. */
@@ -96,16 +96,16 @@ public final class PeerState {
     /**
      * Returns how much data the peer last reported; {@link RecordCountWatermark#NONE} before that.
      */
-    public RecordCountWatermark mark() {
-        return mark;
+    public RecordCountWatermark watermark() {
+        return watermark;
     }
 
     /**
      * Returns the last mark that the peer has received from this node; null until it answers a
      * heartbeat. A node that may not answer sends no marks, so this one is from before its start.
      */
-    public @Nullable RecordCountWatermark markSeen() {
-        return markSeen;
+    public @Nullable RecordCountWatermark watermarkSeen() {
+        return watermarkSeen;
     }
 
     /** Whether the peer had no data and could not answer reads at its last heartbeat. */
@@ -143,7 +143,7 @@ public final class PeerState {
         long ago = pong.blankMillisAgo();
         blank = ago == 0;
         seenBlank |= ago >= 0 && ago <= (sentNanos - startNanos) / NANOS_PER_MILLI;
-        markSeen = pong.markSeen();
+        watermarkSeen = pong.markSeen();
         clock.add(sentNanos, nowNanos, pong.wallMillis());
     }
 

@@ -212,7 +212,7 @@ final class HintDelivery {
      * (P7).
      */
     private void delete(KeyCell hint, Disposal disposal) {
-        queue.cells.giveUp(
+        queue.cells.remove(
                 hint,
                 deleted -> {
                     unreadable.remove(hint.key());

@@ -377,7 +377,7 @@ public final class HintManager {
     public List<Reply.HeldHint> heldFor(Key key) {
         List<Reply.HeldHint> held = new ArrayList<>();
         for (TargetHintQueue hints : queues()) {
-            IndexEntry hint = hints.cells.meta(key);
+            IndexEntry hint = hints.cells.entry(key);
             if (hint != null) {
                 long age = hints.ageOf(hint.version().wallMillis());
                 held.add(new Reply.HeldHint(hints.target, hint.version(), hint.tombstone(), age));

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 public interface LocalReplica {
 
     /** Returns the factory for logs of hints, which share the store's memory and disk reserve. */
-    CellLogFactory logPorts();
+    CellLogFactory logFactory();
 
     /** Whether this node is one of the key's owners. */
     boolean isOwner(Key key);

@@ -38,8 +38,8 @@ public final class WalStoreReplica implements LocalReplica {
     }
 
     @Override
-    public CellLogFactory logPorts() {
-        return store.portsFor(hintWorker);
+    public CellLogFactory logFactory() {
+        return store.logFactory(hintWorker);
     }
 
     @Override

@@ -63,7 +63,7 @@ public sealed interface Cell permits Cell.Live, Cell.Tombstone, Siblings {
          * Whether both cells have the same value and content type. Their versions and expiries may
          * differ.
          */
-        public boolean saysTheSame(Live other) {
+        public boolean hasSameContent(Live other) {
             return Arrays.equals(value, other.value) && contentType.equals(other.contentType);
         }
 

@@ -153,9 +153,9 @@ public record ClusterConfig(
         require(value >= 1 && value <= max, field + " is " + value + "; it must be 1 to " + max);
     }
 
-    private static void require(boolean holds, String sentence) {
-        if (!holds) {
-            throw new IllegalArgumentException(sentence);
+    private static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new IllegalArgumentException(message);
         }
     }
 

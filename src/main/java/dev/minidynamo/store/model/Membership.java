@@ -44,8 +44,8 @@ public record Membership(
     }
 
     /** Returns this ring with another value of {@code ofFiles}. */
-    public Membership ofFiles(boolean so) {
-        return new Membership(epoch, config, leaving, so);
+    public Membership ofFiles(boolean fromFiles) {
+        return new Membership(epoch, config, leaving, fromFiles);
     }
 
     /** Returns the epoch, or 0 for a ring on which the cluster has not agreed yet. */
@@ -162,8 +162,8 @@ public record Membership(
      * IllegalArgumentException} if fewer than N members would remain. If exactly N members remain,
      * each key needs all of them, so a member that was leaving stays.
      */
-    public Membership without(NodeId... gone) {
-        List<NodeId> members = List.of(gone);
+    public Membership without(NodeId... removed) {
+        List<NodeId> members = List.of(removed);
         requireSpare(members);
         List<ClusterConfig.Member> others =
                 config.nodes().stream().filter(node -> !members.contains(node.id())).toList();
@@ -171,7 +171,7 @@ public record Membership(
         return next(others, leaving == null || stays || members.contains(leaving) ? null : leaving);
     }
 
-    private Membership next(List<ClusterConfig.Member> nodes, @Nullable NodeId goes) {
-        return new Membership(changes() + 1, config.withNodes(nodes), goes, false);
+    private Membership next(List<ClusterConfig.Member> nodes, @Nullable NodeId leavingNode) {
+        return new Membership(changes() + 1, config.withNodes(nodes), leavingNode, false);
     }
 }

@@ -10,15 +10,15 @@ public final class NumberPadding {
 
     /** Formats a number in decimal, with at least {@code digits} digits. */
     public static String decimal(long value, int digits) {
-        return filled(Long.toString(value), digits);
+        return padded(Long.toString(value), digits);
     }
 
     /** Formats an unsigned number in hexadecimal, with at least {@code digits} digits. */
     public static String hex(long bits, int digits) {
-        return filled(Long.toHexString(bits), digits);
+        return padded(Long.toHexString(bits), digits);
     }
 
-    private static String filled(String number, int digits) {
+    private static String padded(String number, int digits) {
         return "0".repeat(Math.max(0, digits - number.length())) + number;
     }
 }

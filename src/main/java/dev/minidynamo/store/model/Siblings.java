@@ -87,10 +87,10 @@ public record Siblings(Version floor, List<Version> seen, List<Cell.Live> values
         if (!write.isNewerThan(floor)) {
             return true;
         }
-        Version mark = markOf(write);
+        Version entry = entryOf(write);
         for (Version latest : seen) {
             boolean later = latest.isOfSameWriter(write) && !write.isNewerThan(latest);
-            if (later || latest.equals(mark)) {
+            if (later || latest.equals(entry)) {
                 return true;
             }
         }
@@ -101,7 +101,7 @@ public record Siblings(Version floor, List<Version> seen, List<Cell.Live> values
      * Returns the entry of {@link #seen} with which older releases included a single write, but not
      * the earlier writes of its writer. Stored data and clients' contexts may still contain it.
      */
-    private static Version markOf(Version write) {
+    private static Version entryOf(Version write) {
         int incarnation = (int) ((write.timestamp() * 0x9E3779B97F4A7C15L) >>> 32);
         return new Version(write.timestamp(), write.writer(), incarnation);
     }
@@ -123,7 +123,7 @@ public record Siblings(Version floor, List<Version> seen, List<Cell.Live> values
     private boolean isRepeated(Cell.Live value) {
         return values.stream()
                 .filter(later -> later.version().isNewerThan(value.version()))
-                .anyMatch(later -> later.saysTheSame(value) && !value.livesLongerThan(later));
+                .anyMatch(later -> later.hasSameContent(value) && !value.livesLongerThan(later));
     }
 
     /**
@@ -142,7 +142,7 @@ public record Siblings(Version floor, List<Version> seen, List<Cell.Live> values
     public boolean isEntryOfAValue(Version entry) {
         return values.stream()
                 .map(Cell.Live::version)
-                .anyMatch(write -> entry.isOfSameWriter(write) || entry.equals(markOf(write)));
+                .anyMatch(write -> entry.isOfSameWriter(write) || entry.equals(entryOf(write)));
     }
 
     /** Returns these siblings without the values that have expired by {@code wallMillis}. */
@@ -163,7 +163,7 @@ public record Siblings(Version floor, List<Version> seen, List<Cell.Live> values
     public List<Cell.Live> shownAt(long wallMillis) {
         List<Cell.Live> shown = new ArrayList<>();
         for (Cell.Live value : aliveAt(wallMillis)) {
-            Cell.Live same = shown.stream().filter(value::saysTheSame).findFirst().orElse(null);
+            Cell.Live same = shown.stream().filter(value::hasSameContent).findFirst().orElse(null);
             if (same == null || value.livesLongerThan(same)) {
                 shown.remove(same);
                 shown.add(value);

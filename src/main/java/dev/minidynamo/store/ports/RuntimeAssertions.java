@@ -5,9 +5,9 @@ public final class RuntimeAssertions {
 
     private RuntimeAssertions() {}
 
-    /** Throws {@link IllegalStateException} if {@code holds} is false. */
-    public static void check(boolean holds, String message) {
-        if (!holds) {
+    /** Throws {@link IllegalStateException} if {@code condition} is false. */
+    public static void check(boolean condition, String message) {
+        if (!condition) {
             throw new IllegalStateException("invariant broken: " + message);
         }
     }

@@ -35,9 +35,9 @@ public interface Scheduler {
 
     /** Returns a task that runs {@code done} when it has been run {@code times} times. */
     static Runnable countdown(int times, Runnable done) {
-        int[] left = {times};
+        int[] remaining = {times};
         return () -> {
-            if (--left[0] == 0) {
+            if (--remaining[0] == 0) {
                 done.run();
             }
         };
@@ -47,9 +47,9 @@ public interface Scheduler {
      * Starts an action for each item; runs {@code done} when all actions have reported their end.
      */
     static <T> void forEach(Collection<T> items, BiConsumer<T, Runnable> action, Runnable done) {
-        Runnable one = countdown(items.size() + 1, done);
-        items.forEach(item -> action.accept(item, one));
-        one.run();
+        Runnable itemDone = countdown(items.size() + 1, done);
+        items.forEach(item -> action.accept(item, itemDone));
+        itemDone.run();
     }
 
     interface Timer {

@@ -25,9 +25,15 @@ final class MessageCodec {
             case Request.LeafList(var leaves) -> out.u8(5).list(leaves, out::i32);
             case Request.Fetch(var tokens) -> out.u8(6).list(tokens, out::i64);
             case Request.ConfirmTombstones(var tombstones) ->
-                    out.u8(7).list(tombstones, one -> out.key(one.key()).version(one.version()));
+                    out.u8(7)
+                            .list(
+                                    tombstones,
+                                    version -> out.key(version.key()).version(version.version()));
             case Request.ReapTombstones(var tombstones) ->
-                    out.u8(8).list(tombstones, one -> out.key(one.key()).version(one.version()));
+                    out.u8(8)
+                            .list(
+                                    tombstones,
+                                    version -> out.key(version.key()).version(version.version()));
             case Request.Scan(var prefix, var after, var limit) ->
                     out.u8(9).bytes16(prefix).optional(after, out::key).i32(limit);
             case Request.Inspect(var key) -> out.u8(10).key(key);
@@ -81,7 +87,7 @@ final class MessageCodec {
             case Reply.Failed _ ->
                     throw new IllegalArgumentException("a failed request has no answer to send");
             case Reply.Pong(var wall, var synchronised, var blankAgo, var seen) ->
-                    out.u8(7).i64(wall).flag(synchronised).i64(blankAgo).mark(seen);
+                    out.u8(7).i64(wall).flag(synchronised).i64(blankAgo).watermark(seen);
             case Reply.Hashes(var hashes) -> out.u8(8).list(hashes, out::i64);
             case Reply.LeafEntries(var entries) ->
                     out.u8(9)
@@ -89,7 +95,7 @@ final class MessageCodec {
                                     entries,
                                     e -> out.i64(e.token()).i64(e.timestamp()).i64(e.hash()));
             case Reply.Cells(var cells) ->
-                    out.u8(10).list(cells, one -> out.key(one.key()).cell(one.cell()));
+                    out.u8(10).list(cells, keyCell -> out.key(keyCell.key()).cell(keyCell.cell()));
             case Reply.Confirmed(var confirmed) -> out.u8(11).list(confirmed, out::flag);
             case Reply.Done() -> out.u8(12);
             case Reply.Page(var entries, var more) ->
@@ -115,7 +121,7 @@ final class MessageCodec {
             case 4 -> new Reply.Same();
             case 5 -> new Reply.Missing();
             case 6 -> new Reply.Refused(in.choice(Reply.Reason.values()), in.text16());
-            case 7 -> new Reply.Pong(in.i64(), in.flag(), in.i64(), in.mark());
+            case 7 -> new Reply.Pong(in.i64(), in.flag(), in.i64(), in.watermark());
             case 8 -> new Reply.Hashes(in.list(in::i64));
             case 9 ->
                     new Reply.LeafEntries(

@@ -29,24 +29,24 @@ final class WireReader {
     }
 
     /**
-     * Reads a whole message with {@code form}.
+     * Reads a whole message with {@code decoder}.
      *
-     * @throws MalformedMessageException if bytes are missing or left over, or if {@code form}
+     * @throws MalformedMessageException if bytes are missing or left over, or if {@code decoder}
      *     throws an {@link IllegalArgumentException}, whose message gives the reason
      */
-    static <T> T read(byte[] message, Function<WireReader, T> form)
+    static <T> T read(byte[] message, Function<WireReader, T> decoder)
             throws MalformedMessageException {
         WireReader in = new WireReader(message);
         try {
-            T read = form.apply(in);
+            T read = decoder.apply(in);
             if (!in.isAtEnd()) {
                 throw in.malformed(in.bytes.remaining() + " unexpected bytes follow");
             }
             return read;
         } catch (BufferUnderflowException tooShort) {
             throw in.malformed("the message is truncated");
-        } catch (IllegalArgumentException wrong) {
-            throw in.malformed(String.valueOf(wrong.getMessage()));
+        } catch (IllegalArgumentException invalid) {
+            throw in.malformed(String.valueOf(invalid.getMessage()));
         }
     }
 
@@ -97,11 +97,11 @@ final class WireReader {
 
     /** Reads the index of one of {@code values}, and returns this value. */
     <E> E choice(E[] values) {
-        int place = u8();
-        if (place >= values.length) {
-            throw new IllegalArgumentException("the code " + place + " is unknown");
+        int ordinal = u8();
+        if (ordinal >= values.length) {
+            throw new IllegalArgumentException("the code " + ordinal + " is unknown");
         }
-        return values[place];
+        return values[ordinal];
     }
 
     byte[] bytes16() {
@@ -166,7 +166,7 @@ final class WireReader {
         return new Version(i64(), node(), i32());
     }
 
-    RecordCountWatermark mark() {
+    RecordCountWatermark watermark() {
         return new RecordCountWatermark(i32(), i64());
     }
 

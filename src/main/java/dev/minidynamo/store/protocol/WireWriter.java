@@ -40,7 +40,7 @@ final class WireWriter {
     }
 
     WireWriter u8(int value) {
-        room(1).put((byte) value);
+        ensureCapacity(1).put((byte) value);
         return this;
     }
 
@@ -54,17 +54,17 @@ final class WireWriter {
     }
 
     WireWriter u16(int value) {
-        room(2).putShort((short) value);
+        ensureCapacity(2).putShort((short) value);
         return this;
     }
 
     WireWriter i32(int value) {
-        room(4).putInt(value);
+        ensureCapacity(4).putInt(value);
         return this;
     }
 
     WireWriter i64(long value) {
-        room(8).putLong(value);
+        ensureCapacity(8).putLong(value);
         return this;
     }
 
@@ -81,7 +81,7 @@ final class WireWriter {
     }
 
     private WireWriter raw(byte[] value) {
-        room(value.length).put(value);
+        ensureCapacity(value.length).put(value);
         return this;
     }
 
@@ -134,7 +134,7 @@ final class WireWriter {
         return i64(version.timestamp()).node(version.writer()).i32(version.incarnation());
     }
 
-    WireWriter mark(RecordCountWatermark mark) {
+    WireWriter watermark(RecordCountWatermark mark) {
         return i32(mark.incarnation()).i64(mark.records());
     }
 
@@ -154,7 +154,7 @@ final class WireWriter {
         return bytes16(MembershipCodec.encode(members));
     }
 
-    private ByteBuffer room(int more) {
+    private ByteBuffer ensureCapacity(int more) {
         if (out.remaining() < more) {
             int capacity = Math.max(out.capacity() * 2, out.position() + more);
             out = ByteBuffer.allocate(capacity).put(out.flip());

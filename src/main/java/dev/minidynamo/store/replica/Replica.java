@@ -164,7 +164,7 @@ public final class Replica {
             return MAY_NOT_ANSWER;
         }
         if (!eligibility.allows(sloppy)) {
-            IndexEntry held = store.meta(read.key());
+            IndexEntry held = store.entry(read.key());
             boolean outdated =
                     hinted == null
                             || (held != null
@@ -201,7 +201,7 @@ public final class Replica {
 
     /** Returns what this node holds for a key, including hints. */
     public Reply inspect(Key key) {
-        IndexEntry meta = store.meta(key);
+        IndexEntry meta = store.entry(key);
         return new Reply.Inspected(
                 meta == null ? null : meta.entry(meta.deadSinceMillis()),
                 meta != null && meta.tombstone(),

@@ -42,8 +42,8 @@ public final class CellLogFactory {
     }
 
     /** Opens and replays the log of a directory, which is created if it does not exist. */
-    public IndexedCellLog open(LogOptions options, CellRecord.Form form) throws IOException {
-        IndexedCellLog cells = open(options, form, new KeyIndex(), LogOpenRequest.ALL);
+    public IndexedCellLog open(LogOptions options, CellRecord.Format format) throws IOException {
+        IndexedCellLog cells = open(options, format, new KeyIndex(), LogOpenRequest.ALL);
         cells.log().acknowledgeDamage();
         return cells;
     }
@@ -53,24 +53,24 @@ public final class CellLogFactory {
      * damage, and then call {@link SegmentedLog#acknowledgeDamage}.
      */
     IndexedCellLog open(
-            LogOptions options, CellRecord.Form form, KeyIndex index, LogOpenRequest request)
+            LogOptions options, CellRecord.Format format, KeyIndex index, LogOpenRequest request)
             throws IOException {
         long[] unknownRecords = {0};
         LogOpenRequest.Replay replay =
                 (position, frameBytes, payload) -> {
-                    List<CellRecord> records = form.readKnown(payload);
+                    List<CellRecord> records = format.readKnown(payload);
                     records.forEach(record -> index.replay(record, position, frameBytes));
                     unknownRecords[0] += records.isEmpty() ? 1 : 0;
                 };
         SegmentedLog log =
                 new SegmentedLog(environment, writeWorker, reserve, options, request, replay);
-        CellReader reader = new CellReader(log, index, form, readWorker);
-        CellWriter writer = new CellWriter(log, index, form, reader);
+        CellReader reader = new CellReader(log, index, format, readWorker);
+        CellWriter writer = new CellWriter(log, index, format, reader);
         Compactor compactor =
                 new Compactor(
                         log,
                         index,
-                        form,
+                        format,
                         reader,
                         writer,
                         reserve,

@@ -25,14 +25,14 @@ final class CellReader {
 
     private final SegmentedLog log;
     private final KeyIndex index;
-    private final CellRecord.Form form;
+    private final CellRecord.Format format;
     private final DiskWorker worker;
     private Consumer<IndexEntry> damageListener = entry -> {};
 
-    CellReader(SegmentedLog log, KeyIndex index, CellRecord.Form form, DiskWorker worker) {
+    CellReader(SegmentedLog log, KeyIndex index, CellRecord.Format format, DiskWorker worker) {
         this.log = log;
         this.index = index;
-        this.form = form;
+        this.format = format;
         this.worker = worker;
     }
 
@@ -41,7 +41,7 @@ final class CellReader {
     }
 
     void reportDamage(Slot slot) {
-        damageListener.accept(index.meta(slot));
+        damageListener.accept(index.entry(slot));
     }
 
     /** Reads the cell of an entry; reports the damage and returns null if it is damaged. */
@@ -54,7 +54,7 @@ final class CellReader {
     }
 
     private @Nullable KeyCell decode(long hash, @Nullable ByteBuffer payload) {
-        List<CellRecord> records = payload == null ? List.of() : form.readKnown(payload);
+        List<CellRecord> records = payload == null ? List.of() : format.readKnown(payload);
         if (records.isEmpty() || records.getFirst().hash() != hash) {
             return null;
         }
@@ -94,7 +94,7 @@ final class CellReader {
                 keys.stream().map(index::find).filter(s -> s != null && !s.damaged()).toList();
         List<Long> hashes = slots.stream().map(Slot::hash).toList();
         List<Supplier<@Nullable ByteBuffer>> records =
-                slots.stream().map(at -> log.reading(at.position(), at.frameBytes())).toList();
+                slots.stream().map(at -> log.deferredRead(at.position(), at.frameBytes())).toList();
         worker.submit(
                 () -> {
                     Map<Key, Cell> cells = new HashMap<>();
@@ -126,7 +126,7 @@ final class CellReader {
             Consumer<List<@Nullable ByteBuffer>> done) {
         List<Supplier<@Nullable ByteBuffer>> records =
                 places.stream()
-                        .map(place -> log.reading(place.position(), place.frameBytes()))
+                        .map(place -> log.deferredRead(place.position(), place.frameBytes()))
                         .toList();
         worker.submit(
                 () -> keep.apply(records.stream().map(Supplier::get).toList()),

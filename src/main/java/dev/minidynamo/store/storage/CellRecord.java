@@ -21,15 +21,15 @@ import java.util.List;
  * <p>{@code flags u8 | millis u48 | counter varint | writer | incarnation u32 | key length varint |
  * key | [content type length u16, content type] | [expiry u64] | value}. Flags: 1 tombstone, 2
  * content type, 4 expiry; the upper five bits are the length of the writer minus one. Flags 1 and 4
- * together mean that the node no longer holds this version ({@code givenUp}). Flags 1 and 2
+ * together mean that the node no longer holds this version ({@code removed}). Flags 1 and 2
  * together mean siblings, which have a format of their own ({@link SiblingsCodec}). A cell can be
  * encoded in only one way, so its hash is the same on every node.
  *
- * @param givenUp whether the record means that the node no longer holds this version of the key,
+ * @param removed whether the record means that the node no longer holds this version of the key,
  *     nor any older one. If so, the cell is a tombstone that only carries the version.
  * @param hash of key, version and contents; never 0 for a cell that the node holds
  */
-public record CellRecord(Key key, Cell cell, boolean givenUp, long hash) {
+public record CellRecord(Key key, Cell cell, boolean removed, long hash) {
 
     /** The format version of logs that can have these records. Version 1 had no siblings. */
     static final int VERSION = 2;
@@ -37,7 +37,7 @@ public record CellRecord(Key key, Cell cell, boolean givenUp, long hash) {
     private static final int TOMBSTONE = 1;
     private static final int CONTENT_TYPE = 2;
     private static final int EXPIRES = 4;
-    private static final int GIVEN_UP = TOMBSTONE | EXPIRES;
+    private static final int REMOVED = TOMBSTONE | EXPIRES;
     private static final int SIBLINGS = TOMBSTONE | CONTENT_TYPE;
     private static final int KINDS = TOMBSTONE | CONTENT_TYPE | EXPIRES;
 
@@ -53,7 +53,7 @@ public record CellRecord(Key key, Cell cell, boolean givenUp, long hash) {
     private static final int MAX_COUNTER = (1 << Version.COUNTER_BITS) - 1;
 
     /** The format of the records of a log. By default, each record is one cell. */
-    public interface Form {
+    public interface Format {
 
         default byte[] wrap(byte[] record) {
             return record;
@@ -128,15 +128,15 @@ public record CellRecord(Key key, Cell cell, boolean givenUp, long hash) {
     }
 
     private static byte[] encode(Key key, Siblings cell) {
-        byte[] form = SiblingsCodec.encode(cell);
-        int more = SUMMARY_BYTES + form.length;
+        byte[] encoded = SiblingsCodec.encode(cell);
+        int more = SUMMARY_BYTES + encoded.length;
         boolean expires = cell.hasValue() && cell.deadSinceMillis() != Long.MAX_VALUE;
         byte[] record = head(SIBLINGS, key, cell.version(), more);
         ByteBuffer.wrap(record, record.length - more, more)
                 .putShort((short) cell.values().size())
                 .putLong(expires ? cell.deadSinceMillis() : Cell.NEVER)
                 .putInt(cell.valueBytes())
-                .put(form);
+                .put(encoded);
         return record;
     }
 
@@ -144,8 +144,8 @@ public record CellRecord(Key key, Cell cell, boolean givenUp, long hash) {
      * Returns a record which means that the node no longer holds this version of the key, nor any
      * older one.
      */
-    public static byte[] encodeGivenUp(Key key, Version version) {
-        return head(GIVEN_UP, key, version, 0);
+    public static byte[] encodeRemoval(Key key, Version version) {
+        return head(REMOVED, key, version, 0);
     }
 
     /** Returns the beginning of a record, up to its key, with room for {@code more} bytes. */
@@ -190,7 +190,7 @@ public record CellRecord(Key key, Cell cell, boolean givenUp, long hash) {
         if (in.hasRemaining()) {
             throw new IllegalArgumentException("nothing follows the key of a tombstone");
         }
-        return new CellRecord(key, new Cell.Tombstone(version), kind == GIVEN_UP, hash);
+        return new CellRecord(key, new Cell.Tombstone(version), kind == REMOVED, hash);
     }
 
     private static Cell.Live readLive(int kind, Version version, ByteBuffer in) {

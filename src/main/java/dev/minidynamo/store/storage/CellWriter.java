@@ -39,43 +39,43 @@ final class CellWriter {
 
     private final SegmentedLog log;
     private final KeyIndex index;
-    private final CellRecord.Form form;
+    private final CellRecord.Format format;
     private final CellReader reader;
     private final Map<Key, QueuedCell> queued = new HashMap<>();
-    private final Set<Key> leaving = new HashSet<>();
+    private final Set<Key> beingRemoved = new HashSet<>();
     private long queuedBytes;
 
     /** A cell that waits to be written to the log, or is being written. */
     private static final class QueuedCell {
 
         private final Cell cell;
-        private final List<Consumer<Reply>> same = new ArrayList<>();
-        private final List<Consumer<Reply>> older = new ArrayList<>();
+        private final List<Consumer<Reply>> sameCellCallbacks = new ArrayList<>();
+        private final List<Consumer<Reply>> olderCellCallbacks = new ArrayList<>();
 
         /**
          * The cell of the same key that was queued before this one. On a full disk, this cell can
          * be refused while the earlier cell is still queued.
          */
-        private @Nullable QueuedCell before;
+        private @Nullable QueuedCell previous;
 
         private boolean ended;
 
-        QueuedCell(Cell cell, @Nullable QueuedCell before, Consumer<Reply> done) {
+        QueuedCell(Cell cell, @Nullable QueuedCell previous, Consumer<Reply> done) {
             this.cell = cell;
-            this.before = before;
-            same.add(done);
+            this.previous = previous;
+            sameCellCallbacks.add(done);
         }
 
         void answer(Reply forSame, Reply forOlder) {
-            same.forEach(done -> done.accept(forSame));
-            older.forEach(done -> done.accept(forOlder));
+            sameCellCallbacks.forEach(done -> done.accept(forSame));
+            olderCellCallbacks.forEach(done -> done.accept(forOlder));
         }
     }
 
-    CellWriter(SegmentedLog log, KeyIndex index, CellRecord.Form form, CellReader reader) {
+    CellWriter(SegmentedLog log, KeyIndex index, CellRecord.Format format, CellReader reader) {
         this.log = log;
         this.index = index;
-        this.form = form;
+        this.format = format;
         this.reader = reader;
     }
 
@@ -88,7 +88,7 @@ final class CellWriter {
      * must not copy the present record of the key.
      */
     boolean isBusy(Key key) {
-        return queued.containsKey(key) || leaving.contains(key);
+        return queued.containsKey(key) || beingRemoved.contains(key);
     }
 
     /**
@@ -96,9 +96,9 @@ final class CellWriter {
      * with this version.
      */
     boolean holdsOlderThan(Key key, Version delete) {
-        for (QueuedCell at = queued.get(key); at != null; at = at.before) {
-            boolean siblings = at.cell instanceof Siblings && at.cell.hasValue();
-            if (siblings || LastWriteWinsRule.compare(delete, at.cell.version()) > 0) {
+        for (QueuedCell entry = queued.get(key); entry != null; entry = entry.previous) {
+            boolean siblings = entry.cell instanceof Siblings && entry.cell.hasValue();
+            if (siblings || LastWriteWinsRule.compare(delete, entry.cell.version()) > 0) {
                 return true;
             }
         }
@@ -106,7 +106,7 @@ final class CellWriter {
     }
 
     boolean isWritingBefore(long millis) {
-        return queued.values().stream().anyMatch(one -> one.cell.version().wallMillis() < millis);
+        return queued.values().stream().anyMatch(cell -> cell.cell.version().wallMillis() < millis);
     }
 
     /** Returns the newest cell of a key that is still being written, or null. */
@@ -116,16 +116,17 @@ final class CellWriter {
     }
 
     void apply(Key key, Cell cell, Consumer<Reply> done) {
-        QueuedCell before = queued.get(key);
-        Slot slot = before == null ? index.find(key) : null;
-        if (before != null && CellMerge.includes(before.cell, cell)) {
-            (cell.equals(before.cell) ? before.same : before.older).add(done);
-        } else if (before != null) {
-            append(key, CellMerge.join(before.cell, cell), done);
+        QueuedCell previous = queued.get(key);
+        Slot slot = previous == null ? index.find(key) : null;
+        if (previous != null && CellMerge.includes(previous.cell, cell)) {
+            (cell.equals(previous.cell) ? previous.sameCellCallbacks : previous.olderCellCallbacks)
+                    .add(done);
+        } else if (previous != null) {
+            append(key, CellMerge.join(previous.cell, cell), done);
         } else if (slot == null) {
             append(key, cell, done);
         } else {
-            applyToHeld(key, cell, slot, done);
+            applyToStored(key, cell, slot, done);
         }
     }
 
@@ -133,19 +134,19 @@ final class CellWriter {
      * Merges a cell with the durable cell of its key. Usually the version and the hash in the index
      * decide, so the durable cell is not read from disk.
      */
-    private void applyToHeld(Key key, Cell cell, Slot slot, Consumer<Reply> done) {
-        Version held = index.version(slot);
-        int order = LastWriteWinsRule.compare(cell.version(), held);
+    private void applyToStored(Key key, Cell cell, Slot slot, Consumer<Reply> done) {
+        Version stored = index.version(slot);
+        int order = LastWriteWinsRule.compare(cell.version(), stored);
         if (slot.siblings() || cell instanceof Siblings) {
-            joinWithHeld(key, cell, slot, done); // The versions alone cannot decide.
+            joinWithStored(key, cell, slot, done); // The versions alone cannot decide.
         } else if (order > 0) {
             append(key, cell, done);
         } else if (order < 0) {
-            done.accept(new Reply.Superseded(held));
+            done.accept(new Reply.Superseded(stored));
         } else if (!slot.damaged() && slot.hash() == CellRecord.of(key, cell).hash()) {
             done.accept(new Reply.Written());
         } else {
-            joinWithHeld(key, cell, slot, done);
+            joinWithStored(key, cell, slot, done);
         }
     }
 
@@ -153,7 +154,7 @@ final class CellWriter {
      * Merges a cell with the durable cell of its key. If that cell is damaged, reports the damage,
      * because the new cell may lack values that the damaged one had.
      */
-    private void joinWithHeld(Key key, Cell cell, Slot slot, Consumer<Reply> done) {
+    private void joinWithStored(Key key, Cell cell, Slot slot, Consumer<Reply> done) {
         KeyCell current = slot.damaged() ? null : reader.readOrReportDamage(slot);
         if (current == null) {
             append(key, cell, done);
@@ -168,7 +169,7 @@ final class CellWriter {
 
     private void append(Key key, Cell cell, Consumer<Reply> done) {
         byte[] encoded = CellRecord.encode(key, cell);
-        byte[] payload = form.wrap(encoded);
+        byte[] payload = format.wrap(encoded);
         if (payload.length > LogOptions.MAX_RECORD_BYTES) {
             done.accept(TOO_LARGE);
             return;
@@ -180,13 +181,13 @@ final class CellWriter {
                 !cell.hasValue(),
                 (position, frameBytes) -> {
                     index.put(record, position, frameBytes);
-                    takeOff(key, entry, payload.length);
+                    dequeue(key, entry, payload.length);
                     entry.answer(new Reply.Written(), new Reply.Superseded(cell.version()));
                 },
                 (diskFull, why) -> {
                     Reply refusal =
                             new Reply.Refused(diskFull ? Reason.DISK_FULL : Reason.OVERLOADED, why);
-                    takeOff(key, entry, payload.length);
+                    dequeue(key, entry, payload.length);
                     entry.answer(refusal, refusal);
                 });
         // Only now, because a key stays busy until the log has answered.
@@ -198,49 +199,49 @@ final class CellWriter {
      * Removes a written or refused cell from the queue. If an earlier cell of the key is still
      * being written, the earlier cell becomes the newest queued cell again.
      */
-    private void takeOff(Key key, QueuedCell entry, int bytes) {
+    private void dequeue(Key key, QueuedCell entry, int bytes) {
         queuedBytes -= bytes;
         entry.ended = true;
-        while (entry.before != null && entry.before.ended) {
-            entry.before = entry.before.before;
+        while (entry.previous != null && entry.previous.ended) {
+            entry.previous = entry.previous.previous;
         }
-        queued.computeIfPresent(key, (_, newest) -> newest == entry ? entry.before : newest);
+        queued.computeIfPresent(key, (_, newest) -> newest == entry ? entry.previous : newest);
     }
 
     /**
-     * Removes the cell of a key; see {@link IndexedCellLog#giveUp(Key, Version, Consumer)}. If
+     * Removes the cell of a key; see {@link IndexedCellLog#remove(Key, Version, Consumer)}. If
      * another cell is merged with it meanwhile, the result stays, even if it has the same version.
      *
      * @param hash the hash that the record must have, or null if the version is enough to identify
      *     it
      */
-    void giveUp(Key key, Version version, @Nullable Long hash, Consumer<Boolean> done) {
-        Slot held = held(key, version, hash);
-        if (held == null || isBusy(key)) {
+    void remove(Key key, Version version, @Nullable Long hash, Consumer<Boolean> done) {
+        Slot stored = findStored(key, version, hash);
+        if (stored == null || isBusy(key)) {
             done.accept(false);
             return;
         }
-        long content = held.hash();
+        long storedHash = stored.hash();
         log.append(
-                form.wrap(CellRecord.encodeGivenUp(key, version)),
+                format.wrap(CellRecord.encodeRemoval(key, version)),
                 true, // urgent, because it frees space
                 (position, frameBytes) ->
                         log.whenSynced(() -> {
-                            leaving.remove(key);
-                            Slot slot = held(key, version, content);
+                            beingRemoved.remove(key);
+                            Slot slot = findStored(key, version, storedHash);
                             if (slot != null) {
                                 index.remove(slot);
                             }
                             done.accept(slot != null);
                         }),
                 (diskFull, why) -> {
-                    leaving.remove(key);
+                    beingRemoved.remove(key);
                     done.accept(false);
                 });
-        leaving.add(key);
+        beingRemoved.add(key);
     }
 
-    private @Nullable Slot held(Key key, Version version, @Nullable Long hash) {
+    private @Nullable Slot findStored(Key key, Version version, @Nullable Long hash) {
         Slot slot = index.find(key);
         boolean same =
                 slot != null

@@ -37,7 +37,7 @@ final class Compactor {
 
     private final SegmentedLog log;
     private final KeyIndex index;
-    private final CellRecord.Form form;
+    private final CellRecord.Format format;
     private final CellReader reader;
     private final CellWriter writer;
     private final DiskSpaceReserve reserve;
@@ -47,10 +47,10 @@ final class Compactor {
     private boolean running;
 
     /** Whether all segments are compacted, even those with few dead records. */
-    private boolean all;
+    private boolean allSegments;
 
     /** The last segment to compact in this pass. Later segments have to wait for the next one. */
-    private long last;
+    private long lastSegment;
 
     private long segment;
     private int leaf;
@@ -65,7 +65,7 @@ final class Compactor {
     Compactor(
             SegmentedLog log,
             KeyIndex index,
-            CellRecord.Form form,
+            CellRecord.Format format,
             CellReader reader,
             CellWriter writer,
             DiskSpaceReserve reserve,
@@ -73,7 +73,7 @@ final class Compactor {
             Clock clock) {
         this.log = log;
         this.index = index;
-        this.form = form;
+        this.format = format;
         this.reader = reader;
         this.writer = writer;
         this.reserve = reserve;
@@ -93,12 +93,12 @@ final class Compactor {
      */
     void runIfNeeded(long fromBytes) {
         boolean worthIt = log.bytes() >= fromBytes || log.isSpaceShort() || index.entries == 0;
-        if (!running && !log.isClosed() && worthIt && tooMuchIsDead()) {
+        if (!running && !log.isClosed() && worthIt && hasTooManyDeadBytes()) {
             start(false);
         }
     }
 
-    private boolean tooMuchIsDead() {
+    private boolean hasTooManyDeadBytes() {
         long total = log.recordBytes();
         return total - index.liveBytes > MAX_DEAD_SHARE * total;
     }
@@ -109,8 +109,8 @@ final class Compactor {
     }
 
     private void start(boolean everySegment) {
-        all = everySegment;
-        last = log.end().segment();
+        allSegments = everySegment;
+        lastSegment = log.end().segment();
         if (!running) {
             running = true;
             nextSegment();
@@ -124,14 +124,14 @@ final class Compactor {
         segment = log.firstSegment();
         leaf = 0;
         refusal = null;
-        if (segment > last || !(all || tooMuchIsDead())) {
+        if (segment > lastSegment || !(allSegments || hasTooManyDeadBytes())) {
             end("Compacted the log to " + log.recordBytes() + " bytes.");
         } else if (segment < log.end().segment()) {
-            copySome();
+            copyNextChunk();
         } else {
             log.rotate(() -> {
                 if (segment < log.end().segment()) {
-                    copySome();
+                    copyNextChunk();
                 } else {
                     end(log.isSpaceShort() ? DISK_FULL : "There is nothing to compact.");
                 }
@@ -143,7 +143,7 @@ final class Compactor {
      * Copies the records that the next few leaves of the index still need from the segment. Other
      * tasks can run on the event loop before the next step.
      */
-    private void copySome() {
+    private void copyNextChunk() {
         if (log.isClosed()) {
             return;
         }
@@ -151,12 +151,12 @@ final class Compactor {
             end(refusal);
             return;
         }
-        long left = index.liveBytesIn(segment);
-        if (left == 0) {
-            drop();
+        long liveBytes = index.liveBytesIn(segment);
+        if (liveBytes == 0) {
+            deleteSegment();
             return;
         }
-        if (!reserve.mayCopy(left)) {
+        if (!reserve.mayCopy(liveBytes)) {
             end(DISK_FULL);
             return;
         }
@@ -174,7 +174,7 @@ final class Compactor {
         boolean onceMore = leaf == KeyIndex.LEAVES; // for keys that were being written
         leaf = onceMore ? 0 : leaf;
         if (chunk.isEmpty()) {
-            scheduler.after(onceMore ? 1 : 0, this::copySome);
+            scheduler.after(onceMore ? 1 : 0, this::copyNextChunk);
             return;
         }
         chunk.sort(Comparator.comparingLong(Place::position));
@@ -184,7 +184,7 @@ final class Compactor {
     private void append(List<Place> chunk, List<@Nullable ByteBuffer> payloads) {
 
         Runnable oneEnded =
-                Scheduler.countdown(chunk.size(), () -> scheduler.execute(this::copySome));
+                Scheduler.countdown(chunk.size(), () -> scheduler.execute(this::copyNextChunk));
         for (int i = 0; i < chunk.size(); i++) {
             append(chunk.get(i), payloads.get(i), oneEnded);
         }
@@ -196,7 +196,7 @@ final class Compactor {
                 slot == null || payload == null
                         ? new byte[0]
                         : SiblingsCodec.bytes(payload, payload.remaining());
-        List<CellRecord> records = form.readKnown(ByteBuffer.wrap(bytes));
+        List<CellRecord> records = format.readKnown(ByteBuffer.wrap(bytes));
         if (slot != null && records.isEmpty()) {
             reader.reportDamage(slot);
         }
@@ -208,9 +208,9 @@ final class Compactor {
                 bytes,
                 /* urgent= */ true,
                 (position, frameBytes) -> {
-                    Slot now = index.find(place);
-                    if (now != null) {
-                        index.move(now, position, frameBytes);
+                    Slot current = index.find(place);
+                    if (current != null) {
+                        index.move(current, position, frameBytes);
                         movedBytes += frameBytes;
                     }
                     ended.run();
@@ -221,7 +221,7 @@ final class Compactor {
                 });
     }
 
-    private void drop() {
+    private void deleteSegment() {
         long before = log.bytes();
         log.dropBefore(
                 segment + 1,

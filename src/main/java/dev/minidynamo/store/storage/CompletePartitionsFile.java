@@ -21,13 +21,16 @@ public final class CompletePartitionsFile {
     private BitSet partitions;
 
     CompletePartitionsFile(
-            NodeEnvironment ports, DiskSpaceReserve space, StoreOptions options, BitSet atStart) {
+            NodeEnvironment environment,
+            DiskSpaceReserve reserve,
+            StoreOptions options,
+            BitSet atStart) {
         this.partitions = atStart;
         this.fileWriter =
                 new StateFileWriter(
-                        ports,
-                        space,
-                        file(ports.disk(), options)::write,
+                        environment,
+                        reserve,
+                        file(environment.disk(), options)::write,
                         () -> partitions.toByteArray());
     }
 

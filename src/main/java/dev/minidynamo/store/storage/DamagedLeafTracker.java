@@ -25,8 +25,8 @@ final class DamagedLeafTracker {
     static final int MAGIC = 0x4d444447; // MDDG
 
     private BitSet leaves = new BitSet();
-    private long certainFrom;
-    private long certainTo = Long.MAX_VALUE;
+    private long reliableFrom;
+    private long reliableTo = Long.MAX_VALUE;
 
     /** Returns a map with all leaves, for a node that no longer knows which are damaged. */
     static DamagedLeafTracker ofUnknown() {
@@ -47,15 +47,15 @@ final class DamagedLeafTracker {
      * Whether an entry is damaged, or outdated because a newer record of its key is lost. Siblings
      * may also lack the values of a damaged record that they have replaced.
      */
-    boolean doubts(Slot entry) {
+    boolean isUnreliable(Slot entry) {
         long position = entry.position();
-        boolean certain = position >= certainFrom && position < certainTo && !entry.siblings();
-        return entry.damaged() || (leaves.get(KeyIndex.leafOf(entry.token())) && !certain);
+        boolean reliable = position >= reliableFrom && position < reliableTo && !entry.siblings();
+        return entry.damaged() || (leaves.get(KeyIndex.leafOf(entry.token())) && !reliable);
     }
 
     /** Whether the record of a key may be lost if {@code leaf} has no entry for the key. */
-    boolean doubtsMissing(int leaf) {
-        boolean unknown = certainFrom > 0 || certainTo != Long.MAX_VALUE;
+    boolean mayLackKeys(int leaf) {
+        boolean unknown = reliableFrom > 0 || reliableTo != Long.MAX_VALUE;
         return unknown && leaves.get(leaf);
     }
 
@@ -73,25 +73,25 @@ final class DamagedLeafTracker {
      */
     void addUnknown(long damageEnd, long logEnd) {
         leaves.set(0, KeyIndex.LEAVES);
-        certainFrom = Math.max(certainFrom, damageEnd);
-        certainTo = Math.min(certainTo, logEnd);
+        reliableFrom = Math.max(reliableFrom, damageEnd);
+        reliableTo = Math.min(reliableTo, logEnd);
     }
 
     boolean clear(int leaf) {
-        boolean was = leaves.get(leaf);
+        boolean wasDamaged = leaves.get(leaf);
         leaves.clear(leaf);
         if (leaves.isEmpty()) {
-            certainFrom = 0;
-            certainTo = Long.MAX_VALUE;
+            reliableFrom = 0;
+            reliableTo = Long.MAX_VALUE;
         }
-        return was;
+        return wasDamaged;
     }
 
     byte[] encode() {
         byte[] bits = leaves.toByteArray();
         return ByteBuffer.allocate(16 + bits.length)
-                .putLong(certainFrom)
-                .putLong(certainTo)
+                .putLong(reliableFrom)
+                .putLong(reliableTo)
                 .put(bits)
                 .array();
     }
@@ -101,10 +101,10 @@ final class DamagedLeafTracker {
             return null;
         }
         ByteBuffer in = ByteBuffer.wrap(body);
-        DamagedLeafTracker map = new DamagedLeafTracker();
-        map.certainFrom = in.getLong();
-        map.certainTo = in.getLong();
-        map.leaves = BitSet.valueOf(Arrays.copyOfRange(body, in.position(), body.length));
-        return map;
+        DamagedLeafTracker tracker = new DamagedLeafTracker();
+        tracker.reliableFrom = in.getLong();
+        tracker.reliableTo = in.getLong();
+        tracker.leaves = BitSet.valueOf(Arrays.copyOfRange(body, in.position(), body.length));
+        return tracker;
     }
 }

@@ -15,7 +15,7 @@ import java.util.List;
  * delivered hints ({@code docs/formats.md}). These are converted to the current form when they are
  * read.
  */
-public final class HintRecord implements CellRecord.Form {
+public final class HintRecord implements CellRecord.Format {
 
     /** The format version of logs that contain these records. */
     public static final int VERSION = 2;

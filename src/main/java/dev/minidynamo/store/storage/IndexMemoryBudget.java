@@ -20,18 +20,18 @@ public final class IndexMemoryBudget {
                     Reply.Reason.DISK_FULL,
                     "the memory for keys is full; the setting heap gives a node more");
 
-    private final long max;
+    private final long maxBytes;
     private final List<KeyIndex> indexes = new ArrayList<>();
 
-    public IndexMemoryBudget(long max) {
-        this.max = max;
+    public IndexMemoryBudget(long maxBytes) {
+        this.maxBytes = maxBytes;
     }
 
-    void include(KeyIndex index) {
+    void register(KeyIndex index) {
         indexes.add(index);
     }
 
-    void leaveOut(KeyIndex index) {
+    void unregister(KeyIndex index) {
         indexes.remove(index);
     }
 
@@ -39,8 +39,8 @@ public final class IndexMemoryBudget {
         return indexes.stream().mapToLong(KeyIndex::bytes).sum();
     }
 
-    public long most() {
-        return max;
+    public long maxBytes() {
+        return maxBytes;
     }
 
     /**
@@ -50,6 +50,6 @@ public final class IndexMemoryBudget {
      *     itself holds
      */
     boolean isFull(boolean urgent) {
-        return bytes() >= (urgent ? max + max / 8 : max);
+        return bytes() >= (urgent ? maxBytes + maxBytes / 8 : maxBytes);
     }
 }

@@ -26,7 +26,7 @@ final class IndexSnapshotWriter {
     private static final int LEAVES_PER_STEP = 4096;
     private static final int SYNC_EVERY_BLOCKS = 32;
 
-    private final NodeEnvironment ports;
+    private final NodeEnvironment environment;
     private final DiskWorker worker;
     private final StoreOptions options;
     private final SegmentedLog log;
@@ -38,7 +38,7 @@ final class IndexSnapshotWriter {
     private int leaf;
     private int blocks;
     private long bytes;
-    private long written;
+    private long writtenEntries;
     private long startedNanos;
 
     private LogPosition lastMark;
@@ -53,11 +53,11 @@ final class IndexSnapshotWriter {
     IndexSnapshotWriter(
             SegmentedLog log,
             KeyIndex index,
-            NodeEnvironment ports,
+            NodeEnvironment environment,
             StoreOptions options,
             LogPosition lastMark) {
-        this.ports = ports;
-        this.worker = ports.backgroundWorker();
+        this.environment = environment;
+        this.worker = environment.backgroundWorker();
         this.options = options;
         this.log = log;
         this.index = index;
@@ -92,12 +92,13 @@ final class IndexSnapshotWriter {
      * {@code snapshotMillis}.
      */
     void runIfNeeded() {
-        long grown = logBytesSince();
+        long grownBytes = logBytesSince();
         boolean old =
-                ports.clock().wallMillis() - lastAtMillis >= options.upkeep().snapshotMillis();
-        long enough = old ? 1 : options.upkeep().snapshotBytes();
-        if (!running && grown >= enough) {
-            run(sentence -> {});
+                environment.clock().wallMillis() - lastAtMillis
+                        >= options.maintenance().snapshotMillis();
+        long thresholdBytes = old ? 1 : options.maintenance().snapshotBytes();
+        if (!running && grownBytes >= thresholdBytes) {
+            run(outcome -> {});
         }
     }
 
@@ -113,9 +114,9 @@ final class IndexSnapshotWriter {
         leaf = 0;
         blocks = 0;
         bytes = 0;
-        written = 0;
-        startedNanos = ports.clock().monotonicNanos();
-        write(IndexSnapshotFormat.head(mark), this::step);
+        writtenEntries = 0;
+        startedNanos = environment.clock().monotonicNanos();
+        write(IndexSnapshotFormat.head(mark), this::writeNextBlock);
     }
 
     /** Appends a block to the new file, then runs {@code next}. */
@@ -124,7 +125,7 @@ final class IndexSnapshotWriter {
         boolean sync = blocks % SYNC_EVERY_BLOCKS == 0;
         long at = bytes;
         bytes += block.remaining();
-        job(
+        submit(
                 file -> {
                     if (at == 0) {
                         file.truncate(0);
@@ -137,15 +138,15 @@ final class IndexSnapshotWriter {
                 next);
     }
 
-    private interface Writing {
-        void to(DiskFile file) throws IOException;
+    private interface FileOperation {
+        void applyTo(DiskFile file) throws IOException;
     }
 
-    private void job(Writing writing, Runnable next) {
+    private void submit(FileOperation operation, Runnable next) {
         worker.submit(
                 () -> {
-                    try (DiskFile file = ports.disk().open(path + ".tmp")) {
-                        writing.to(file);
+                    try (DiskFile file = environment.disk().open(path + ".tmp")) {
+                        operation.applyTo(file);
                     }
                     return true;
                 },
@@ -153,9 +154,9 @@ final class IndexSnapshotWriter {
                 this::abandon);
     }
 
-    private void step() {
+    private void writeNextBlock() {
         if (leaf == KeyIndex.LEAVES) {
-            byte[] tail = IndexSnapshotFormat.tail(index.writers, written);
+            byte[] tail = IndexSnapshotFormat.tail(index.writers, writtenEntries);
             write(tail, () -> log.sync(this::publish));
             return;
         }
@@ -165,23 +166,23 @@ final class IndexSnapshotWriter {
             size += index.bucket(leaf++).writtenBytes();
         }
         if (size == 0) {
-            ports.scheduler().execute(this::step);
+            environment.scheduler().execute(this::writeNextBlock);
             return;
         }
         ByteBuffer out = ByteBuffer.allocate(size);
         for (int i = first; i < leaf; i++) {
             index.bucket(i).write(i, out);
-            written += index.bucket(i).count;
+            writtenEntries += index.bucket(i).count;
         }
-        write(out.array(), this::step);
+        write(out.array(), this::writeNextBlock);
     }
 
     private void publish() {
-        job(
+        submit(
                 file -> {
                     file.sync();
-                    ports.disk().rename(path + ".tmp", path);
-                    ports.disk().syncDirectory(options.log().directory());
+                    environment.disk().rename(path + ".tmp", path);
+                    environment.disk().syncDirectory(options.log().directory());
                 },
                 this::finish);
     }
@@ -189,17 +190,17 @@ final class IndexSnapshotWriter {
     private void finish() {
         lastMark = mark;
         lastBytes = bytes;
-        lastAtMillis = ports.clock().wallMillis();
-        lastMillis = (ports.clock().monotonicNanos() - startedNanos) / 1_000_000;
+        lastAtMillis = environment.clock().wallMillis();
+        lastMillis = (environment.clock().monotonicNanos() - startedNanos) / 1_000_000;
         lastError = "";
-        end("Wrote a snapshot of " + written + " keys, " + bytes + " bytes.");
+        end("Wrote a snapshot of " + writtenEntries + " keys, " + bytes + " bytes.");
     }
 
     private void abandon(IOException failure) {
         lastError = String.valueOf(failure.getMessage());
         worker.submit(
                 () -> {
-                    ports.disk().delete(path + ".tmp");
+                    environment.disk().delete(path + ".tmp");
                     return true;
                 },
                 deleted -> {},
@@ -207,10 +208,10 @@ final class IndexSnapshotWriter {
         end("The snapshot failed: " + lastError);
     }
 
-    private void end(String sentence) {
+    private void end(String outcome) {
         running = false;
         List<Consumer<String>> callbacks = List.copyOf(waiting);
         waiting.clear();
-        callbacks.forEach(listener -> listener.accept(sentence));
+        callbacks.forEach(listener -> listener.accept(outcome));
     }
 }

@@ -82,7 +82,7 @@ public final class IndexedCellLog {
      */
     public void start(Consumer<IndexEntry> damaged) {
         reader.onDamage(damaged);
-        memory.include(index);
+        memory.register(index);
         log.start();
     }
 
@@ -90,7 +90,7 @@ public final class IndexedCellLog {
      * Returns the number of damaged ranges and unknown records that were found when the log was
      * opened.
      */
-    public long damages() {
+    public long damageCount() {
         return unknownRecords + log.recovery().damage().size();
     }
 
@@ -106,21 +106,21 @@ public final class IndexedCellLog {
      * @param done gets true once the cell is removed and cannot come back; false if it was not
      *     removed, for example because the disk is full
      */
-    public void giveUp(Key key, Version version, Consumer<Boolean> done) {
+    public void remove(Key key, Version version, Consumer<Boolean> done) {
         if (!log.isClosed()) {
-            writer.giveUp(key, version, null, done);
+            writer.remove(key, version, null, done);
         }
     }
 
     /**
-     * Removes the cell of a key if it is exactly this cell; like {@link #giveUp(Key, Version,
+     * Removes the cell of a key if it is exactly this cell; like {@link #remove(Key, Version,
      * Consumer)}.
      */
-    public void giveUp(KeyCell cell, Consumer<Boolean> done) {
+    public void remove(KeyCell cell, Consumer<Boolean> done) {
         if (!log.isClosed()) {
             boolean siblings = cell.cell() instanceof Siblings;
             Long hash = siblings ? CellRecord.of(cell.key(), cell.cell()).hash() : null;
-            writer.giveUp(cell.key(), cell.cell().version(), hash, done);
+            writer.remove(cell.key(), cell.cell().version(), hash, done);
         }
     }
 
@@ -130,7 +130,7 @@ public final class IndexedCellLog {
      * may be older.
      */
     public boolean holdsOlderThan(Key key, Version delete) {
-        IndexEntry held = meta(key);
+        IndexEntry held = entry(key);
         return (held != null && held.mayBeHiddenBy(delete)) || writer.holdsOlderThan(key, delete);
     }
 
@@ -140,9 +140,9 @@ public final class IndexedCellLog {
     }
 
     /** Returns the entry of a key in the index, or null. */
-    public @Nullable IndexEntry meta(Key key) {
+    public @Nullable IndexEntry entry(Key key) {
         Slot slot = index.find(key);
-        return slot == null ? null : index.meta(slot);
+        return slot == null ? null : index.entry(slot);
     }
 
     /** Reads the cell of a key; returns null if there is none or it is damaged. */
@@ -221,7 +221,8 @@ public final class IndexedCellLog {
             for (int leaf = index.nextLeaf(0);
                     leaf < KeyIndex.LEAVES;
                     leaf = index.nextLeaf(leaf + 1)) {
-                index.slots(leaf).forEach(at -> layout.addRecord(at.position(), at.frameBytes()));
+                index.slots(leaf)
+                        .forEach(slot -> layout.addRecord(slot.position(), slot.frameBytes()));
             }
         }
         return layout.build(snapshotMark, index.entries);
@@ -234,7 +235,7 @@ public final class IndexedCellLog {
 
     public void close(Runnable done) {
 
-        memory.leaveOut(index);
+        memory.unregister(index);
         log.close(done);
     }
 }

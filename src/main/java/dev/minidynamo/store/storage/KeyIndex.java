@@ -74,7 +74,7 @@ final class KeyIndex {
     }
 
     /** Returns the number of entries with a value that has not expired. */
-    long alive(long wallMillis) {
+    long liveKeys(long wallMillis) {
         return entries - tombstones - expiries.passed(wallMillis);
     }
 
@@ -131,14 +131,14 @@ final class KeyIndex {
      * Returns a page of about {@code limit} wanted entries, beginning at a leaf. A page can be
      * shorter, because it covers a limited number of leaves.
      */
-    IndexEntryPage page(Predicate<Slot> wanted, int fromLeaf, int limit) {
+    IndexEntryPage page(Predicate<Slot> filter, int fromLeaf, int limit) {
         List<IndexEntry> found = new ArrayList<>();
         int end = Math.min(LEAVES, fromLeaf + PAGE_LEAVES);
         int leaf = Math.min(end, nextLeaf(fromLeaf));
         while (leaf < end && found.size() < limit) {
             for (Slot slot : slots(leaf)) {
-                if (!slot.damaged() && wanted.test(slot)) {
-                    found.add(meta(slot));
+                if (!slot.damaged() && filter.test(slot)) {
+                    found.add(entry(slot));
                 }
             }
             leaf = Math.min(end, nextLeaf(leaf + 1));
@@ -183,7 +183,7 @@ final class KeyIndex {
         return writers.version(slot.writer(), slot.timestamp());
     }
 
-    IndexEntry meta(Slot slot) {
+    IndexEntry entry(Slot slot) {
         return new IndexEntry(
                 slot.key(),
                 version(slot),
@@ -235,10 +235,10 @@ final class KeyIndex {
         slot.set(record, writers.numberOf(version.writer(), version.incarnation()));
         slot.setPlace(position, frameBytes);
         count(slot, 1);
-        tell(leaf, before, slot.hash());
+        notifyListeners(leaf, before, slot.hash());
     }
 
-    private void tell(int leaf, long hashBefore, long hashAfter) {
+    private void notifyListeners(int leaf, long hashBefore, long hashAfter) {
         if (hashBefore != hashAfter) {
             listeners.forEach(listener -> listener.changed(leaf, hashBefore, hashAfter));
         }
@@ -276,7 +276,7 @@ final class KeyIndex {
         if (slot.bucket().count == 0) {
             setBucket(leaf, EMPTY);
         }
-        tell(leaf, before, 0);
+        notifyListeners(leaf, before, 0);
     }
 
     void removeDamaged(int leaf) {
@@ -292,7 +292,7 @@ final class KeyIndex {
         long before = visibleHash(slot);
         move(slot, 0, 0);
         slot.setDamaged();
-        tell(leafOf(slot.token()), before, 0);
+        notifyListeners(leafOf(slot.token()), before, 0);
     }
 
     /**
@@ -301,7 +301,7 @@ final class KeyIndex {
      * <p>The higher version wins. Of two equal versions, the later record wins: either it replaced
      * the first one, or it is a copy that compaction has made. Of two records with siblings, the
      * later one wins too: it has an older version only if the first one could not be read when it
-     * was replaced. A record with {@link CellRecord#givenUp} removes the entry of the key if the
+     * was replaced. A record with {@link CellRecord#removed} removes the entry of the key if the
      * entry has the same version or an older one.
      */
     void replay(CellRecord record, long position, int frameBytes) {
@@ -312,7 +312,7 @@ final class KeyIndex {
                 && LastWriteWinsRule.compare(version(held), record.cell().version()) > 0) {
             return;
         }
-        if (!record.givenUp()) {
+        if (!record.removed()) {
             put(record, position, frameBytes);
         } else if (held != null) {
             remove(held);

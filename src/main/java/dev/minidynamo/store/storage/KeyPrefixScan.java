@@ -54,7 +54,7 @@ final class KeyPrefixScan {
         if (request.after() == null || key.compareTo(request.after()) > 0) {
             // 0, because a delete takes effect at once, even if its timestamp is in the future.
             long deadSinceMillis = slot.tombstone() ? 0 : slot.deadSinceMillis();
-            smallest.put(key, index.meta(slot).entry(deadSinceMillis));
+            smallest.put(key, index.entry(slot).entry(deadSinceMillis));
         }
         if (smallest.size() > request.limit() + 1) {
             smallest.pollLastEntry();

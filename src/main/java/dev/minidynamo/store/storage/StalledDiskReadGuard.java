@@ -25,7 +25,7 @@ final class StalledDiskReadGuard {
     private final CellReader reader;
     private final StateFileWriter clockFile;
     private final Scheduler scheduler;
-    private int stuck;
+    private int stalledReads;
 
     StalledDiskReadGuard(
             SegmentedLog log,
@@ -46,22 +46,22 @@ final class StalledDiskReadGuard {
     }
 
     /**
-     * Runs {@code read} once the records of a token can be read without waiting, or {@code givenUp}
-     * if this takes too long.
+     * Runs {@code read} once the records of a token can be read without waiting, or {@code
+     * timedOut} if this takes too long.
      */
-    void once(long token, Runnable read, Runnable givenUp) {
+    void onceReadable(long token, Runnable read, Runnable timedOut) {
         List<Slot> entries = isDiskSlow() ? index.find(token) : List.of();
         List<Place> records = entries.stream().map(Place::of).toList();
         if (records.isEmpty()) {
             read.run();
-        } else if (stuck > 0) {
-            givenUp.run();
+        } else if (stalledReads > 0) {
+            timedOut.run();
         } else {
-            await(records, read, givenUp);
+            await(records, read, timedOut);
         }
     }
 
-    private void await(List<Place> records, Runnable read, Runnable givenUp) {
+    private void await(List<Place> records, Runnable read, Runnable timedOut) {
         boolean[] late = {false};
 
         Scheduler.Timer timeoutTimer =
@@ -69,15 +69,15 @@ final class StalledDiskReadGuard {
                         TIMEOUT_MILLIS,
                         () -> {
                             late[0] = true;
-                            stuck++;
-                            givenUp.run();
+                            stalledReads++;
+                            timedOut.run();
                         });
         reader.cacheRecords(
                 records,
                 () -> {
                     timeoutTimer.cancel();
                     if (late[0]) {
-                        stuck--;
+                        stalledReads--;
                     } else {
                         read.run();
                     }

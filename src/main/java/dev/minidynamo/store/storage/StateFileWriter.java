@@ -15,11 +15,11 @@ import java.util.function.Supplier;
  */
 final class StateFileWriter {
 
-    private static final long SOON_MILLIS = 1000;
+    private static final long DELAY_MILLIS = 1000;
 
-    private final NodeEnvironment ports;
-    private final DiskSpaceReserve space;
-    private final Writing file;
+    private final NodeEnvironment environment;
+    private final DiskSpaceReserve reserve;
+    private final Destination file;
 
     /** The function that returns the latest content for the file. */
     private final Supplier<byte[]> contents;
@@ -27,20 +27,20 @@ final class StateFileWriter {
     private List<Runnable> waiting = new ArrayList<>();
     private boolean writing;
     private long sinceNanos;
-    private boolean soon;
+    private boolean writeScheduled;
 
     /** Writes the file; called on the worker. */
-    interface Writing {
+    interface Destination {
         void write(byte[] contents) throws IOException;
     }
 
     StateFileWriter(
-            NodeEnvironment ports,
-            DiskSpaceReserve space,
-            Writing file,
+            NodeEnvironment environment,
+            DiskSpaceReserve reserve,
+            Destination file,
             Supplier<byte[]> contents) {
-        this.ports = ports;
-        this.space = space;
+        this.environment = environment;
+        this.reserve = reserve;
         this.file = file;
         this.contents = contents;
     }
@@ -54,28 +54,28 @@ final class StateFileWriter {
     }
 
     void writeSoon() {
-        if (!soon) {
-            soon = true;
-            ports.scheduler().after(SOON_MILLIS, () -> write(() -> {}));
+        if (!writeScheduled) {
+            writeScheduled = true;
+            environment.scheduler().after(DELAY_MILLIS, () -> write(() -> {}));
         }
     }
 
     /** Returns how long the current write has taken so far; 0 if there is none. */
     long writingNanos() {
-        return writing ? ports.clock().monotonicNanos() - sinceNanos : 0;
+        return writing ? environment.clock().monotonicNanos() - sinceNanos : 0;
     }
 
     private void write() {
         writing = true;
-        soon = false;
-        sinceNanos = ports.clock().monotonicNanos();
+        writeScheduled = false;
+        sinceNanos = environment.clock().monotonicNanos();
         List<Runnable> callbacks = waiting;
         waiting = new ArrayList<>();
-        byte[] now = contents.get();
-        space.writeUrgently(
-                ports.backgroundWorker(),
+        byte[] current = contents.get();
+        reserve.writeUrgently(
+                environment.backgroundWorker(),
                 () -> {
-                    file.write(now);
+                    file.write(current);
                     return true;
                 },
                 written -> {
@@ -87,7 +87,7 @@ final class StateFileWriter {
                 },
                 failure -> {
                     waiting.addAll(0, callbacks);
-                    ports.scheduler().after(SOON_MILLIS, this::write);
+                    environment.scheduler().after(DELAY_MILLIS, this::write);
                 });
     }
 }

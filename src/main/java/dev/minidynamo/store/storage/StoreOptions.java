@@ -10,7 +10,7 @@ import dev.minidynamo.store.storage.wal.LogOptions;
  * @param indexBytes the maximum memory for all keys together, those of hints included
  */
 public record StoreOptions(
-        String cluster, NodeId node, LogOptions log, long indexBytes, Maintenance upkeep) {
+        String cluster, NodeId node, LogOptions log, long indexBytes, Maintenance maintenance) {
 
     /** One segment, so that a compaction can still copy a segment when the disk is full. */
     private static final long RESERVE_BYTES = 32 << 20;
@@ -53,21 +53,22 @@ public record StoreOptions(
     }
 
     public StoreOptions withLog(LogOptions options) {
-        return new StoreOptions(cluster, node, options, indexBytes, upkeep);
+        return new StoreOptions(cluster, node, options, indexBytes, maintenance);
     }
 
     public StoreOptions withIndexBytes(long bytes) {
-        return new StoreOptions(cluster, node, log, bytes, upkeep);
+        return new StoreOptions(cluster, node, log, bytes, maintenance);
     }
 
-    public StoreOptions withUpkeep(Maintenance other) {
+    public StoreOptions withMaintenance(Maintenance other) {
         return new StoreOptions(cluster, node, log, indexBytes, other);
     }
 
     /** Returns these options with a snapshot after each interval in which something was written. */
     public StoreOptions withSnapshotEvery(long millis) {
-        long often = Math.min(upkeep.everyMillis, millis);
-        return withUpkeep(
-                new Maintenance(upkeep.snapshotBytes, millis, upkeep.compactBytes, often));
+        long checkMillis = Math.min(maintenance.everyMillis, millis);
+        return withMaintenance(
+                new Maintenance(
+                        maintenance.snapshotBytes, millis, maintenance.compactBytes, checkMillis));
     }
 }

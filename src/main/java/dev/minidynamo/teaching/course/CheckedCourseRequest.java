@@ -50,8 +50,9 @@ final class CheckedCourseRequest implements CourseNode.WriteClient, CourseNode.R
         reachable =
                 (isWrite ? cluster.machines : cluster.owners(key))
                         .stream()
-                                .filter(one ->
-                                        one.isUp() && !cluster.network.isCut(coordinator, one))
+                                .filter(machine ->
+                                        machine.isUp()
+                                                && !cluster.network.isCut(coordinator, machine))
                                 .toList();
     }
 
@@ -127,7 +128,7 @@ final class CheckedCourseRequest implements CourseNode.WriteClient, CourseNode.R
 
     private void checkDone() {
         if (accept(true, "done")) {
-            List<CourseMachine> keepers = cluster.disks.keepersOf(this);
+            List<CourseMachine> keepers = cluster.disks.holdersOf(this);
             if (keepers.size() < requiredDisks) {
                 throw DURABILITY.broken(
                         "%s says that %s is done, but %s, and W is %s.",

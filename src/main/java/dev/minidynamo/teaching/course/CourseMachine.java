@@ -166,7 +166,7 @@ final class CourseMachine {
         return heardFrom.clone();
     }
 
-    void hear(long[] vectorClock) {
+    void mergeClock(long[] vectorClock) {
         Arrays.setAll(heardFrom, i -> Math.max(heardFrom[i], vectorClock[i]));
     }
 

@@ -164,7 +164,7 @@ final class CourseNetwork {
                 () -> {
                     if (!isCut(transfer.from, transfer.to)) {
                         noteArrival.run();
-                        transfer.to.hear(vectorClock);
+                        transfer.to.mergeClock(vectorClock);
                         transfer.to.run(
                                 () -> arrivalOf(transfer), node -> handle(transfer, node, handler));
                     }

@@ -64,7 +64,8 @@ final class CourseRequestHistory {
     }
 
     private Stream<CheckedCourseRequest> writesOf(String key, @Nullable String value) {
-        return writes().filter(one -> one.key.equals(key) && Objects.equals(one.value, value));
+        return writes().filter(
+                        request -> request.key.equals(key) && Objects.equals(request.value, value));
     }
 
     private Stream<CheckedCourseRequest> writes() {

@@ -59,7 +59,7 @@ final class CourseStoredDataChecker {
     }
 
     /** Returns the machines that have a write or a newer one, as a copy or in a hint. */
-    List<CourseMachine> keepersOf(CheckedCourseRequest write) {
+    List<CourseMachine> holdersOf(CheckedCourseRequest write) {
         return cluster.machines.stream().filter(machine -> keeps(machine, write)).toList();
     }
 
@@ -147,7 +147,7 @@ final class CourseStoredDataChecker {
     }
 
     /** A hint may go only if its owner, or another hint for it, has this value or a newer one. */
-    private void checkNotDropped(CourseMachine keeper, Hint hint, Copy copy) {
+    private void checkNotDropped(CourseMachine holder, Hint hint, Copy copy) {
         Stream<@Nullable String> values =
                 Stream.concat(
                         Stream.of(cluster.machine(hint.owner()).valueOf(hint.key())),
@@ -155,15 +155,15 @@ final class CourseStoredDataChecker {
                                 .flatMap(machine -> Stream.ofNullable(machine.hints.get(hint)))
                                 .map(Copy::value));
         if (values.allMatch(value -> cluster.history.isOlder(hint.key(), value, copy.value()))) {
-            Copy successor = keeper.hints.get(hint);
+            Copy successor = holder.hints.get(hint);
             throw successor == null
                     ? HANDOFF.broken(
                             "%s drops its hint with %s, although %s has neither this nor anything"
                                     + " newer.",
-                            keeper, describe(copy), hint.owner())
+                            holder, describe(copy), hint.owner())
                     : HANDOFF.broken(
                             "%s overwrites %s in its hint for %s with %s, which is older.",
-                            keeper, describe(copy), hint.owner(), describe(successor));
+                            holder, describe(copy), hint.owner(), describe(successor));
         }
     }
 

@@ -74,7 +74,7 @@ final class FailedCourseRunRecorder implements CourseRunObserver {
 
     private void beginStep(String text, String event) {
         builder.step(text, builder.events.size(), Key.utf8(shownKey), false);
-        builder.tell(event);
+        builder.addSentence(event);
         eventEnded();
     }
 
@@ -87,7 +87,7 @@ final class FailedCourseRunRecorder implements CourseRunObserver {
                         request.isWrite ? MessageLabel.WRITE : MessageLabel.ASK,
                         label,
                         request.command());
-        int question = builder.fly(CLIENT, request.coordinator.number, words);
+        int question = builder.addMessage(CLIENT, request.coordinator.number, words);
         requests.put(request, new ClientObservations.Request(question, Recording.NEVER));
     }
 
@@ -98,11 +98,11 @@ final class FailedCourseRunRecorder implements CourseRunObserver {
                         success ? MessageLabel.YES : MessageLabel.NO,
                         RecordedVersionTable.label(text),
                         text);
-        int answer = builder.fly(request.coordinator.number, CLIENT, label);
+        int answer = builder.addMessage(request.coordinator.number, CLIENT, label);
         requests.computeIfPresent(
                 request, (_, open) -> new ClientObservations.Request(open.question(), answer));
         eventEnded();
-        builder.land(answer);
+        builder.markArrived(answer);
     }
 
     /** Labels a message with the value in it, or else with its beginning. */
@@ -110,7 +110,7 @@ final class FailedCourseRunRecorder implements CourseRunObserver {
     public Runnable sent(CourseNetwork.Transfer transfer) {
         StudentMessage content = transfer.content();
         if (transfer.from() == transfer.to()) { // the picture has no way from a node to itself
-            return () -> builder.tell(transfer.to() + " gets “" + content + "” from itself");
+            return () -> builder.addSentence(transfer.to() + " gets “" + content + "” from itself");
         }
         Optional<String> value = content.firstCopy().map(FailedCourseRunRecorder::valueOf);
         String kind =
@@ -120,8 +120,8 @@ final class FailedCourseRunRecorder implements CourseRunObserver {
         String label = value.orElseGet(() -> content.toString().replaceFirst("(?<=\\w)\\[.*", ""));
         MessageLabel words =
                 new MessageLabel(kind, RecordedVersionTable.label(label), content.toString());
-        int message = builder.fly(transfer.from().number, transfer.to().number, words);
-        return () -> builder.land(message);
+        int message = builder.addMessage(transfer.from().number, transfer.to().number, words);
+        return () -> builder.markArrived(message);
     }
 
     @Override

@@ -20,7 +20,7 @@ record ManyHintsCheck() implements CourseCheck {
     /** Among so many keys, about {@link #WRITES} have one owner and one fallback in common. */
     private static final int CANDIDATES = 8_000;
 
-    private static final int PATIENCE_MILLIS = 2_000;
+    private static final int MAX_WAIT_MILLIS = 2_000;
 
     @Override
     public void run(StudentCodeInvoker code, CourseRunObserver observer) {
@@ -44,7 +44,7 @@ record ManyHintsCheck() implements CourseCheck {
         owner.start();
 
         do { // a node may deliver a few hints at a time
-            advance(cluster, PATIENCE_MILLIS);
+            advance(cluster, MAX_WAIT_MILLIS);
         } while (missing.removeIf(owner.copies::containsKey) && !missing.isEmpty());
         if (!missing.isEmpty()) {
             throw CONVERGENCE.broken(

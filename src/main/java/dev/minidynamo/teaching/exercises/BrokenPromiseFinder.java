@@ -33,14 +33,14 @@ final class BrokenPromiseFinder {
      * there is none, returns the event at which the client received its answer.
      */
     private static PuzzleOrRuleVerdict lost(RecordedRunQueries run, Write write, String kept) {
-        String lost = write.inWords() + " is lost: ";
-        String older = run.inWords(kept) + ", which is older.";
-        int event = run.first(write.asked(), at -> run.whoReplaces(write, at, kept) >= 0);
+        String lost = write.description() + " is lost: ";
+        String older = run.description(kept) + ", which is older.";
+        int event = run.first(write.asked(), at -> run.replacingNode(write, at, kept) >= 0);
         if (event == Recording.NEVER) {
             String text = "the client is told that it is written, but all nodes keep ";
             return new PuzzleOrRuleVerdict(write.event(), capitalised(lost + text + older));
         }
-        int node = run.whoReplaces(write, event, kept);
+        int node = run.replacingNode(write, event, kept);
         String who = run.name(node);
         String manner =
                 run.valueOf(event - 1, node).isEmpty()
@@ -83,7 +83,7 @@ final class BrokenPromiseFinder {
     }
 
     private static String keeps(RecordedRunQueries run, int node) {
-        return run.name(node) + " keeps " + run.inWords(run.valueOf(run.lastEvent(), node));
+        return run.name(node) + " keeps " + run.description(run.valueOf(run.lastEvent(), node));
     }
 
     /**
@@ -96,11 +96,14 @@ final class BrokenPromiseFinder {
                 String text = " failed, although W = " + run.w() + " nodes keep it.";
                 return new PuzzleOrRuleVerdict(
                         write.sent(),
-                        run.name(write.node()) + " says that " + write.inWords() + text);
+                        run.name(write.node()) + " says that " + write.description() + text);
             }
             if (write.done() && run.keepersOf(write).size() < run.w()) {
                 String sentence =
-                        run.name(write.node()) + " says that " + write.inWords() + " is written";
+                        run.name(write.node())
+                                + " says that "
+                                + write.description()
+                                + " is written";
                 List<String> keepers = run.keepersOf(write);
                 String who =
                         keepers.isEmpty() ? "no node" : "only " + String.join(" and ", keepers);

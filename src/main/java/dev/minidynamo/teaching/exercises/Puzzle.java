@@ -42,14 +42,15 @@ public record Puzzle(
             LessonSetup stage, Set<OptionalStoreFeature> without, Consumer<LessonScript> before) {}
 
     /** Records a run with the acts of a visitor, and checks whether they reach the goal. */
-    public Recording play(List<VisitorAction> deeds) {
-        if (deeds.size() > acts) {
+    public Recording play(List<VisitorAction> actions) {
+        if (actions.size() > acts) {
             throw new IllegalArgumentException(
                     "This puzzle allows " + acts + " acts. Take one back first.");
         }
-        Lesson life = Lesson.of(name, "", scene.stage, scene.before);
-        Recording played =
-                LessonScript.tellOpen(life, new LessonRunOverrides(deeds, scene.without), goal);
-        return played.with(judge.apply(new RecordedRunQueries(played)));
+        Lesson story = Lesson.of(name, "", scene.stage, scene.before);
+        Recording recording =
+                LessonScript.recordOpenEnded(
+                        story, new LessonRunOverrides(actions, scene.without), goal);
+        return recording.with(judge.apply(new RecordedRunQueries(recording)));
     }
 }

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Answers questions about a recorded run in which clients use one key. */
-record RecordedRunQueries(Recording life) {
+record RecordedRunQueries(Recording recording) {
 
     /**
      * A client's write. If its client gives up waiting, this counts as the answer that the write
@@ -37,13 +37,13 @@ record RecordedRunQueries(Recording life) {
             return deletes ? held.isEmpty() || held.equals("deleted") : held.equals(value);
         }
 
-        String inWords() {
+        String description() {
             return value.equals("delete") ? "the delete" : value;
         }
     }
 
     /** Returns a phrase for what a node holds: the value, "the delete" or "nothing". */
-    String inWords(String held) {
+    String description(String held) {
         boolean deletes = allWrites().stream().anyMatch(write -> write.value.equals("delete"));
         return !held.isEmpty() && !held.equals("deleted")
                 ? held
@@ -56,14 +56,14 @@ record RecordedRunQueries(Recording life) {
     }
 
     private List<Write> allWrites() {
-        return life.told().requests().stream()
+        return recording.told().requests().stream()
                 .filter(request -> question(request).kind().equals(MessageLabel.WRITE))
                 .map(this::write)
                 .toList();
     }
 
     private Recording.Message question(ClientObservations.Request request) {
-        return life.messages().get(request.question());
+        return recording.messages().get(request.question());
     }
 
     private Write write(ClientObservations.Request request) {
@@ -73,7 +73,7 @@ record RecordedRunQueries(Recording life) {
             return new Write(
                     question.to(), question.label(), question.sent(), false, "", never, never);
         }
-        Recording.Message response = life.messages().get(request.answer());
+        Recording.Message response = recording.messages().get(request.answer());
         return new Write(
                 question.to(),
                 question.label(),
@@ -99,7 +99,7 @@ record RecordedRunQueries(Recording life) {
      * value. Includes writes without an answer.
      */
     List<Write> replacing(Write write) {
-        return life.told().requests().stream()
+        return recording.told().requests().stream()
                 .filter(request -> question(request).kind().equals(MessageLabel.WRITE))
                 .filter(request -> readBefore(question(request)).contains(write.value))
                 .map(this::write)
@@ -111,10 +111,10 @@ record RecordedRunQueries(Recording life) {
      * through the same coordinator.
      */
     private List<String> readBefore(Recording.Message write) {
-        return life.told().requests().stream()
+        return recording.told().requests().stream()
                 .filter(request -> question(request).kind().equals(MessageLabel.ASK))
                 .filter(request -> request.answer() != Recording.NEVER)
-                .map(request -> life.messages().get(request.answer()))
+                .map(request -> recording.messages().get(request.answer()))
                 .filter(answer -> answer.kind().equals(MessageLabel.YES))
                 .filter(answer -> answer.from() == write.to() && answer.sent() <= write.arrived())
                 .max(Comparator.comparingInt(Recording.Message::sent))
@@ -127,7 +127,7 @@ record RecordedRunQueries(Recording life) {
     }
 
     boolean hasReads() {
-        return life.told().requests().stream()
+        return recording.told().requests().stream()
                 .anyMatch(request -> question(request).kind().equals(MessageLabel.ASK));
     }
 
@@ -136,42 +136,47 @@ record RecordedRunQueries(Recording life) {
      * Recording#NEVER}.
      */
     int first(int from, IntPredicate holds) {
-        return IntStream.range(from, life.events().size())
+        return IntStream.range(from, recording.events().size())
                 .filter(holds)
                 .findFirst()
                 .orElse(Recording.NEVER);
     }
 
     int lastEvent() {
-        return life.events().size() - 1;
+        return recording.events().size() - 1;
     }
 
     /** Finds the first answer to a client that contradicts an earlier answer. */
     PuzzleOrRuleVerdict oldRead() {
-        return life.told().contradictions().stream()
+        return recording.told().contradictions().stream()
                 .findFirst()
-                .map(found -> new PuzzleOrRuleVerdict(heard(found.answered()), found.text()))
+                .map(found ->
+                        new PuzzleOrRuleVerdict(answerEventOf(found.answered()), found.text()))
                 .orElse(PuzzleOrRuleVerdict.NONE);
     }
 
-    private int heard(int request) {
-        return life.messages().get(life.told().requests().get(request).answer()).arrived();
+    private int answerEventOf(int request) {
+        return recording
+                .messages()
+                .get(recording.told().requests().get(request).answer())
+                .arrived();
     }
 
     long millisBetween(int from, int to) {
-        return (life.events().get(to).micros() - life.events().get(from).micros()) / 1_000;
+        return (recording.events().get(to).micros() - recording.events().get(from).micros())
+                / 1_000;
     }
 
     String name(int node) {
-        return life.nodes().get(node);
+        return recording.nodes().get(node);
     }
 
     List<Integer> nodes() {
-        return IntStream.range(0, life.nodes().size()).boxed().toList();
+        return IntStream.range(0, recording.nodes().size()).boxed().toList();
     }
 
     private RecordedNodeState state(int event, int node) {
-        return life.states().get(life.events().get(event).states().get(node));
+        return recording.states().get(recording.events().get(event).states().get(node));
     }
 
     boolean isUp(int event, int node) {
@@ -185,7 +190,7 @@ record RecordedRunQueries(Recording life) {
     String valueOf(int event, int node) {
         List<Integer> copies = state(event, node).copies();
         int held = copies.isEmpty() ? RecordedNodeState.NOTHING : copies.getFirst();
-        return held == RecordedNodeState.NOTHING ? "" : life.versions().get(held).value();
+        return held == RecordedNodeState.NOTHING ? "" : recording.versions().get(held).value();
     }
 
     boolean holds(int event, int node, String value) {
@@ -209,10 +214,11 @@ record RecordedRunQueries(Recording life) {
     }
 
     private List<Long> writtenMillis(String held) {
-        return life.told().requests().stream()
+        return recording.told().requests().stream()
                 .filter(request -> question(request).kind().equals(MessageLabel.WRITE))
                 .filter(request -> write(request).leaves(held))
-                .map(request -> life.events().get(question(request).arrived()).micros() / 1_000)
+                .map(request ->
+                        recording.events().get(question(request).arrived()).micros() / 1_000)
                 .toList();
     }
 
@@ -225,7 +231,7 @@ record RecordedRunQueries(Recording life) {
      * Returns the node that had what the write left there, and replaces it by {@code value} at this
      * event; -1 if there is none.
      */
-    int whoReplaces(Write write, int event, String value) {
+    int replacingNode(Write write, int event, String value) {
         return nodes().stream()
                 .filter(node -> gets(event, node, value))
                 .filter(node -> write.leaves(valueOf(event - 1, node)))
@@ -246,7 +252,7 @@ record RecordedRunQueries(Recording life) {
                 .anyMatch(node ->
                         holds(event, node, value)
                                 || state(event, node).hints().stream()
-                                        .map(hint -> life.versions().get(hint.version()))
+                                        .map(hint -> recording.versions().get(hint.version()))
                                         .anyMatch(hint -> hint.value().equals(value)));
     }
 
@@ -290,7 +296,7 @@ record RecordedRunQueries(Recording life) {
     // ---- disks
 
     int w() {
-        return life.quorums().w();
+        return recording.quorums().w();
     }
 
     /**
@@ -318,14 +324,14 @@ record RecordedRunQueries(Recording life) {
      */
     private boolean hasConfirmed(int keeper, Write write) {
         long asked =
-                life.messages().stream()
+                recording.messages().stream()
                         .filter(message -> message.from() == write.node && message.to() == keeper)
                         .filter(message -> message.kind().equals(MessageLabel.WRITE))
                         .filter(message -> message.label().equals(write.value))
                         .filter(message -> message.sent() <= write.sent)
                         .count();
         long confirmed =
-                life.messages().stream()
+                recording.messages().stream()
                         .filter(message -> message.from() == keeper && message.to() == write.node)
                         .filter(message -> message.kind().equals(MessageLabel.YES))
                         .filter(message -> keeps(message.sent(), keeper, write.value))
@@ -341,12 +347,17 @@ record RecordedRunQueries(Recording life) {
 
     private boolean keeps(int event, int node, String value) {
         List<Integer> owners =
-                life.rings().getFirst().orders().getFirst().subList(0, life.quorums().n());
+                recording
+                        .rings()
+                        .getFirst()
+                        .orders()
+                        .getFirst()
+                        .subList(0, recording.quorums().n());
         return owners.contains(node)
                 ? holds(event, node, value)
                 : state(event, node).hints().stream()
                         .filter(hint -> !holds(event, hint.target(), value))
-                        .map(hint -> life.versions().get(hint.version()).value())
+                        .map(hint -> recording.versions().get(hint.version()).value())
                         .anyMatch(value::equals);
     }
 }

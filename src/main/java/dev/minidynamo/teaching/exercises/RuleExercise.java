@@ -56,24 +56,24 @@ public enum RuleExercise {
     private final String about;
 
     /** The seeds of the first runs. These runs reveal the usual mistakes. */
-    private final List<Long> telling;
+    private final List<Long> revealingSeeds;
 
-    private final LongFunction<SimulationPlan> scenario;
-    private final Function<RecordedRunQueries, PuzzleOrRuleVerdict> judge;
+    private final LongFunction<SimulationPlan> planOfSeed;
+    private final Function<RecordedRunQueries, PuzzleOrRuleVerdict> checker;
 
     RuleExercise(
             String address,
             String title,
             String about,
-            List<Long> telling,
-            LongFunction<SimulationPlan> scenario,
-            Function<RecordedRunQueries, PuzzleOrRuleVerdict> judge) {
+            List<Long> revealingSeeds,
+            LongFunction<SimulationPlan> planOfSeed,
+            Function<RecordedRunQueries, PuzzleOrRuleVerdict> checker) {
         this.address = address;
         this.title = title;
         this.about = about;
-        this.telling = telling;
-        this.scenario = scenario;
-        this.judge = judge;
+        this.revealingSeeds = revealingSeeds;
+        this.planOfSeed = planOfSeed;
+        this.checker = checker;
     }
 
     /** Returns the name of the rule in URLs. */
@@ -102,12 +102,13 @@ public enum RuleExercise {
      * store, the recording says how.
      */
     public Recording run(int number, LessonRunOverrides overrides) {
-        long seed = number <= telling.size() ? telling.get(number - 1) : number;
+        long seed = number <= revealingSeeds.size() ? revealingSeeds.get(number - 1) : number;
         Key key = Key.utf8(this == MERGE ? SimClusterSpec.SIBLINGS + "ann" : LessonScript.KEY);
         // The purge horizon would hide most mistakes in the rule for tombstones.
         SimNodeFactory nodes =
                 new FeatureDisablingNodeFactory(overrides.without()).withoutHorizon();
-        Recording played = new PlanRecorder(scenario.apply(seed), key, overrides, nodes).record();
-        return played.with(judge.apply(new RecordedRunQueries(played)));
+        Recording recording =
+                new PlanRecorder(planOfSeed.apply(seed), key, overrides, nodes).record();
+        return recording.with(checker.apply(new RecordedRunQueries(recording)));
     }
 }

@@ -86,19 +86,19 @@ final class RuleExercisePlanGenerator {
      * visitor's rule chooses the same version on every node.
      */
     static SimulationPlan writes(long seed) {
-        RuleExercisePlanGenerator draw =
+        RuleExercisePlanGenerator generator =
                 new RuleExercisePlanGenerator(seed, spec(3, 2, 2, 3_000, Comparison.NEVER));
         long at = 50;
         for (int round = 0; round < 3; round++) {
-            int node = draw.random.nextInt(3);
-            long millis = 200L + draw.random.nextInt(500);
-            draw.fault(at, draw.linkFault(), node, draw.another(node), millis);
-            draw.oneOrTwoWrites(at + 20 + draw.random.nextInt(100));
-            draw.oneOrTwoWrites(at + 130 + draw.random.nextInt(100));
-            draw.oneOrTwoWrites(at + millis + draw.random.nextInt(60));
+            int node = generator.random.nextInt(3);
+            long millis = 200L + generator.random.nextInt(500);
+            generator.fault(at, generator.linkFault(), node, generator.another(node), millis);
+            generator.oneOrTwoWrites(at + 20 + generator.random.nextInt(100));
+            generator.oneOrTwoWrites(at + 130 + generator.random.nextInt(100));
+            generator.oneOrTwoWrites(at + millis + generator.random.nextInt(60));
             at += millis + 100;
         }
-        return draw.plan();
+        return generator.plan();
     }
 
     private FaultKind linkFault() {
@@ -117,25 +117,25 @@ final class RuleExercisePlanGenerator {
 
     /** Clients write while one owner is slow or dead, and sometimes another one is unreachable. */
     static SimulationPlan slowOwners(long seed) {
-        RuleExercisePlanGenerator draw =
+        RuleExercisePlanGenerator generator =
                 new RuleExercisePlanGenerator(seed, spec(4, 1, 3, 4_000, Comparison.ALWAYS));
         long at = 50;
         for (int write = 0; write < 4; write++) {
-            List<Integer> owners = draw.owners();
-            int door = owners.remove(/* index */ draw.random.nextInt(3));
-            int faults = draw.random.nextInt(4);
+            List<Integer> owners = generator.owners();
+            int coordinator = owners.remove(/* index */ generator.random.nextInt(3));
+            int faults = generator.random.nextInt(4);
             if (faults == 0) {
-                draw.fault(at, KILL, owners.getFirst(), door, 600);
+                generator.fault(at, KILL, owners.getFirst(), coordinator, 600);
             } else {
-                draw.fault(at, SLOW_LINK, door, owners.getFirst(), 900);
+                generator.fault(at, SLOW_LINK, coordinator, owners.getFirst(), 900);
             }
             if (faults > 1) {
-                draw.fault(at, CUT, door, owners.getLast(), 900);
+                generator.fault(at, CUT, coordinator, owners.getLast(), 900);
             }
-            draw.request(at + 20, Verb.PUT, door, VALUE_BYTES, 0);
-            at += 1_000 + draw.random.nextInt(500);
+            generator.request(at + 20, Verb.PUT, coordinator, VALUE_BYTES, 0);
+            at += 1_000 + generator.random.nextInt(500);
         }
-        return draw.plan();
+        return generator.plan();
     }
 
     private List<Integer> owners() {
@@ -148,38 +148,39 @@ final class RuleExercisePlanGenerator {
      * A node misses a delete, and returns when the others may already have removed the tombstone.
      */
     static SimulationPlan longAbsence(long seed) {
-        RuleExercisePlanGenerator draw =
+        RuleExercisePlanGenerator generator =
                 new RuleExercisePlanGenerator(seed, spec(3, 2, 1, 30_000, Comparison.ALWAYS));
         // The first owner stays, because it decides when a tombstone is removed.
-        int away = draw.owners().get(1 + draw.random.nextInt(2));
-        int door = draw.another(away);
-        FaultKind kind = List.of(KILL, ISOLATE, PAUSE).get(draw.random.nextInt(3));
-        draw.request(50, Verb.PUT, door, VALUE_BYTES, 0);
-        draw.fault(400, kind, away, door, 20_000 + draw.random.nextInt(6_000));
-        draw.request(600 + draw.random.nextInt(1_000), Verb.DELETE, door, VALUE_BYTES, 0);
-        return draw.plan();
+        int away = generator.owners().get(1 + generator.random.nextInt(2));
+        int coordinator = generator.another(away);
+        FaultKind kind = List.of(KILL, ISOLATE, PAUSE).get(generator.random.nextInt(3));
+        generator.request(50, Verb.PUT, coordinator, VALUE_BYTES, 0);
+        generator.fault(400, kind, away, coordinator, 20_000 + generator.random.nextInt(6_000));
+        generator.request(
+                600 + generator.random.nextInt(1_000), Verb.DELETE, coordinator, VALUE_BYTES, 0);
+        return generator.plan();
     }
 
     /** Clients read a cart and write it back, often two of them at the same time. */
     static SimulationPlan carts(long seed) {
-        RuleExercisePlanGenerator draw =
+        RuleExercisePlanGenerator generator =
                 new RuleExercisePlanGenerator(seed, spec(3, 2, 2, 3_000, Comparison.NEVER));
         long at = 50;
         for (int round = 0; round < 3; round++) {
-            int node = draw.random.nextInt(3);
-            int clients = 1 + draw.random.nextInt(2);
+            int node = generator.random.nextInt(3);
+            int clients = 1 + generator.random.nextInt(2);
             for (int i = 0; i < clients; i++) {
-                int door = (node + i) % 3;
-                int read = draw.request(at, Verb.GET, door, VALUE_BYTES, 0);
-                draw.request(at + 5, Verb.PUT, door, VALUE_BYTES, read);
+                int coordinator = (node + i) % 3;
+                int read = generator.request(at, Verb.GET, coordinator, VALUE_BYTES, 0);
+                generator.request(at + 5, Verb.PUT, coordinator, VALUE_BYTES, read);
             }
-            if (draw.random.nextBoolean()) {
-                int bad = draw.random.nextInt(3);
-                long millis = 200L + draw.random.nextInt(500);
-                draw.fault(at, draw.linkFault(), bad, draw.another(bad), millis);
+            if (generator.random.nextBoolean()) {
+                int bad = generator.random.nextInt(3);
+                long millis = 200L + generator.random.nextInt(500);
+                generator.fault(at, generator.linkFault(), bad, generator.another(bad), millis);
             }
-            at += 100 + draw.random.nextInt(600);
+            at += 100 + generator.random.nextInt(600);
         }
-        return draw.plan();
+        return generator.plan();
     }
 }

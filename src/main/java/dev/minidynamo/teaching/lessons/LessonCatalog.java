@@ -43,7 +43,7 @@ public final class LessonCatalog {
         script.step(
                 "Every node knows the ring, so a client can ask any node. {5} is the coordinator of"
                         + " this write: it sends the write to the owners.");
-        script.guess(
+        script.askVisitor(
                 "{5} does not own “lunch”. What does it do when a client writes this key?",
                 "Refuse the write", "Store it itself", "Send it to the owners");
         script.put(5, "soup");
@@ -81,12 +81,12 @@ public final class LessonCatalog {
             script.slow(1, place, 40L * (place - 1));
             script.slow(place, script.owns(), 2L * (script.owns() - place));
         }
-        script.tell(1, "fish");
+        script.putUntilAnswered(1, "fish");
         script.run(1);
         script.step(
                 "Immediately afterwards, a client reads through {last}. It gets the newest of the"
                         + " first R = {r} answers.");
-        script.guess(
+        script.askVisitor(
                 "The write has succeeded. What does a read through {last} return now?",
                 "soup",
                 "fish");
@@ -135,7 +135,7 @@ public final class LessonCatalog {
         script.step(
                 "A client writes fish. {4} is next on the ring, so it takes the write instead of"
                         + " {2}. A quorum that counts such a substitute is a sloppy quorum.");
-        script.guess(
+        script.askVisitor(
                 "{2} owns “lunch”, but is down. What happens to a write?",
                 "It fails", "It waits for {2}", "Another node takes it");
         script.deliverHints(false);
@@ -181,7 +181,7 @@ public final class LessonCatalog {
         script.step(
                 "The longer {3} is silent, the higher the suspicion. Once {1} suspects {3}, it"
                         + " prefers other nodes where it has a choice.");
-        script.guess("Can {1} know whether {3} was killed?", "Yes", "No");
+        script.askVisitor("Can {1} know whether {3} was killed?", "Yes", "No");
         script.await(() -> script.believes(1, 3, "suspect"));
         script.step(
                 "After 2.5 seconds without an answer, {3} counts as down. {1} and {2} each decide"
@@ -227,13 +227,14 @@ public final class LessonCatalog {
         script.step(
                 "Lunch is {answer}: it was written first, but has the later timestamp. Bob's cake"
                         + " is lost without an error.");
-        script.guess("Ann wrote fish, then Bob wrote cake. What is lunch now?", "fish", "cake");
+        script.askVisitor(
+                "Ann wrote fish, then Bob wrote cake. What is lunch now?", "fish", "cake");
         script.get(2);
         script.settle();
         script.step(
                 "A clock that is an hour ahead would win for an hour. So nodes compare their"
                         + " clocks, and one that is more than 0.5 seconds ahead refuses writes.");
-        script.guess(
+        script.askVisitor(
                 "Now the clock of {1} jumps an hour ahead. What does it do with a write?",
                 "Accept it", "Refuse it");
         script.jump(1, HOUR_MILLIS);
@@ -278,7 +279,7 @@ public final class LessonCatalog {
         script.step(
                 "The new node owns parts of its neighbours' ranges and fetches the data in them. No"
                         + " other data moves, thanks to consistent hashing.");
-        script.guess(
+        script.askVisitor(
                 "How much of the stored data has to move?",
                 "All of it",
                 "Only what the new node owns",

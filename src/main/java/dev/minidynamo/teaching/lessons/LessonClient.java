@@ -52,9 +52,9 @@ final class LessonClient {
     private void put(
             SimNode at, String value, OperationOptions options, Consumer<MessageLabel> answered) {
         byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
-        ValueToWrite what = new ValueToWrite(bytes, Cell.DEFAULT_CONTENT_TYPE, 0);
+        ValueToWrite toWrite = new ValueToWrite(bytes, Cell.DEFAULT_CONTENT_TYPE, 0);
         String note = options.context() == null ? "" : ", in place of what I have read";
-        ask(
+        send(
                 at,
                 new MessageLabel(
                         MessageLabel.WRITE,
@@ -64,7 +64,7 @@ final class LessonClient {
                 (node, onResult) ->
                         node.put(
                                 key,
-                                what,
+                                toWrite,
                                 options,
                                 outcome -> onResult.accept(RecordedClientResult.of(outcome))));
     }
@@ -72,7 +72,7 @@ final class LessonClient {
     void delete(SimNode at, QuorumMode mode, Consumer<MessageLabel> answered) {
         OperationOptions options = options(cluster.spec.w(), mode, null);
         recorder.clientHistory.mayForget(key);
-        ask(
+        send(
                 at,
                 new MessageLabel(MessageLabel.WRITE, "delete", "delete " + key),
                 answered,
@@ -85,7 +85,7 @@ final class LessonClient {
 
     void get(SimNode at, QuorumMode mode, Consumer<MessageLabel> answered) {
         OperationOptions options = options(cluster.spec.r(), mode, null);
-        ask(
+        send(
                 at,
                 new MessageLabel(MessageLabel.ASK, "?", "what is " + key + "?"),
                 answered,
@@ -110,28 +110,28 @@ final class LessonClient {
      * Sends a request to a node. The client gives up immediately if the node is down, and after
      * {@link #MAX_WAIT_MILLIS} if it does not answer.
      */
-    private void ask(
+    private void send(
             SimNode at,
             MessageLabel question,
             Consumer<MessageLabel> answered,
             BiConsumer<QuorumCoordinator, Consumer<RecordedClientResult>> call) {
         boolean[] ended = {false};
-        RecordedClientHistory.Request request = recorder.clientAsks(at.index, key, question);
-        Consumer<RecordedClientResult> hear =
+        RecordedClientHistory.Request request = recorder.onClientRequest(at.index, key, question);
+        Consumer<RecordedClientResult> onResult =
                 answer -> {
                     if (!ended[0]) {
                         ended[0] = true;
-                        recorder.clientHears(request, answer);
+                        recorder.onClientAnswer(request, answer);
                         answered.accept(answer.words());
                     }
                 };
         Node node = at.node();
         if (node != null) {
-            Runnable task = () -> call.accept(node.coordinator(), hear);
+            Runnable task = () -> call.accept(node.coordinator(), onResult);
             cluster.loop.at(cluster.loop.nowNanos(), at.process(), task);
         }
         cluster.after(
                 node == null ? 0 : MAX_WAIT_MILLIS,
-                () -> hear.accept(RecordedClientResult.SILENCE));
+                () -> onResult.accept(RecordedClientResult.SILENCE));
     }
 }

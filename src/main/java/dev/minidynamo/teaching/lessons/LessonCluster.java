@@ -43,8 +43,8 @@ public class LessonCluster {
     private static final long MAX_WAIT_MILLIS = 90_000;
     private static final long TIMEOUT_MILLIS = 2_000;
     private static final long SHORT_PAUSE_MILLIS = 3;
-    private static final long LOOK_MILLIS = 100;
-    private static final long REST_NANOS = 5_000_000_000L;
+    private static final long POLL_MILLIS = 100;
+    private static final long SETTLE_NANOS = 5_000_000_000L;
 
     final SimCluster cluster;
     final List<Integer> order;
@@ -94,8 +94,8 @@ public class LessonCluster {
         mode = overrides.mode(true, true);
         client = new LessonClient(cluster, recorder, key);
         beganNanos = cluster.loop.nowNanos();
-        cluster.observe(recorder);
-        recorder.look();
+        cluster.setListener(recorder);
+        recorder.sample();
         new VisitorActionRunner(cluster, recorder, overrides).plan();
     }
 
@@ -103,22 +103,23 @@ public class LessonCluster {
      * Enables hint delivery and anti-entropy, which the lesson may have paused, and runs until
      * {@code endMillis} after the start of the lesson, but for at least five more seconds.
      */
-    void leaveAlone(long endMillis) {
+    void runToEnd(long endMillis) {
         long end =
-                Math.max(beganNanos + endMillis * 1_000_000, cluster.loop.nowNanos() + REST_NANOS);
-        long latest = end + REST_NANOS;
+                Math.max(
+                        beganNanos + endMillis * 1_000_000, cluster.loop.nowNanos() + SETTLE_NANOS);
+        long latest = end + SETTLE_NANOS;
         deliverHints(true);
         do {
             running().forEach(node -> node.antiEntropy().setEnabled(true));
-            run(LOOK_MILLIS);
+            run(POLL_MILLIS);
         } while (cluster.loop.nowNanos() < end
-                || (!cluster.hasWishedRing() && cluster.loop.nowNanos() < latest));
+                || (!cluster.hasDesiredRing() && cluster.loop.nowNanos() < latest));
         showTime();
     }
 
     private void showTime() {
-        recorder.tell("a few seconds have passed");
-        recorder.look();
+        recorder.addSentence("a few seconds have passed");
+        recorder.sample();
     }
 
     /** Runs for three seconds, in which the nodes notice failures. */
@@ -164,9 +165,9 @@ public class LessonCluster {
 
     final void runUntil(long nanos) {
         while (cluster.loop.runNextUntil(nanos)) {
-            recorder.look();
+            recorder.sample();
         }
-        recorder.look();
+        recorder.sample();
     }
 
     /**
@@ -182,7 +183,7 @@ public class LessonCluster {
                 }
                 throw new IllegalStateException("This does not happen: " + recorder.lastEvent());
             }
-            recorder.look();
+            recorder.sample();
         }
     }
 
@@ -205,19 +206,19 @@ public class LessonCluster {
 
     /** Writes a value, and waits until all messages about it have arrived. */
     public void put(int at, String value) {
-        tell(at, value);
+        putUntilAnswered(at, value);
         settle();
     }
 
     /** Writes a value that replaces all siblings that the last read has found. */
     void merge(int at, String value) {
-        ask(onAnswer -> client.merge(door(at), value, onAnswer));
+        sendAndWait(onAnswer -> client.merge(coordinator(at), value, onAnswer));
         settle();
     }
 
     /** Writes a value, and waits only until the coordinator sends its answer. */
-    void tell(int at, String value) {
-        ask(onAnswer -> client.put(door(at), value, QuorumMode.SLOPPY, onAnswer));
+    void putUntilAnswered(int at, String value) {
+        sendAndWait(onAnswer -> client.put(coordinator(at), value, QuorumMode.SLOPPY, onAnswer));
     }
 
     /**
@@ -225,25 +226,25 @@ public class LessonCluster {
      * are wrong.
      */
     void putStrictly(int at, String value) {
-        ask(onAnswer -> client.put(door(at), value, mode, onAnswer));
+        sendAndWait(onAnswer -> client.put(coordinator(at), value, mode, onAnswer));
         settle();
     }
 
     void delete(int at) {
-        ask(onAnswer -> client.delete(door(at), QuorumMode.SLOPPY, onAnswer));
+        sendAndWait(onAnswer -> client.delete(coordinator(at), QuorumMode.SLOPPY, onAnswer));
         settle();
     }
 
     /** Reads the key, and waits only until the coordinator sends its answer. */
     void get(int at) {
-        ask(onAnswer -> client.get(door(at), QuorumMode.SLOPPY, onAnswer));
+        sendAndWait(onAnswer -> client.get(coordinator(at), QuorumMode.SLOPPY, onAnswer));
     }
 
     /**
      * Returns the node at this position. If it is down, returns the next running node, as a client
      * would choose another one.
      */
-    private SimNode door(int place) {
+    private SimNode coordinator(int place) {
         return IntStream.range(0, order.size())
                 .mapToObj(i -> node(1 + (place - 1 + i) % order.size()))
                 .filter(node -> node.node() != null)
@@ -251,7 +252,7 @@ public class LessonCluster {
                 .orElse(node(place));
     }
 
-    private void ask(Consumer<Consumer<MessageLabel>> question) {
+    private void sendAndWait(Consumer<Consumer<MessageLabel>> question) {
         boolean[] waiting = {true};
         question.accept(label -> {
             waiting[0] = false;
@@ -263,9 +264,9 @@ public class LessonCluster {
     // ---- faults and changes of the ring
 
     public void kill(int place) {
-        recorder.tell(name(place) + " is killed");
+        recorder.addSentence(name(place) + " is killed");
         node(place).endFor(SimNode.End.KILL, FOR_EVER);
-        recorder.look();
+        recorder.sample();
     }
 
     void start(int place) {
@@ -274,9 +275,9 @@ public class LessonCluster {
     }
 
     void pause(int place, long millis) {
-        recorder.tell(name(place) + " is paused");
+        recorder.addSentence(name(place) + " is paused");
         node(place).pause(millis);
-        recorder.look();
+        recorder.sample();
     }
 
     boolean isPaused(int place) {
@@ -297,7 +298,7 @@ public class LessonCluster {
 
     private void cutLink(SimNode a, SimNode b, boolean cut) {
         String can = cut ? " cannot reach each other" : " can reach each other again";
-        recorder.tell(a.id + " and " + b.id + can);
+        recorder.addSentence(a.id + " and " + b.id + can);
         cluster.network.links().cut(a.index, b.index, cut ? 1 : -1);
         cluster.network.links().cut(b.index, a.index, cut ? 1 : -1);
     }
@@ -312,7 +313,7 @@ public class LessonCluster {
 
     /** Makes all nodes members of the ring, including those that have not joined yet. */
     void join() {
-        cluster.operator.wish((1L << cluster.nodes.size()) - 1);
+        cluster.operator.setDesiredMembers((1L << cluster.nodes.size()) - 1);
     }
 
     // ---- background tasks that lessons pause, to show them in a later step

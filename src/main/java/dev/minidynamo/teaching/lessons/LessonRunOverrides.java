@@ -14,7 +14,7 @@ import java.util.Set;
  */
 public record LessonRunOverrides(List<VisitorAction> actions, Set<OptionalStoreFeature> without) {
 
-    private static final long REST_MILLIS = 5_000;
+    private static final long SETTLE_MILLIS = 5_000;
 
     public static final LessonRunOverrides NOTHING = new LessonRunOverrides(List.of(), Set.of());
 
@@ -30,10 +30,10 @@ public record LessonRunOverrides(List<VisitorAction> actions, Set<OptionalStoreF
      */
     long endMillis() {
         return actions.stream().mapToLong(VisitorAction::micros).max().orElse(0) / 1_000
-                + REST_MILLIS;
+                + SETTLE_MILLIS;
     }
 
-    boolean isNothing() {
+    boolean isEmpty() {
         return actions.isEmpty() && without.isEmpty();
     }
 

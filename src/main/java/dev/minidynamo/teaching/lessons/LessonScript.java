@@ -39,7 +39,7 @@ public final class LessonScript extends LessonCluster {
 
     private static final String OVER = "The lesson is over, and the nodes continue on their own. ";
 
-    /** The verbs in the sentences of {@link SimClusterRecorder#picture}, and their negations. */
+    /** The verbs in the sentences of {@link SimClusterRecorder#facts}, and their negations. */
     private static final Map<String, String> NEGATED =
             Map.of(
                     " is ", " is not ",
@@ -48,12 +48,12 @@ public final class LessonScript extends LessonCluster {
                     " keeps ", " does not keep ",
                     " thinks ", " does not think ");
 
-    private final @Nullable LessonScript usual;
+    private final @Nullable LessonScript baseline;
     private final int allMarks;
     private final List<Recording.Step> steps = new ArrayList<>();
 
     /** The visible state after each step, in sentences. */
-    private final List<Set<String>> pictures = new ArrayList<>();
+    private final List<Set<String>> factsOfSteps = new ArrayList<>();
 
     /** For each step, the number of answers that the client has got by its end. */
     private final List<Integer> answerCounts = new ArrayList<>();
@@ -68,27 +68,27 @@ public final class LessonScript extends LessonCluster {
             Lesson lesson,
             LessonSetup setup,
             LessonRunOverrides overrides,
-            @Nullable LessonScript usual) {
+            @Nullable LessonScript baseline) {
         super(setup, overrides);
-        this.usual = usual;
+        this.baseline = baseline;
         allMarks = setup.topics().contains(LessonMessageTopic.DATA) ? Recording.Step.ALL_MARKS : 0;
         lesson.script().accept(this);
         end();
         if (lesson.equals(LessonCatalog.OWN)) {
             goOn(overrides, OWN);
-        } else if (usual != null) {
+        } else if (baseline != null) {
             goOn(overrides, "");
-            for (int step = 0; step < pictures.size(); step++) {
-                steps.set(step, compared(step, usual));
+            for (int step = 0; step < factsOfSteps.size(); step++) {
+                steps.set(step, compared(step, baseline));
             }
         }
     }
 
-    public static Recording tell(Lesson lesson, LessonSetup setup, LessonRunOverrides overrides) {
-        boolean asUsual = overrides.isNothing() || lesson.equals(LessonCatalog.OWN);
-        LessonScript usual =
+    public static Recording record(Lesson lesson, LessonSetup setup, LessonRunOverrides overrides) {
+        boolean asUsual = overrides.isEmpty() || lesson.equals(LessonCatalog.OWN);
+        LessonScript baseline =
                 asUsual ? null : new LessonScript(lesson, setup, LessonRunOverrides.NOTHING, null);
-        LessonScript script = new LessonScript(lesson, setup, overrides, usual);
+        LessonScript script = new LessonScript(lesson, setup, overrides, baseline);
         return script.recorder.recording(script.steps);
     }
 
@@ -96,12 +96,13 @@ public final class LessonScript extends LessonCluster {
      * Records a run that a visitor continues after the end of the script. The recording has one
      * step, and one more for each act.
      */
-    public static Recording tellOpen(Lesson lesson, LessonRunOverrides overrides, String text) {
+    public static Recording recordOpenEnded(
+            Lesson lesson, LessonRunOverrides overrides, String text) {
         LessonScript script = new LessonScript(lesson, lesson.stage(), overrides, null);
         SimClusterRecorder recorder = script.recorder;
         List<Integer> ends = new ArrayList<>(List.of(recorder.lastEvent()));
         if (!overrides.actions().isEmpty()) {
-            script.leaveAlone(overrides.endMillis());
+            script.runToEnd(overrides.endMillis());
             ends.clear();
             overrides
                     .actions()
@@ -119,7 +120,7 @@ public final class LessonScript extends LessonCluster {
 
     // ---- methods for scripts
 
-    /** Begins a step with this text, in which {@link #fill} replaces placeholders. */
+    /** Begins a step with this text, in which {@link #fillPlaceholders} replaces placeholders. */
     void step(String words) {
         begin(words, allMarks, false);
     }
@@ -137,14 +138,14 @@ public final class LessonScript extends LessonCluster {
     }
 
     /** Adds a question to the current step. The page asks it before it shows the step. */
-    void guess(String what, String... answers) {
-        question = fill(what);
-        choices = Stream.of(answers).map(this::fill).toList();
+    void askVisitor(String what, String... answers) {
+        question = fillPlaceholders(what);
+        choices = Stream.of(answers).map(this::fillPlaceholders).toList();
     }
 
     private void begin(String words, int marks, boolean trees) {
         end();
-        maxWaitMillis = usual == null ? null : usual.millisOf(steps.size()) + TIMEOUT_MILLIS;
+        maxWaitMillis = baseline == null ? null : baseline.millisOf(steps.size()) + TIMEOUT_MILLIS;
         int from = beginEvent();
         open = new Recording.Step(words, from, from, marks, trees, "", List.of(), "");
     }
@@ -160,7 +161,7 @@ public final class LessonScript extends LessonCluster {
             int to = recorder.lastEvent();
             steps.add(
                     new Recording.Step(
-                            fill(open.text()),
+                            fillPlaceholders(open.text()),
                             open.from(),
                             to,
                             open.marks(),
@@ -168,9 +169,9 @@ public final class LessonScript extends LessonCluster {
                             question,
                             choices,
                             ""));
-            pictures.add(picture());
+            factsOfSteps.add(facts());
             answerCounts.add(answers().size());
-            guess("");
+            askVisitor("");
         }
     }
 
@@ -180,7 +181,7 @@ public final class LessonScript extends LessonCluster {
      * is the share of the copies on each node, {answer} the last answer to a client, and {peer} the
      * node whose tree was compared last.
      */
-    private String fill(String words) {
+    private String fillPlaceholders(String words) {
         SimClusterSpec spec = cluster.spec;
         String filled =
                 words.replace("{owners}", owners())
@@ -216,13 +217,13 @@ public final class LessonScript extends LessonCluster {
 
     // ---- comparison with the unchanged lesson
 
-    private Set<String> picture() {
-        Set<String> picture = new LinkedHashSet<>();
+    private Set<String> facts() {
+        Set<String> facts = new LinkedHashSet<>();
         if (!answers().isEmpty()) {
-            picture.add(aboutClient(answers().getLast()));
+            facts.add(aboutClient(answers().getLast()));
         }
-        picture.addAll(recorder.picture());
-        return picture;
+        facts.addAll(recorder.facts());
+        return facts;
     }
 
     private static String aboutClient(MessageLabel answer) {
@@ -246,21 +247,23 @@ public final class LessonScript extends LessonCluster {
      * Returns a step as it is or, if its text is no longer true, with a text about the difference
      * from the unchanged lesson.
      */
-    private Recording.Step compared(int number, LessonScript usual) {
+    private Recording.Step compared(int number, LessonScript baseline) {
         Recording.Step step = steps.get(number);
-        Recording.Step same = usual.steps.get(number);
+        Recording.Step same = baseline.steps.get(number);
         String text;
-        if (!differences(number, usual).isEmpty()) {
-            text = news(number, usual);
+        if (!differences(number, baseline).isEmpty()) {
+            text = describeChanges(number, baseline);
         } else {
             Set<String> sentences =
                     recorder.sentencesBetween(step.from() + 1, recorder.lastEvent());
-            List<String> untold =
-                    without(usual.recorder.sentencesBetween(same.from() + 1, same.to()), sentences);
-            if (untold.isEmpty()) {
+            List<String> unreported =
+                    without(
+                            baseline.recorder.sentencesBetween(same.from() + 1, same.to()),
+                            sentences);
+            if (unreported.isEmpty()) {
                 return step;
             }
-            text = "This no longer happens: “" + untold.getFirst() + "”.";
+            text = "This no longer happens: “" + unreported.getFirst() + "”.";
         }
         return new Recording.Step(
                 text,
@@ -274,29 +277,31 @@ public final class LessonScript extends LessonCluster {
     }
 
     /** Says what a changed step has brought, without repeating what earlier steps have said. */
-    private String news(int number, LessonScript usual) {
+    private String describeChanges(int number, LessonScript baseline) {
         boolean first = number == 0;
-        Set<String> news = new LinkedHashSet<>();
+        Set<String> changes = new LinkedHashSet<>();
         int answers = answerCounts.get(number);
         if (answers > (first ? 0 : answerCounts.get(number - 1))) {
-            news.add(aboutClient(answers().get(answers - 1)));
+            changes.add(aboutClient(answers().get(answers - 1)));
         }
-        List<String> differences = differences(number, usual);
-        differences.removeAll(first ? List.of() : differences(number - 1, usual));
-        news.addAll(differences);
-        news.addAll(
-                without(pictures.get(number), first ? pictures.get(0) : pictures.get(number - 1)));
-        if (news.isEmpty()) {
+        List<String> differences = differences(number, baseline);
+        differences.removeAll(first ? List.of() : differences(number - 1, baseline));
+        changes.addAll(differences);
+        changes.addAll(
+                without(
+                        factsOfSteps.get(number),
+                        first ? factsOfSteps.get(0) : factsOfSteps.get(number - 1)));
+        if (changes.isEmpty()) {
             return "With your change, this step leaves everything as it was.";
         }
-        return news.stream()
+        return changes.stream()
                 .limit(MAX_SENTENCES)
                 .map(one -> (one.startsWith("the ") ? "T" + one.substring(1) : one) + ".")
                 .collect(Collectors.joining(" "));
     }
 
-    private List<String> differences(int step, LessonScript usual) {
-        return differences(usual.pictures.get(step), pictures.get(step));
+    private List<String> differences(int step, LessonScript baseline) {
+        return differences(baseline.factsOfSteps.get(step), factsOfSteps.get(step));
     }
 
     /**
@@ -311,14 +316,15 @@ public final class LessonScript extends LessonCluster {
             return missing;
         }
         List<String> others = without(now, usually);
-        Set<String> retold = others.stream().map(LessonScript::subject).collect(Collectors.toSet());
-        missing.removeIf(sentence -> retold.contains(subject(sentence)));
-        missing.stream().map(LessonScript::not).forEach(others::add);
+        Set<String> reportedSubjects =
+                others.stream().map(LessonScript::subject).collect(Collectors.toSet());
+        missing.removeIf(sentence -> reportedSubjects.contains(subject(sentence)));
+        missing.stream().map(LessonScript::negated).forEach(others::add);
         return others;
     }
 
     /** Negates a sentence about a node or the client. */
-    private static String not(String sentence) {
+    private static String negated(String sentence) {
         String verb =
                 NEGATED.keySet().stream()
                         .filter(sentence::contains)
@@ -341,15 +347,15 @@ public final class LessonScript extends LessonCluster {
         return others;
     }
 
-    private static String some(Collection<String> sentences) {
+    private static String firstSentences(Collection<String> sentences) {
         return sentences.stream().limit(MAX_SENTENCES).collect(Collectors.joining("; ", "", "."));
     }
 
     private String inTheEnd(Set<String> usually) {
-        List<String> differences = differences(usually, picture());
-        List<String> others = differences.isEmpty() ? without(picture(), usually) : differences;
+        List<String> differences = differences(usually, facts());
+        List<String> others = differences.isEmpty() ? without(facts(), usually) : differences;
         return "In the end, "
-                + (others.isEmpty() ? "your change makes no difference." : some(others));
+                + (others.isEmpty() ? "your change makes no difference." : firstSentences(others));
     }
 
     /**
@@ -359,10 +365,10 @@ public final class LessonScript extends LessonCluster {
     private void goOn(LessonRunOverrides overrides, String text) {
         maxWaitMillis = null;
         int from = beginEvent();
-        if (!overrides.isNothing()) {
-            leaveAlone(overrides.endMillis());
+        if (!overrides.isEmpty()) {
+            runToEnd(overrides.endMillis());
         }
-        String all = usual == null ? text : OVER + inTheEnd(usual.pictures.getLast());
+        String all = baseline == null ? text : OVER + inTheEnd(baseline.factsOfSteps.getLast());
         steps.add(new Recording.Step(all, from, recorder.lastEvent()));
     }
 }

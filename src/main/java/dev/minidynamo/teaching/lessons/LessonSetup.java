@@ -45,29 +45,29 @@ public record LessonSetup(
                 nodes, spares, vnodes, n, r, w, topics, SimClusterSpec.SIBLINGS + "ann");
     }
 
-    LessonSetup showing(LessonMessageTopic... some) {
-        return new LessonSetup(nodes, spares, vnodes, n, r, w, Set.of(some), key);
+    LessonSetup showing(LessonMessageTopic... shownTopics) {
+        return new LessonSetup(nodes, spares, vnodes, n, r, w, Set.of(shownTopics), key);
     }
 
     /**
      * Returns this stage with other settings. If N becomes lower than R or W, these are lowered
      * too.
      *
-     * @param knobs the new values by name: n, r, w and vnodes
+     * @param settings the new values by name: n, r, w and vnodes
      * @throws IllegalArgumentException if a value is out of range
      */
-    public LessonSetup with(Map<String, Integer> knobs) {
-        int newN = within("n", knobs.getOrDefault("n", n), nodes - spares);
-        int newR = within("r", knobs.getOrDefault("r", Math.min(r, newN)), newN);
-        int newW = within("w", knobs.getOrDefault("w", Math.min(w, newN)), newN);
-        int places = within("vnodes", knobs.getOrDefault("vnodes", vnodes), MAX_VNODES);
+    public LessonSetup with(Map<String, Integer> settings) {
+        int newN = requireInRange("n", settings.getOrDefault("n", n), nodes - spares);
+        int newR = requireInRange("r", settings.getOrDefault("r", Math.min(r, newN)), newN);
+        int newW = requireInRange("w", settings.getOrDefault("w", Math.min(w, newN)), newN);
+        int places = requireInRange("vnodes", settings.getOrDefault("vnodes", vnodes), MAX_VNODES);
         return new LessonSetup(nodes, spares, places, newN, newR, newW, topics, key);
     }
 
-    public static int within(String name, int value, int most) {
-        if (value < 1 || value > most) {
+    public static int requireInRange(String name, int value, int max) {
+        if (value < 1 || value > max) {
             throw new IllegalArgumentException(
-                    name + " is " + value + "; it must be 1 to " + most + ".");
+                    name + " is " + value + "; it must be 1 to " + max + ".");
         }
         return value;
     }

@@ -11,7 +11,7 @@ import dev.minidynamo.teaching.simulator.SimNodeFactory;
  * Nodes that keep hints and tombstones three times as long as other simulated nodes. So a hint does
  * not expire in the seconds that pass after each of a visitor's acts.
  */
-record LongRetentionNodeFactory(SimNodeFactory usual) implements SimNodeFactory {
+record LongRetentionNodeFactory(SimNodeFactory delegate) implements SimNodeFactory {
 
     private static final int FACTOR = 3;
 
@@ -40,6 +40,6 @@ record LongRetentionNodeFactory(SimNodeFactory usual) implements SimNodeFactory 
                                 repair.graceMillis() * FACTOR,
                                 repair.reapPeriodMillis()),
                         options.coordinator());
-        return usual.assembly(longer, environment);
+        return delegate.assembly(longer, environment);
     }
 }

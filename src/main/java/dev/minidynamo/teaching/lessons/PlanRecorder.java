@@ -46,7 +46,7 @@ public final class PlanRecorder implements SimClients.Invoker {
 
     private static final long TIMEOUT_MILLIS = 1_000;
     private static final long BOOT_MILLIS = 200;
-    private static final long LOOK_MILLIS = 500;
+    private static final long POLL_MILLIS = 500;
     private static final long MAX_AFTERMATH_MILLIS = 90_000;
 
     private final SimulationPlan plan;
@@ -95,8 +95,8 @@ public final class PlanRecorder implements SimClients.Invoker {
                 };
         clients = new SimClients(cluster, this);
         injector = new FaultInjector(cluster);
-        cluster.observe(recorder);
-        leastMillis = overrides.isNothing() ? 0 : overrides.endMillis();
+        cluster.setListener(recorder);
+        leastMillis = overrides.isEmpty() ? 0 : overrides.endMillis();
         new VisitorActionRunner(cluster, recorder, overrides).plan();
     }
 
@@ -114,18 +114,18 @@ public final class PlanRecorder implements SimClients.Invoker {
         cluster.nodes.forEach(SimNode::boot);
         run(BOOT_MILLIS);
         for (PlanStep step : plan.steps()) {
-            cluster.after(step.atMillis(), () -> take(step));
+            cluster.after(step.atMillis(), () -> perform(step));
         }
         run(plan.activeMillis() + 1);
-        clients.giveUp();
+        clients.abandonAll();
         chapter = "All faults have ended. Now all copies must become the same.";
         injector.heal();
         long end = cluster.loop.nowMillis() + MAX_AFTERMATH_MILLIS;
         do {
-            run(LOOK_MILLIS);
+            run(POLL_MILLIS);
         } while (cluster.loop.nowMillis() < leastMillis
-                || (!isWhole() && cluster.loop.nowMillis() < end));
-        chapter = isWhole() ? "All copies are the same again." : "Some copies still differ.";
+                || (!isHealthy() && cluster.loop.nowMillis() < end));
+        chapter = isHealthy() ? "All copies are the same again." : "Some copies still differ.";
         run(1);
         endStep();
         return recorder.recording(steps);
@@ -135,16 +135,16 @@ public final class PlanRecorder implements SimClients.Invoker {
      * Whether the ring has the intended members, all of them are up, all owners of each key hold
      * the same version, and no member keeps a hint.
      */
-    private boolean isWhole() {
-        return cluster.hasWishedRing()
+    private boolean isHealthy() {
+        return cluster.hasDesiredRing()
                 && cluster.members().stream()
                         .map(member -> recorder.stateOf(member.index))
                         .allMatch(
                                 state -> state.condition().equals("up") && state.hints().isEmpty())
-                && IntStream.range(0, cluster.keys.size()).allMatch(this::isTheSameEverywhere);
+                && IntStream.range(0, cluster.keys.size()).allMatch(this::hasConverged);
     }
 
-    private boolean isTheSameEverywhere(int key) {
+    private boolean hasConverged(int key) {
         return cluster.owners(cluster.newestRing(), cluster.keys.get(key)).stream()
                         .map(owner -> recorder.stateOf(owner.index).copies().get(key))
                         .distinct()
@@ -155,7 +155,7 @@ public final class PlanRecorder implements SimClients.Invoker {
     private void run(long millis) {
         long end = cluster.loop.nowNanos() + millis * 1_000_000;
         do {
-            recorder.look();
+            recorder.sample();
             if (chapter != null) {
                 endStep();
                 int from = Math.max(0, recorder.lastEvent() - 1);
@@ -173,21 +173,21 @@ public final class PlanRecorder implements SimClients.Invoker {
         }
     }
 
-    private void take(PlanStep step) {
+    private void perform(PlanStep step) {
         switch (step) {
-            case PlanStep.Request request -> clients.take(request);
+            case PlanStep.Request request -> clients.submit(request);
             case PlanStep.Fault fault -> {
                 chapter = describe(fault);
-                recorder.tell(chapter);
+                recorder.addSentence(chapter);
                 injector.inject(fault);
             }
             case PlanStep.NewRing change -> {
                 chapter = "All nodes restart with a different nodes.json.";
                 cluster.restartWith(change);
             }
-            case PlanStep.Members wish -> {
+            case PlanStep.Members target -> {
                 chapter = "Nodes join and leave.";
-                cluster.operator.wish(wish.members());
+                cluster.operator.setDesiredMembers(target.members());
             }
         }
     }
@@ -221,7 +221,7 @@ public final class PlanRecorder implements SimClients.Invoker {
         SimNode node = cluster.nodes.get(request.node());
         Node running = Objects.requireNonNull(node.node());
         unanswered.add(request.id());
-        cluster.loop.at(cluster.loop.nowNanos(), node.process(), () -> ask(running, request));
+        cluster.loop.at(cluster.loop.nowNanos(), node.process(), () -> send(running, request));
     }
 
     @Override
@@ -229,7 +229,7 @@ public final class PlanRecorder implements SimClients.Invoker {
         return unanswered.contains(id);
     }
 
-    private void ask(Node node, PlanStep.Request request) {
+    private void send(Node node, PlanStep.Request request) {
         QuorumCoordinator coordinator = node.coordinator();
         Key key = cluster.keys.get(request.key());
         QuorumMode mode = request.strict() ? QuorumMode.STRICT : QuorumMode.SLOPPY;
@@ -240,7 +240,7 @@ public final class PlanRecorder implements SimClients.Invoker {
             recorder.clientHistory.mayForget(key);
         }
         RecordedClientHistory.Request recorded =
-                recorder.clientAsks(request.node(), key, labelOf(request, key));
+                recorder.onClientRequest(request.node(), key, labelOf(request, key));
         switch (request.verb()) {
             case PUT -> {
                 ValueToWrite value =
@@ -284,7 +284,7 @@ public final class PlanRecorder implements SimClients.Invoker {
             RecordedClientHistory.Request recorded,
             RecordedClientResult answer) {
         unanswered.remove(request.id());
-        recorder.clientHears(recorded, answer);
+        recorder.onClientAnswer(recorded, answer);
         cluster.loop.at(cluster.loop.nowNanos(), () -> clients.ended(request.id()));
     }
 }

@@ -33,7 +33,7 @@ final class RepairLessons {
         script.run(1_500);
         script.step(
                 "A client reads. {1} compares the answers and returns the newest one: {answer}.");
-        script.guess(
+        script.askVisitor(
                 "{1} has fish, {3} has soup. What does a read return?", "fish", "soup", "Both");
         script.get(1);
         script.step(
@@ -78,7 +78,7 @@ final class RepairLessons {
         script.compare(3);
         script.await(() -> script.comparedUpTo(0));
         script.trees("Below the root, there are 128 hashes. Only one of them differs.");
-        script.guess(
+        script.askVisitor(
                 "The roots differ. What should {3} do next?",
                 "Fetch all keys", "Compare the hashes below");
         script.await(() -> script.comparedUpTo(1));
@@ -129,7 +129,7 @@ final class RepairLessons {
         script.start(3);
         script.run(200);
         script.step("The tombstone is newer than soup, so it wins: {3} stores the tombstone too.");
-        script.guess(
+        script.askVisitor(
                 "{3} has soup, the other nodes have a tombstone. Which one wins?",
                 "soup", "The tombstone");
         script.deliverHints(true);
@@ -171,7 +171,7 @@ final class RepairLessons {
         script.step(
                 "The network works again. The versions show that neither write is based on the"
                         + " other, so the owners keep both values.");
-        script.guess(
+        script.askVisitor(
                 "One side has milk, the other has bread. What is in the cart now?",
                 "milk",
                 "bread",
@@ -237,7 +237,7 @@ final class RepairLessons {
         script.step(
                 "The second client writes D4 through {3}. D3 and D4 each have a counter that the"
                         + " other lacks, so neither is based on the other.");
-        script.guess(
+        script.askVisitor(
                 "The second client has read only D2, and now writes D4. Which value replaces the"
                         + " other?",
                 "D3",

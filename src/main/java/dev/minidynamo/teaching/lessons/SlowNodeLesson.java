@@ -31,7 +31,7 @@ final class SlowNodeLesson {
                         "slow-node",
                         "2.2 and 4.5",
                         LessonSetup.of(3).with(Map.of("r", 3)),
-                        SlowNodeLesson::tell)
+                        SlowNodeLesson::script)
                 .about(
                         "One node is slow",
                         "Why a read does not wait for all replicas, and what an average hides.")
@@ -39,7 +39,7 @@ final class SlowNodeLesson {
                 .knobs("r");
     }
 
-    private static void tell(LessonScript script) {
+    private static void script(LessonScript script) {
         script.step(
                 "{owners} store “lunch”. {3} is sometimes busy: one request in "
                         + ONE_IN
@@ -70,7 +70,7 @@ final class SlowNodeLesson {
                         + " take "
                         + millis(slowest(2))
                         + ". Try it with the slider.");
-        script.guess(
+        script.askVisitor(
                 "What changes if two of three answers are enough for a read?",
                 "Nothing: the slowest reads take as long",
                 "No read waits for the slow node");

@@ -30,10 +30,10 @@ public record VisitorAction(String text, long micros, List<String> words) {
         return actions;
     }
 
-    /** Splits a text at each character that occurs in {@code between}, and omits empty parts. */
-    public static List<String> split(String text, String between) {
+    /** Splits a text at each character that occurs in {@code separator}, and omits empty parts. */
+    public static List<String> split(String text, String separator) {
         List<String> parts = new ArrayList<>();
-        StringTokenizer tokens = new StringTokenizer(text, between);
+        StringTokenizer tokens = new StringTokenizer(text, separator);
         while (tokens.hasMoreTokens()) {
             parts.add(tokens.nextToken());
         }
@@ -44,9 +44,9 @@ public record VisitorAction(String text, long micros, List<String> words) {
         List<String> words = split(text, ":");
         boolean clean = text.chars().allMatch(c -> c >= ' ' && !Character.isSurrogate((char) c));
         if (!clean || words.stream().anyMatch(word -> word.length() > MAX_WORD_LENGTH)) {
-            throw wrong(text, "each part can have at most " + MAX_WORD_LENGTH + " characters");
+            throw invalid(text, "each part can have at most " + MAX_WORD_LENGTH + " characters");
         } else if (words.size() < 2 || !words.getFirst().endsWith(UNIT)) {
-            throw wrong(text, "it must begin with a time and a verb, such as 44ms:kill:n3");
+            throw invalid(text, "it must begin with a time and a verb, such as 44ms:kill:n3");
         }
         return new VisitorAction(
                 text, micros(text, words.getFirst()), words.subList(1, words.size()));
@@ -61,7 +61,7 @@ public record VisitorAction(String text, long micros, List<String> words) {
         boolean isNumber =
                 digits.length() <= 9 && digits.chars().allMatch(c -> c >= '0' && c <= '9');
         if (whole.isEmpty() || !isNumber || Long.parseLong(digits) > LATEST_MICROS) {
-            throw wrong(text, "its time must be 0ms to " + LATEST_MICROS / 1_000 + UNIT);
+            throw invalid(text, "its time must be 0ms to " + LATEST_MICROS / 1_000 + UNIT);
         }
         return Long.parseLong(digits);
     }
@@ -72,16 +72,16 @@ public record VisitorAction(String text, long micros, List<String> words) {
      */
     String word(int place) {
         if (place >= words.size()) {
-            throw wrong("its end is missing");
+            throw invalid("its end is missing");
         }
         return words.get(place);
     }
 
-    IllegalArgumentException wrong(String why) {
-        return wrong(text, why);
+    IllegalArgumentException invalid(String why) {
+        return invalid(text, why);
     }
 
-    private static IllegalArgumentException wrong(String text, String why) {
+    private static IllegalArgumentException invalid(String text, String why) {
         return new IllegalArgumentException("“" + text + "” is not a valid change: " + why + ".");
     }
 }

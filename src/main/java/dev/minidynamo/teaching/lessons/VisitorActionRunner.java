@@ -52,11 +52,11 @@ final class VisitorActionRunner {
     void plan() {
         long began = cluster.loop.nowNanos();
         for (VisitorAction visitorAction : overrides.actions()) {
-            cluster.loop.at(began + visitorAction.micros() * 1_000 + 999, deed(visitorAction));
+            cluster.loop.at(began + visitorAction.micros() * 1_000 + 999, taskOf(visitorAction));
         }
     }
 
-    private Runnable deed(VisitorAction visitorAction) {
+    private Runnable taskOf(VisitorAction visitorAction) {
         return switch (visitorAction.word(0)) {
             case "kill" ->
                     to(visitorAction, "is killed", n -> n.endFor(SimNode.End.KILL, FOR_EVER));
@@ -75,18 +75,18 @@ final class VisitorActionRunner {
             case "cut" -> between(visitorAction, "is cut", (a, b) -> links().cut(a, b, 1));
             case "slow" ->
                     between(visitorAction, "is slow", (a, b) -> links().slow(a, b, SLOW_MILLIS));
-            case "mend" -> between(visitorAction, "is healed", (a, b) -> links().mend(a, b));
+            case "mend" -> between(visitorAction, "is healed", (a, b) -> links().reconnect(a, b));
             case "put", "get", "delete" -> request(visitorAction);
             case "key" -> () -> {};
-            default -> throw visitorAction.wrong("there is no such change");
+            default -> throw visitorAction.invalid("there is no such change");
         };
     }
 
-    private Runnable to(VisitorAction visitorAction, String what, Consumer<SimNode> deed) {
+    private Runnable to(VisitorAction visitorAction, String what, Consumer<SimNode> effect) {
         SimNode node = node(visitorAction, 1);
         return () -> {
-            recorder.tell(node.id + " " + what);
-            deed.accept(node);
+            recorder.addSentence(node.id + " " + what);
+            effect.accept(node);
         };
     }
 
@@ -96,13 +96,13 @@ final class VisitorActionRunner {
     }
 
     private Runnable between(
-            VisitorAction visitorAction, String what, BiConsumer<Integer, Integer> deed) {
+            VisitorAction visitorAction, String what, BiConsumer<Integer, Integer> effect) {
         SimNode a = node(visitorAction, 1);
         SimNode b = node(visitorAction, 2);
         return () -> {
-            recorder.tell("the link between " + a.id + " and " + b.id + " " + what);
-            deed.accept(a.index, b.index);
-            deed.accept(b.index, a.index);
+            recorder.addSentence("the link between " + a.id + " and " + b.id + " " + what);
+            effect.accept(a.index, b.index);
+            effect.accept(b.index, a.index);
         };
     }
 
@@ -114,8 +114,8 @@ final class VisitorActionRunner {
         return cluster.nodes.stream()
                 .filter(node -> node.id.value().equals(visitorAction.word(place)))
                 .findFirst()
-                .orElseThrow(
-                        () -> visitorAction.wrong("there is no node " + visitorAction.word(place)));
+                .orElseThrow(() ->
+                        visitorAction.invalid("there is no node " + visitorAction.word(place)));
     }
 
     private Runnable leave(VisitorAction visitorAction) {
@@ -124,9 +124,9 @@ final class VisitorActionRunner {
                 "is asked to leave the ring",
                 node -> {
                     if (cluster.members().size() > cluster.spec.n()) {
-                        cluster.operator.wishOther(node);
+                        cluster.operator.toggleDesiredMember(node);
                     } else {
-                        recorder.tell("it cannot leave, because N copies need N nodes");
+                        recorder.addSentence("it cannot leave, because N copies need N nodes");
                     }
                 });
     }
@@ -134,12 +134,12 @@ final class VisitorActionRunner {
     private void join() {
         for (SimNode node : cluster.nodes) {
             if (node.last() == null && !node.isNamed()) {
-                recorder.tell(node.id + " asks to join the ring");
-                cluster.operator.wishOther(node);
+                recorder.addSentence(node.id + " asks to join the ring");
+                cluster.operator.toggleDesiredMember(node);
                 return;
             }
         }
-        recorder.tell("there is no other node to join");
+        recorder.addSentence("there is no other node to join");
     }
 
     private Runnable request(VisitorAction visitorAction) {

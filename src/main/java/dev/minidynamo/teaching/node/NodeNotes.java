@@ -26,16 +26,16 @@ public final class NodeNotes {
         this.buffer = faults.enabled() ? new ReplayNoteBuffer(clock, process) : null;
     }
 
-    /** Returns the notebook, or null if the node takes no notes. */
+    /** Returns the buffer, or null if the node takes no notes. */
     @Nullable ReplayNoteBuffer buffer() {
         return buffer;
     }
 
     /** Returns the assembly of a node that takes notes or, if they are off, of an ordinary one. */
-    public NodeAssembly assembly(NodeOptions options, NodeEnvironment ports) {
+    public NodeAssembly assembly(NodeOptions options, NodeEnvironment environment) {
         return buffer == null
-                ? new NodeAssembly(options, ports)
-                : new NoteTakingAssembly(options, ports, buffer, this::linkFaults);
+                ? new NodeAssembly(options, environment)
+                : new NoteTakingAssembly(options, environment, buffer, this::linkFaults);
     }
 
     private List<Note.Fault> linkFaults() {

@@ -35,13 +35,13 @@ public final class RecordedClientHistory {
     public final class Request implements LinearizabilityChecker.Timed {
 
         public final int node;
-        private final int place = requests.size();
+        private final int index = requests.size();
         private final Key key;
         private final MessageLabel requestLabel;
         private final int question;
         private final long began = ++moment;
         private int answer = Recording.NEVER;
-        private MessageLabel heard = MessageLabel.SILENCE;
+        private MessageLabel answerLabel = MessageLabel.SILENCE;
         private long ended;
 
         private Request(int node, Key key, MessageLabel requestLabel, int question) {
@@ -65,12 +65,12 @@ public final class RecordedClientHistory {
         private String value() {
             String written =
                     requestLabel.label().equals("delete") ? "deleted" : requestLabel.label();
-            return requestLabel.kind().equals(MessageLabel.ASK) ? heard.label() : written;
+            return requestLabel.kind().equals(MessageLabel.ASK) ? answerLabel.label() : written;
         }
     }
 
     /**
-     * Creates an empty book.
+     * Creates an empty history.
      *
      * @param nodes the names of all nodes
      * @param synced whether nodes sync each write before they acknowledge it. Otherwise, even
@@ -91,7 +91,7 @@ public final class RecordedClientHistory {
                 spec.sync() instanceof SyncMode.Always);
     }
 
-    public Request asked(int node, Key key, MessageLabel label, int question) {
+    public Request onRequest(int node, Key key, MessageLabel label, int question) {
         Request request = new Request(node, key, label, question);
         requests.add(request);
         return request;
@@ -105,34 +105,38 @@ public final class RecordedClientHistory {
         mayBeForgotten.add(key);
     }
 
-    public void answered(Request request, RecordedClientResult answer, int message) {
+    public void onAnswer(Request request, RecordedClientResult answer, int message) {
         request.ended = ++moment;
         request.answer = message;
-        request.heard = answer.words();
+        request.answerLabel = answer.words();
         if (answer.known() && !request.key.toString().startsWith(SimClusterSpec.SIBLINGS)) {
-            tell(all, request, answer);
+            addTo(all, request, answer);
             if (answer.strict() && synced) {
-                tell(strict, request, answer);
+                addTo(strict, request, answer);
             }
         }
     }
 
-    private void tell(LinearizabilityChecker copy, Request request, RecordedClientResult answer) {
+    private void addTo(
+            LinearizabilityChecker checker, Request request, RecordedClientResult answer) {
         if (answer.version() != null) {
-            copy.ended(request.key, request, answer.version(), request);
+            checker.ended(request.key, request, answer.version(), request);
         } else if (!mayBeForgotten.contains(request.key)) {
-            copy.readNothing(request.key, request);
+            checker.readNothing(request.key, request);
         }
     }
 
     public ClientObservations clientView() {
         Map<LinearizabilityChecker.Timed, LinearizabilityChecker.Contradiction> found =
                 new LinkedHashMap<>();
-        all.contradictions().forEach(one -> found.put(one.answered(), one));
-        strict.contradictions().forEach(one -> found.put(one.answered(), one));
+        all.contradictions()
+                .forEach(contradiction -> found.put(contradiction.answered(), contradiction));
+        strict.contradictions()
+                .forEach(contradiction -> found.put(contradiction.answered(), contradiction));
         return new ClientObservations(
                 requests.stream()
-                        .map(one -> new ClientObservations.Request(one.question, one.answer))
+                        .map(request ->
+                                new ClientObservations.Request(request.question, request.answer))
                         .toList(),
                 found.values().stream().map(this::describe).toList());
     }
@@ -151,7 +155,7 @@ public final class RecordedClientHistory {
                         + before.value()
                         + "”. ";
         return new ClientObservations.Contradiction(
-                before.place, answered.place, broken, what + why(broken));
+                before.index, answered.index, broken, what + why(broken));
     }
 
     private String why(boolean broken) {

@@ -27,7 +27,7 @@ public record RecordedClientResult(
         return new RecordedClientResult(label, false, null, false);
     }
 
-    private static RecordedClientResult no(String why) {
+    private static RecordedClientResult failure(String why) {
         return unknown(new MessageLabel(MessageLabel.NO, "no", why));
     }
 
@@ -36,8 +36,8 @@ public record RecordedClientResult(
             case WriteOutcome.Written done ->
                     new RecordedClientResult(
                             MessageLabel.WRITTEN, true, done.version(), done.rounds().strict());
-            case WriteOutcome.Rejected no -> no(no.why());
-            case WriteOutcome.Conflict no -> no(no.why());
+            case WriteOutcome.Rejected failure -> failure(failure.why());
+            case WriteOutcome.Conflict failure -> failure(failure.why());
             case WriteOutcome.Indeterminate _, WriteOutcome.DiskFull _ ->
                     unknown(new MessageLabel(MessageLabel.NO, "perhaps", "too few nodes have it"));
         };
@@ -56,7 +56,7 @@ public record RecordedClientResult(
                 Version version = winner == null ? null : winner.version();
                 yield new RecordedClientResult(label, true, version, rounds.strict());
             }
-            case ReadOutcome.Unavailable no -> no(no.why());
+            case ReadOutcome.Unavailable failure -> failure(failure.why());
         };
     }
 

@@ -25,14 +25,15 @@ import java.util.stream.Collectors;
 
 /**
  * Records the visible state of a simulated cluster. The code that runs the cluster calls {@link
- * #look} after each task. Everything that happens at the same instant of virtual time is one event.
+ * #sample} after each task. Everything that happens at the same instant of virtual time is one
+ * event.
  */
 public class SimClusterRecorder implements SimClusterListener {
 
     /** The time that an answer takes from a node to a client. */
     private static final long TO_CLIENT_NANOS = 200_000;
 
-    private static final int MAX_LOOKS = 1_000_000;
+    private static final int MAX_SAMPLES = 1_000_000;
 
     private final SimCluster cluster;
     private final List<String> names;
@@ -54,11 +55,11 @@ public class SimClusterRecorder implements SimClusterListener {
     private final List<String> sentences = new ArrayList<>();
     private final MerkleWalkRecorder trees;
     private List<RecordedNodeState> shown = List.of();
-    private String objection = "";
+    private String refusal = "";
     private long lastNanos = -1;
     private int clientsWaiting;
     private boolean moved;
-    private int looks;
+    private int samples;
 
     public SimClusterRecorder(SimCluster cluster, List<Key> keys, Set<LessonMessageTopic> topics) {
         this.cluster = cluster;
@@ -99,7 +100,7 @@ public class SimClusterRecorder implements SimClusterListener {
             SimNode from, SimNode to, Request request, @Nullable Reply reply, long arrivesNanos) {
         if (topics.contains(LessonMessageTopic.of(request))) {
             MessageLabel label = reply == null ? MessageLabel.of(request) : MessageLabel.of(reply);
-            fly(from.index, to.index, label, arrivesNanos);
+            addMessage(from.index, to.index, label, arrivesNanos);
             sentences.add(from.id + " to " + to.id + ": " + label.text());
         }
         if (reply != null && topics.contains(LessonMessageTopic.TREES)) {
@@ -107,7 +108,7 @@ public class SimClusterRecorder implements SimClusterListener {
         }
     }
 
-    private void fly(int from, int to, MessageLabel label, long arrivesNanos) {
+    private void addMessage(int from, int to, MessageLabel label, long arrivesNanos) {
         if (arrivesNanos != SimNetwork.LOST) {
             underWay.put(messages.size(), arrivesNanos);
         }
@@ -119,21 +120,21 @@ public class SimClusterRecorder implements SimClusterListener {
      * Records a client's request that has just reached a node. The page shows it as sent one event
      * earlier.
      */
-    public RecordedClientHistory.Request clientAsks(int node, Key key, MessageLabel label) {
+    public RecordedClientHistory.Request onClientRequest(int node, Key key, MessageLabel label) {
         clientsWaiting++;
         int event = current();
         messages.add(label.message(Recording.CLIENT, node, Math.max(0, event - 1), event));
         sentences.add("a client to " + names.get(node) + ": " + label.text());
-        return clientHistory.asked(node, key, label, messages.size() - 1);
+        return clientHistory.onRequest(node, key, label, messages.size() - 1);
     }
 
-    public void clientHears(RecordedClientHistory.Request request, RecordedClientResult answer) {
+    public void onClientAnswer(RecordedClientHistory.Request request, RecordedClientResult answer) {
         clientsWaiting--;
         MessageLabel label = answer.words();
         boolean silence = label.equals(MessageLabel.SILENCE);
         long arrives = cluster.loop.nowNanos() + (silence ? 0 : TO_CLIENT_NANOS);
-        fly(request.node, Recording.CLIENT, label, arrives);
-        clientHistory.answered(request, answer, messages.size() - 1);
+        addMessage(request.node, Recording.CLIENT, label, arrives);
+        clientHistory.onAnswer(request, answer, messages.size() - 1);
         cluster.loop.at(arrives, () -> {}); // so that look() runs at the arrival
         String name = names.get(request.node);
         sentences.add(
@@ -143,7 +144,7 @@ public class SimClusterRecorder implements SimClusterListener {
     }
 
     /** Records a sentence about an action from outside, such as a node being killed. */
-    public void tell(String sentence) {
+    public void addSentence(String sentence) {
         sentences.add(sentence);
     }
 
@@ -177,10 +178,10 @@ public class SimClusterRecorder implements SimClusterListener {
     }
 
     /** Describes the visible state of all nodes in sentences. */
-    public Set<String> picture() {
-        Set<String> picture = new LinkedHashSet<>();
-        if (!objection.isEmpty()) {
-            picture.add(objection);
+    public Set<String> facts() {
+        Set<String> facts = new LinkedHashSet<>();
+        if (!refusal.isEmpty()) {
+            facts.add(refusal);
         }
         List<PeerView> none = Collections.nCopies(shown.size(), new PeerView("", 0));
         RecordedNodeState nothing =
@@ -188,12 +189,12 @@ public class SimClusterRecorder implements SimClusterListener {
         for (int node = 0; node < shown.size(); node++) {
             changes.between(node, nothing, shown.get(node)).stream()
                     .map(SimClusterRecorder::inShort)
-                    .forEach(picture::add);
+                    .forEach(facts::add);
         }
         for (NodeId node : cluster.ring(cluster.newestRing()).nodes()) {
-            picture.add(node + " is on the ring");
+            facts.add(node + " is on the ring");
         }
-        return picture;
+        return facts;
     }
 
     private static String inShort(String sentence) {
@@ -229,20 +230,20 @@ public class SimClusterRecorder implements SimClusterListener {
         return trees.list();
     }
 
-    public void look() {
-        if (++looks > MAX_LOOKS) {
+    public void sample() {
+        if (++samples > MAX_SAMPLES) {
             throw new IllegalArgumentException("Too much happens here to be shown.");
         }
         long now = cluster.loop.nowNanos();
         underWay.entrySet()
                 .removeIf(flight -> flight.getValue() <= now && arrives(flight.getKey()));
-        if (!objection.equals(cluster.operator.objection())) {
-            objection = cluster.operator.objection();
-            sentences.add(objection.isEmpty() ? "the ring can change now" : objection);
+        if (!refusal.equals(cluster.operator.refusal())) {
+            refusal = cluster.operator.refusal();
+            sentences.add(refusal.isEmpty() ? "the ring can change now" : refusal);
         }
         List<RecordedNodeState> seen = new ArrayList<>();
         for (SimNodeStateReader reader : stateReaders) {
-            seen.add(reader.look(clientsWaiting > 0));
+            seen.add(reader.read(clientsWaiting > 0));
         }
         int ring = rings.computeIfAbsent(cluster.newestRing(), _ -> rings.size());
         boolean sameRing = !events.isEmpty() && events.getLast().ring() == ring;
@@ -294,7 +295,7 @@ public class SimClusterRecorder implements SimClusterListener {
         return new Recording(
                 names,
                 new Recording.Quorums(spec.n(), spec.r(), spec.w(), spec.vnodes()),
-                rings.keySet().stream().map(number -> picture(cluster.ring(number))).toList(),
+                rings.keySet().stream().map(number -> facts(cluster.ring(number))).toList(),
                 keys.stream().map(SimClusterRecorder::place).toList(),
                 versions.list(),
                 List.copyOf(states.keySet()),
@@ -310,7 +311,7 @@ public class SimClusterRecorder implements SimClusterListener {
         return new Recording.Place(key.toString(), Recording.angle(key.token()));
     }
 
-    private Recording.Ring picture(Ring ring) {
+    private Recording.Ring facts(Ring ring) {
         return new Recording.Ring(
                 ring.vnodes().stream()
                         .map(vnode ->

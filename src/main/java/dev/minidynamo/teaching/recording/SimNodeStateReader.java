@@ -53,7 +53,7 @@ public final class SimNodeStateReader {
      * @param awaited whether a client waits for an answer; only then does the state say that the
      *     disk is syncing
      */
-    public RecordedNodeState look(boolean awaited) {
+    public RecordedNodeState read(boolean awaited) {
         Node running = node.opened();
         if (running == null) {
             boolean absent = node.last() == null || !cluster.isOn(cluster.newestRing(), node);
@@ -82,24 +82,24 @@ public final class SimNodeStateReader {
     private List<Integer> copies(Node running) {
         List<Integer> copies = new ArrayList<>();
         for (Key key : keys) {
-            IndexEntry meta = running.store().meta(key);
-            copies.add(meta == null ? RecordedNodeState.NOTHING : numberOf(running, meta));
+            IndexEntry entry = running.store().entry(key);
+            copies.add(entry == null ? RecordedNodeState.NOTHING : numberOf(running, entry));
         }
         return copies;
     }
 
-    private int numberOf(Node running, IndexEntry meta) {
+    private int numberOf(Node running, IndexEntry entry) {
         // Faults of a scenario can depend on the number of disk operations. An additional read
         // would change which operation fails.
         boolean quiet = cluster.plan.steps().isEmpty();
-        if ((meta.siblings() || (quiet && !versions.knows(meta.version())))
-                && running.store().readNewest(meta.key()) instanceof Reply.Found(Cell held)) {
+        if ((entry.siblings() || (quiet && !versions.knows(entry.version())))
+                && running.store().readNewest(entry.key()) instanceof Reply.Found(Cell held)) {
             versions.learn(held);
             if (held instanceof Siblings siblings) {
                 return versions.numberOf(siblings);
             }
         }
-        return versions.numberOf(meta.version());
+        return versions.numberOf(entry.version());
     }
 
     private List<Hint> hints(Node running) {

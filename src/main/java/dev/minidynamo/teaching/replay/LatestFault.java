@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * The last thing that has disturbed a cluster: a node has ended or was paused, a link got a fault,
  * or the ring has changed. The end of a fault is not one.
  */
-record LatestFault(long micros, ReplayEvent what) {
+record LatestFault(long micros, ReplayEvent event) {
 
     static boolean isFault(CollectedReplayNotes.State state) {
         return state.isDown() || state == CollectedReplayNotes.State.PAUSED;
@@ -26,9 +26,9 @@ record LatestFault(long micros, ReplayEvent what) {
         LatestFault latest = null;
         List<ReplayEvent.Link> links = List.of();
         Set<String> leavers = new HashSet<>();
-        for (ReplayChapter one : chapters) {
+        for (ReplayChapter chapter : chapters) {
             boolean fault = false;
-            switch (one.what()) {
+            switch (chapter.event()) {
                 case ReplayEvent.ProcessChange(var node, var state, _) ->
                         fault = isFault(state) && !leavers.contains(node);
                 case ReplayEvent.Network network -> {
@@ -43,8 +43,8 @@ record LatestFault(long micros, ReplayEvent what) {
                 case ReplayEvent.Ring(var node, _) -> fault = leavers.add(node);
                 default -> {}
             }
-            if (fault && one.micros() <= toMicros) {
-                latest = new LatestFault(one.micros(), one.what());
+            if (fault && chapter.micros() <= toMicros) {
+                latest = new LatestFault(chapter.micros(), chapter.event());
             }
         }
         return latest;
@@ -57,25 +57,28 @@ record LatestFault(long micros, ReplayEvent what) {
     List<Key> affectedKeys(List<ReplayChapter> chapters, long fromMicros, long toMicros) {
         List<ReplayChapter> later =
                 chapters.stream()
-                        .filter(one ->
-                                one.micros() >= Math.max(micros, fromMicros)
-                                        && one.micros() <= toMicros)
+                        .filter(chapter ->
+                                chapter.micros() >= Math.max(micros, fromMicros)
+                                        && chapter.micros() <= toMicros)
                         .toList();
         return Stream.<Predicate<ReplayEvent>>of(
-                        one -> one instanceof ReplayEvent.HintKept hint && concerns(hint.target()),
-                        one ->
-                                one instanceof ReplayEvent.Delivery delivery
+                        event ->
+                                event instanceof ReplayEvent.HintKept hint
+                                        && concerns(hint.target()),
+                        event ->
+                                event instanceof ReplayEvent.Delivery delivery
                                         && concerns(delivery.to()),
-                        one ->
-                                one instanceof ReplayEvent.Request request
+                        event ->
+                                event instanceof ReplayEvent.Request request
                                         && !request.isSuccessful())
-                .flatMap(isEffect -> later.stream().filter(one -> isEffect.test(one.what())))
-                .flatMap(one -> Stream.ofNullable(one.key()))
+                .flatMap(isEffect ->
+                        later.stream().filter(chapter -> isEffect.test(chapter.event())))
+                .flatMap(chapter -> Stream.ofNullable(chapter.key()))
                 .distinct()
                 .toList();
     }
 
     private boolean concerns(String node) {
-        return !(what instanceof ReplayEvent.ProcessChange change) || change.node().equals(node);
+        return !(event instanceof ReplayEvent.ProcessChange change) || change.node().equals(node);
     }
 }

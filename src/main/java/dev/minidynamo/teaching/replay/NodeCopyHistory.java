@@ -51,14 +51,14 @@ final class NodeCopyHistory {
         Map<Integer, Long> starts = new HashMap<>();
         history.runs().forEach(run -> starts.put(run.process(), run.firstMicros()));
         Set<List<Object>> looked = new HashSet<>();
-        for (MergedReplayNotes.TimedNote dated : history.notes()) {
-            if (dated.note() instanceof Note.Holds(var key, var copy, _)) {
-                Change noted = new Change(dated.micros(), dated.node(), key, copy);
-                if (looked.add(List.of(dated.process(), key))) {
-                    backdate(noted, starts.getOrDefault(dated.process(), noted.micros));
+        for (MergedReplayNotes.TimedNote timed : history.notes()) {
+            if (timed.note() instanceof Note.Holds(var key, var copy, _)) {
+                Change noted = new Change(timed.micros(), timed.node(), key, copy);
+                if (looked.add(List.of(timed.process(), key))) {
+                    backdate(noted, starts.getOrDefault(timed.process(), noted.micros));
                 }
                 add(noted);
-            } else if (dated.note() instanceof Note.Copied(var key, _, var cell)) {
+            } else if (timed.note() instanceof Note.Copied(var key, _, var cell)) {
                 learn(key, cell);
             }
         }
@@ -67,15 +67,15 @@ final class NodeCopyHistory {
                 .forEach(this::addUnlessNoted);
     }
 
-    private void learn(RecordedRequestAndReply one) {
-        if (one.request() instanceof Request.Write write) {
-            learn(one.key(), write.cell());
+    private void learn(RecordedRequestAndReply exchange) {
+        if (exchange.request() instanceof Request.Write write) {
+            learn(exchange.key(), write.cell());
             if (write.cause() == Request.Cause.CLIENT) {
-                written.putIfAbsent(write.cell().version(), one.sent());
+                written.putIfAbsent(write.cell().version(), exchange.sent());
             }
         }
-        if (one.reply() instanceof Reply.Found(Cell cell)) {
-            learn(one.key(), cell);
+        if (exchange.reply() instanceof Reply.Found(Cell cell)) {
+            learn(exchange.key(), cell);
         }
     }
 
@@ -101,14 +101,14 @@ final class NodeCopyHistory {
     }
 
     /** Adds a write that a node has acknowledged, for the case that its own notes are lost. */
-    private void addUnlessNoted(RecordedRequestAndReply one) {
-        if (one.request() instanceof Request.Write(var key, var cell, _, var hintFor)
+    private void addUnlessNoted(RecordedRequestAndReply exchange) {
+        if (exchange.request() instanceof Request.Write(var key, var cell, _, var hintFor)
                 && hintFor == null
-                && one.reply() instanceof Reply.Written) {
-            Cell before = at(one.to(), key, one.replied());
+                && exchange.reply() instanceof Reply.Written) {
+            Cell before = at(exchange.to(), key, exchange.replied());
             if (!includes(before, cell)) {
                 Cell now = before == null ? cell : CellMerge.join(before, cell);
-                add(new Change(one.replied(), one.to(), key, now));
+                add(new Change(exchange.replied(), exchange.to(), key, now));
             }
         }
     }

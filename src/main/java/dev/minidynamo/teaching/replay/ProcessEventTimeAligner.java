@@ -35,38 +35,40 @@ final class ProcessEventTimeAligner {
     private final MergedReplayNotes history;
 
     /** The times at which a node has certainly done something. */
-    private final Map<NodeId, TreeSet<Long>> signs = new HashMap<>();
+    private final Map<NodeId, TreeSet<Long>> aliveTimes = new HashMap<>();
 
     /** The times at which another node has found out that a node does not answer. */
-    private final Map<NodeId, TreeSet<Long>> doubts = new HashMap<>();
+    private final Map<NodeId, TreeSet<Long>> suspectedTimes = new HashMap<>();
 
     private ProcessEventTimeAligner(MergedReplayNotes history) {
         this.history = history;
-        for (RecordedRequestAndReply one : history.exchanges()) {
-            sign(one.from(), one.sent());
-            sign(one.to(), one.received());
-            sign(one.to(), one.replied());
-            if (one.isRefusedByDeadProcess()) {
-                doubts.computeIfAbsent(one.to(), _ -> new TreeSet<>()).add(one.heard() - 1);
+        for (RecordedRequestAndReply exchange : history.exchanges()) {
+            recordAlive(exchange.from(), exchange.sent());
+            recordAlive(exchange.to(), exchange.received());
+            recordAlive(exchange.to(), exchange.replied());
+            if (exchange.isRefusedByDeadProcess()) {
+                suspectedTimes
+                        .computeIfAbsent(exchange.to(), _ -> new TreeSet<>())
+                        .add(exchange.replyReceived() - 1);
             }
         }
-        for (MergedReplayNotes.TimedNote dated : history.notes()) {
-            if (dated.note() instanceof Note.Asked || dated.note() instanceof Note.Told) {
-                sign(dated.node(), dated.micros());
-            } else if (dated.note() instanceof Note.Copied copied) {
-                sign(copied.to(), dated.micros() - 1); // it has asked for the copy
-            } else if (dated.note() instanceof Note.Believes(var peer, var word)) {
+        for (MergedReplayNotes.TimedNote timed : history.notes()) {
+            if (timed.note() instanceof Note.Asked || timed.note() instanceof Note.Told) {
+                recordAlive(timed.node(), timed.micros());
+            } else if (timed.note() instanceof Note.Copied copied) {
+                recordAlive(copied.to(), timed.micros() - 1); // it has asked for the copy
+            } else if (timed.note() instanceof Note.Believes(var peer, var word)) {
                 boolean up = word.equals(UP);
-                (up ? signs : doubts)
+                (up ? aliveTimes : suspectedTimes)
                         .computeIfAbsent(peer, _ -> new TreeSet<>())
-                        .add(dated.micros() - 1); // it answered, or did not, before the note
+                        .add(timed.micros() - 1); // it answered, or did not, before the note
             }
         }
     }
 
-    private void sign(NodeId node, long micros) {
+    private void recordAlive(NodeId node, long micros) {
         if (micros != NEVER) {
-            signs.computeIfAbsent(node, _ -> new TreeSet<>()).add(micros);
+            aliveTimes.computeIfAbsent(node, _ -> new TreeSet<>()).add(micros);
         }
     }
 
@@ -84,9 +86,9 @@ final class ProcessEventTimeAligner {
                     before == null && aligner.isOlder(event)
                             ? UNKNOWN
                             : aligner.time(event, before);
-            Event right = new Event(time, event.node(), event.state());
-            last.put(event.node(), right);
-            corrected.add(right);
+            Event aligned = new Event(time, event.node(), event.state());
+            last.put(event.node(), aligned);
+            corrected.add(aligned);
         }
         corrected.sort(Comparator.comparingLong(Event::micros));
         return corrected;
@@ -101,7 +103,8 @@ final class ProcessEventTimeAligner {
                 first.state() == CollectedReplayNotes.State.STARTING
                         || first.state() == CollectedReplayNotes.State.UP;
         return !runs
-                && signs.getOrDefault(first.node(), new TreeSet<>()).floor(first.micros()) == null
+                && aliveTimes.getOrDefault(first.node(), new TreeSet<>()).floor(first.micros())
+                        == null
                 && history.runs().stream()
                         .noneMatch(run ->
                                 run.node().equals(first.node())
@@ -131,8 +134,8 @@ final class ProcessEventTimeAligner {
 
     /** Returns the first sign of life after the process was started or paused. */
     private long up(Event event, long since) {
-        Long sign = signs.getOrDefault(event.node(), new TreeSet<>()).higher(since);
-        return sign == null ? event.micros() : Math.min(sign, event.micros());
+        Long aliveMicros = aliveTimes.getOrDefault(event.node(), new TreeSet<>()).higher(since);
+        return aliveMicros == null ? event.micros() : Math.min(aliveMicros, event.micros());
     }
 
     /** Returns the time of the last note of the process that has ended. */
@@ -159,12 +162,14 @@ final class ProcessEventTimeAligner {
      */
     private long end(Event event, long lastNote) {
         long noticed = event.micros();
-        Long lastSign = signs.getOrDefault(event.node(), new TreeSet<>()).floor(noticed);
+        Long lastSign = aliveTimes.getOrDefault(event.node(), new TreeSet<>()).floor(noticed);
         long alive =
                 Math.max(
                         Math.max(lastNote, lastRead(event)),
                         lastSign == null ? Long.MIN_VALUE : lastSign);
-        Long doubt = doubts.getOrDefault(event.node(), new TreeSet<>()).higher(alive);
-        return Math.max(alive + 1, doubt == null ? noticed : Math.min(noticed, doubt));
+        Long suspectedMicros =
+                suspectedTimes.getOrDefault(event.node(), new TreeSet<>()).higher(alive);
+        return Math.max(
+                alive + 1, suspectedMicros == null ? noticed : Math.min(noticed, suspectedMicros));
     }
 }

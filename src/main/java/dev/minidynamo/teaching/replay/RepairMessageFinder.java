@@ -27,7 +27,7 @@ final class RepairMessageFinder {
 
     /** A cell on its way to a node's store, and when it left, arrived and was stored. */
     private record Transfer(
-            DeliveryPath way,
+            DeliveryPath path,
             NodeId from,
             NodeId to,
             Key key,
@@ -48,68 +48,74 @@ final class RepairMessageFinder {
     static List<ReplayChapter> chapters(MergedReplayNotes history, NodeCopyHistory copies) {
         List<ReplayChapter> chapters = new ArrayList<>();
         Map<List<Object>, Transfer> lastNeeded = new HashMap<>();
-        for (Transfer one : transfers(history, copies)) {
-            Transfer before = lastNeeded.get(List.of(one.to, one.key));
-            boolean overlaps = before != null && before.stored >= one.received;
+        for (Transfer transfer : transfers(history, copies)) {
+            Transfer before = lastNeeded.get(List.of(transfer.to, transfer.key));
+            boolean overlaps = before != null && before.stored >= transfer.received;
             boolean needless =
-                    NodeCopyHistory.includes(copies.at(one.to, one.key, one.received - 1), one.cell)
+                    NodeCopyHistory.includes(
+                                    copies.at(transfer.to, transfer.key, transfer.received - 1),
+                                    transfer.cell)
                             || (before != null
                                     && overlaps
-                                    && NodeCopyHistory.includes(before.cell, one.cell));
-            if (isWorthAStep(one, needless)) {
-                long micros = one.isLate() ? one.received : one.sent;
+                                    && NodeCopyHistory.includes(before.cell, transfer.cell));
+            if (isWorthAStep(transfer, needless)) {
+                long micros = transfer.isLate() ? transfer.received : transfer.sent;
                 long free = before == null ? micros : before.stored + 1;
                 chapters.add(
                         new ReplayChapter(
-                                Math.max(micros, free), one.key, describe(one, needless, copies)));
+                                Math.max(micros, free),
+                                transfer.key,
+                                describe(transfer, needless, copies)));
             }
             if (!needless) {
-                lastNeeded.put(List.of(one.to, one.key), one);
+                lastNeeded.put(List.of(transfer.to, transfer.key), transfer);
             }
         }
         return chapters;
     }
 
-    private static boolean isWorthAStep(Transfer one, boolean needless) {
-        return one.way == DeliveryPath.HINT
-                || (!needless && (one.way != DeliveryPath.LATE_WRITE || one.isLate()));
+    private static boolean isWorthAStep(Transfer transfer, boolean needless) {
+        return transfer.path == DeliveryPath.HINT
+                || (!needless && (transfer.path != DeliveryPath.LATE_WRITE || transfer.isLate()));
     }
 
-    private static ReplayEvent describe(Transfer one, boolean needless, NodeCopyHistory copies) {
-        Cell held = copies.at(one.to, one.key, one.stored);
-        boolean known = held != null && NodeCopyHistory.includes(held, one.cell);
+    private static ReplayEvent describe(
+            Transfer transfer, boolean needless, NodeCopyHistory copies) {
+        Cell held = copies.at(transfer.to, transfer.key, transfer.stored);
+        boolean known = held != null && NodeCopyHistory.includes(held, transfer.cell);
         return new ReplayEvent.Delivery(
-                one.way,
-                one.from.value(),
-                one.to.value(),
-                MessageLabel.assignment(one.key, one.cell),
+                transfer.path,
+                transfer.from.value(),
+                transfer.to.value(),
+                MessageLabel.assignment(transfer.key, transfer.cell),
                 needless || !known,
-                held != null && known ? MessageLabel.assignment(one.key, held) : "");
+                held != null && known ? MessageLabel.assignment(transfer.key, held) : "");
     }
 
     /** Returns the transfers that a node has stored, in the order of their arrival. */
     private static List<Transfer> transfers(MergedReplayNotes history, NodeCopyHistory copies) {
         List<Transfer> all = new ArrayList<>();
-        for (RecordedRequestAndReply one : history.exchanges()) {
-            if (one.request() instanceof Request.Write(var key, var cell, var cause, var hintFor)
+        for (RecordedRequestAndReply exchange : history.exchanges()) {
+            if (exchange.request()
+                            instanceof Request.Write(var key, var cell, var cause, var hintFor)
                     && hintFor == null
-                    && (one.reply() instanceof Reply.Written
-                            || (one.isStored() && cause == Request.Cause.HINT))) {
+                    && (exchange.reply() instanceof Reply.Written
+                            || (exchange.isStored() && cause == Request.Cause.HINT))) {
                 all.add(
                         new Transfer(
-                                way(cause),
-                                one.from(),
-                                one.to(),
+                                pathOf(cause),
+                                exchange.from(),
+                                exchange.to(),
                                 key,
                                 cell,
-                                one.sent(),
-                                one.received(),
-                                one.replied()));
+                                exchange.sent(),
+                                exchange.received(),
+                                exchange.replied()));
             }
         }
-        for (MergedReplayNotes.TimedNote dated : history.notes().reversed()) {
-            if (dated.note() instanceof Note.Copied(var key, var to, var cell)) {
-                long sent = dated.micros();
+        for (MergedReplayNotes.TimedNote timed : history.notes().reversed()) {
+            if (timed.note() instanceof Note.Copied(var key, var to, var cell)) {
+                long sent = timed.micros();
                 long stored =
                         copies.gets(to, key, sent, copy -> NodeCopyHistory.includes(copy, cell));
                 // A fetched copy may get lost, and only its receiver's store shows that it did not.
@@ -118,7 +124,7 @@ final class RepairMessageFinder {
                     all.add(
                             new Transfer(
                                     DeliveryPath.ANTI_ENTROPY,
-                                    dated.node(),
+                                    timed.node(),
                                     to,
                                     key,
                                     cell,
@@ -132,7 +138,7 @@ final class RepairMessageFinder {
         return all;
     }
 
-    private static DeliveryPath way(Request.Cause cause) {
+    private static DeliveryPath pathOf(Request.Cause cause) {
         return switch (cause) {
             case CLIENT -> DeliveryPath.LATE_WRITE;
             case HINT -> DeliveryPath.HINT;

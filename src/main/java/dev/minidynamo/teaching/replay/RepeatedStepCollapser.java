@@ -1,7 +1,7 @@
 package dev.minidynamo.teaching.replay;
 
 import dev.minidynamo.store.model.Key;
-import dev.minidynamo.teaching.replay.capture.Note.Wish;
+import dev.minidynamo.teaching.replay.capture.Note.Operation;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -33,51 +33,51 @@ final class RepeatedStepCollapser {
      *
      * @param requestMicros the last request by this time keeps its step
      */
-    static List<ReplayChapter> fold(List<ReplayChapter> chapters, long requestMicros) {
+    static List<ReplayChapter> collapse(List<ReplayChapter> chapters, long requestMicros) {
         BitSet single = single(chapters);
         int wanted =
                 last(
                         chapters,
                         chapters.size(),
-                        one -> isRequest(one) && one.micros() <= requestMicros);
+                        chapter -> isRequest(chapter) && chapter.micros() <= requestMicros);
         if (wanted >= 0) {
             single.set(wanted);
         }
-        List<ReplayChapter> folded = new ArrayList<>();
+        List<ReplayChapter> collapsed = new ArrayList<>();
         for (int from = 0; from < chapters.size(); ) {
             int next = single.nextSetBit(from);
             int end = next < 0 ? chapters.size() : next;
-            addRepeated(folded, chapters.subList(from, end));
+            addRepeated(collapsed, chapters.subList(from, end));
             if (next >= 0) {
-                folded.add(chapters.get(next));
+                collapsed.add(chapters.get(next));
             }
             from = end + 1;
         }
-        return folded;
+        return collapsed;
     }
 
     /** Returns the indexes of the chapters that keep their own step. */
     private static BitSet single(List<ReplayChapter> chapters) {
         Map<Key, Integer> requests = new HashMap<>();
-        for (ReplayChapter one : chapters) {
-            if (one.key() != null && isRequest(one)) {
-                requests.merge(one.key(), 1, Integer::sum);
+        for (ReplayChapter chapter : chapters) {
+            if (chapter.key() != null && isRequest(chapter)) {
+                requests.merge(chapter.key(), 1, Integer::sum);
             }
         }
         BitSet single = new BitSet();
         Set<List<Object>> described = new HashSet<>();
         for (int i = 0; i < chapters.size(); i++) {
-            ReplayChapter one = chapters.get(i);
-            Key key = one.key();
+            ReplayChapter chapter = chapters.get(i);
+            Key key = chapter.key();
             if (key == null) {
                 single.set(i);
-                if (beginsAnotherSituation(one.what())) {
+                if (beginsAnotherSituation(chapter.event())) {
                     described.clear();
                 }
             } else if (!ReplayKeySelector.isTraffic(key)
                     && requests.getOrDefault(key, 0) <= MAX_SINGLE_REQUESTS) {
                 single.set(i);
-            } else if (described.addAll(kinds(key, one.what()))) {
+            } else if (described.addAll(kinds(key, chapter.event()))) {
                 single.set(i);
                 single.set(cause(chapters, i));
             }
@@ -85,21 +85,23 @@ final class RepeatedStepCollapser {
         return single;
     }
 
-    private static boolean beginsAnotherSituation(ReplayEvent what) {
-        return what instanceof ReplayEvent.ProcessChange change
+    private static boolean beginsAnotherSituation(ReplayEvent event) {
+        return event instanceof ReplayEvent.ProcessChange change
                 ? LatestFault.isFault(change.state())
-                : !(what instanceof ReplayEvent.Suspicion);
+                : !(event instanceof ReplayEvent.Suspicion);
     }
 
     /** Returns the kinds to which a chapter belongs; none for a successful request. */
-    private static List<List<Object>> kinds(Key key, ReplayEvent what) {
-        return switch (what) {
+    private static List<List<Object>> kinds(Key key, ReplayEvent event) {
+        return switch (event) {
             case ReplayEvent.Request request when !request.isSuccessful() ->
                     List.of(List.of(key, "failure"));
             case ReplayEvent.HintKept hint -> List.of(List.of(key, "hint", hint.target()));
-            case ReplayEvent.Delivery one -> {
-                List<Object> any = List.of(key, one.way(), one.to());
-                yield one.needless() ? List.of(any) : List.of(any, List.of(any, one.from()));
+            case ReplayEvent.Delivery delivery -> {
+                List<Object> any = List.of(key, delivery.path(), delivery.to());
+                yield delivery.needless()
+                        ? List.of(any)
+                        : List.of(any, List.of(any, delivery.from()));
             }
             default -> List.of();
         };
@@ -108,56 +110,57 @@ final class RepeatedStepCollapser {
     /** Returns the index of the write that has caused a hint; otherwise the given index. */
     private static int cause(List<ReplayChapter> chapters, int index) {
         ReplayChapter chapter = chapters.get(index);
-        if (!(chapter.what() instanceof ReplayEvent.HintKept hint)) {
+        if (!(chapter.event() instanceof ReplayEvent.HintKept hint)) {
             return index;
         }
         Predicate<ReplayChapter> isWrite =
                 one ->
                         Objects.equals(one.key(), chapter.key())
-                                && one.what() instanceof ReplayEvent.Request request
-                                && request.wish() != Wish.READ;
+                                && one.event() instanceof ReplayEvent.Request request
+                                && request.operation() != Operation.READ;
         // A late hint can follow the next write. The hint of a cart can contain several writes.
         int same =
                 last(
                         chapters,
                         index,
                         one ->
-                                one.what() instanceof ReplayEvent.Request request
+                                one.event() instanceof ReplayEvent.Request request
                                         && request.what().equals(hint.what()));
         int write = same < 0 ? last(chapters, index, isWrite) : same;
         return write < 0 ? index : write;
     }
 
     /** Adds repeated chapters as a step, or to the last step if its picture shows no value. */
-    private static void addRepeated(List<ReplayChapter> folded, List<ReplayChapter> repeated) {
-        ReplayChapter last = folded.isEmpty() ? null : folded.getLast();
+    private static void addRepeated(List<ReplayChapter> collapsed, List<ReplayChapter> repeated) {
+        ReplayChapter last = collapsed.isEmpty() ? null : collapsed.getLast();
         if (repeated.isEmpty() || (last != null && areFewReads(repeated))) {
             return;
         }
         ReplayEvent.Repeated all = new ReplayEvent.Repeated(List.copyOf(repeated));
         Key key = repeated.getLast().key();
         if (last != null && last.key() == null) {
-            folded.set(
-                    folded.size() - 1,
+            collapsed.set(
+                    collapsed.size() - 1,
                     new ReplayChapter(
-                            last.micros(), key, new ReplayEvent.Continued(last.what(), all)));
+                            last.micros(), key, new ReplayEvent.Continued(last.event(), all)));
         } else {
             ReplayChapter first = repeated.getFirst();
-            folded.add(repeated.size() == 1 ? first : new ReplayChapter(first.micros(), key, all));
+            collapsed.add(
+                    repeated.size() == 1 ? first : new ReplayChapter(first.micros(), key, all));
         }
     }
 
     private static boolean areFewReads(List<ReplayChapter> chapters) {
         return chapters.size() <= MAX_UNTOLD_READS
                 && chapters.stream()
-                        .allMatch(one ->
-                                one.what() instanceof ReplayEvent.Request request
-                                        && request.wish() == Wish.READ
+                        .allMatch(chapter ->
+                                chapter.event() instanceof ReplayEvent.Request request
+                                        && request.operation() == Operation.READ
                                         && request.isSuccessful());
     }
 
     private static boolean isRequest(ReplayChapter chapter) {
-        return chapter.what() instanceof ReplayEvent.Request;
+        return chapter.event() instanceof ReplayEvent.Request;
     }
 
     /** Returns the index of the last wanted chapter before {@code end}, or -1. */

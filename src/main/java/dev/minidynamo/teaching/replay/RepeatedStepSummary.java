@@ -1,6 +1,6 @@
 package dev.minidynamo.teaching.replay;
 
-import dev.minidynamo.teaching.replay.capture.Note.Wish;
+import dev.minidynamo.teaching.replay.capture.Note.Operation;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,13 +18,13 @@ final class RepeatedStepSummary {
 
     static String of(ReplayEvent.Repeated repeated) {
         if (repeated.chapters().size() == 1
-                && repeated.chapters().getFirst().what() instanceof ReplayEvent.Request only) {
+                && repeated.chapters().getFirst().event() instanceof ReplayEvent.Request only) {
             return ReplayNarrator.of(only);
         }
         Map<String, List<ReplayEvent>> byKey = new LinkedHashMap<>();
-        for (ReplayChapter one : repeated.chapters()) {
-            byKey.computeIfAbsent(String.valueOf(one.key()), _ -> new ArrayList<>())
-                    .add(one.what());
+        for (ReplayChapter chapter : repeated.chapters()) {
+            byKey.computeIfAbsent(String.valueOf(chapter.key()), _ -> new ArrayList<>())
+                    .add(chapter.event());
         }
         List<String> sentences = new ArrayList<>();
         byKey.forEach((key, all) -> {
@@ -44,28 +44,29 @@ final class RepeatedStepSummary {
             return List.of();
         }
         List<String> counts = new ArrayList<>();
-        for (Wish wish : List.of(Wish.WRITE, Wish.DELETE, Wish.READ)) {
-            long count = all.stream().filter(one -> one.wish() == wish).count();
+        for (Operation operation : List.of(Operation.WRITE, Operation.DELETE, Operation.READ)) {
+            long count = all.stream().filter(request -> request.operation() == operation).count();
             if (count > 0) {
-                String verb = wish.name().toLowerCase(Locale.ROOT);
+                String verb = operation.name().toLowerCase(Locale.ROOT);
                 counts.add(verb + " " + (counts.isEmpty() ? key : "it") + " " + times(count));
             }
         }
         List<String> sentences =
                 new ArrayList<>(List.of("Clients " + ReplayNarrator.list(counts) + "."));
-        long failed = all.stream().filter(one -> !one.isSuccessful()).count();
+        long failed = all.stream().filter(request -> !request.isSuccessful()).count();
         if (failed > 0) {
             sentences.add("This fails, or has no answer, " + times(failed) + ".");
         }
         all.reversed().stream()
-                .filter(one -> one.wish() != Wish.READ && one.isSuccessful())
+                .filter(request -> request.operation() != Operation.READ && request.isSuccessful())
                 .findFirst()
                 .ifPresent(last -> sentences.add(lastWrite(last, failed > 0)));
         return sentences;
     }
 
     private static String lastWrite(ReplayEvent.Request last, boolean othersFailed) {
-        String what = last.wish() == Wish.DELETE ? "the delete of " + last.what() : last.what();
+        String what =
+                last.operation() == Operation.DELETE ? "the delete of " + last.what() : last.what();
         return "The last " + (othersFailed ? "successful " : "") + "write is " + what + ".";
     }
 
@@ -83,17 +84,19 @@ final class RepeatedStepSummary {
 
     private static List<String> deliveries(String key, List<ReplayEvent.Delivery> all) {
         return all.stream()
-                .map(one ->
-                        switch (one.way()) {
+                .map(delivery ->
+                        switch (delivery.path()) {
                             case HINT ->
-                                    "%s delivers a hint to %s.".formatted(one.from(), one.to());
-                            case LATE_WRITE -> "Writes reach %s late.".formatted(one.to());
+                                    "%s delivers a hint to %s."
+                                            .formatted(delivery.from(), delivery.to());
+                            case LATE_WRITE -> "Writes reach %s late.".formatted(delivery.to());
                             case READ_REPAIR ->
-                                    "%s gets %s by read repair.".formatted(one.to(), key);
+                                    "%s gets %s by read repair.".formatted(delivery.to(), key);
                             case ANTI_ENTROPY ->
-                                    "%s gets %s by anti-entropy.".formatted(one.to(), key);
+                                    "%s gets %s by anti-entropy.".formatted(delivery.to(), key);
                             case HANDOVER ->
-                                    "%s hands %s over to %s.".formatted(one.from(), key, one.to());
+                                    "%s hands %s over to %s."
+                                            .formatted(delivery.from(), key, delivery.to());
                         })
                 .distinct()
                 .toList();

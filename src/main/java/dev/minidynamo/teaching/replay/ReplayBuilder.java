@@ -50,7 +50,7 @@ public final class ReplayBuilder {
     private final ReplayRecordingBuilder builder;
     private final ReplayRequestTracker clients;
     private final NodeCopyHistory copies;
-    private final List<TimedChange> cues = new ArrayList<>();
+    private final List<TimedChange> timedChanges = new ArrayList<>();
 
     /** Something that changes the picture at a moment. */
     private record TimedChange(long micros, Runnable change) {}
@@ -63,15 +63,16 @@ public final class ReplayBuilder {
      */
     public record Choice(@Nullable Key key, long fromMicros, long toMicros, long requestMicros) {}
 
-    private ReplayBuilder(MergedReplayNotes history, List<Key> keys, Membership usual) {
+    private ReplayBuilder(MergedReplayNotes history, List<Key> keys, Membership defaultRing) {
         this.history = history;
         this.keys = keys;
         this.processEvents = ProcessEventTimeAligner.corrected(history);
         List<ReplayRingFinder.TimedRing> known = ReplayRingFinder.of(history);
-        this.rings = known.isEmpty() ? List.of(new ReplayRingFinder.TimedRing(0, usual)) : known;
+        this.rings =
+                known.isEmpty() ? List.of(new ReplayRingFinder.TimedRing(0, defaultRing)) : known;
         this.nodes = nodes(rings, history);
         this.copies = new NodeCopyHistory(history);
-        copies.cells().forEach(one -> versions.learn(one.key(), one.cell()));
+        copies.cells().forEach(keyCell -> versions.learn(keyCell.key(), keyCell.cell()));
         this.state = new ReplayState(nodes, keys, versions);
         this.names = nodes.stream().map(NodeId::value).toList();
         List<String> keyNames = keys.stream().map(Key::toString).toList();
@@ -87,30 +88,31 @@ public final class ReplayBuilder {
         rings.forEach(ring -> nodes.addAll(ring.members().config().ids()));
         history.runs().forEach(run -> nodes.add(run.node()));
         history.events().forEach(event -> nodes.add(event.node()));
-        history.exchanges().forEach(one -> nodes.addAll(List.of(one.from(), one.to())));
+        history.exchanges()
+                .forEach(exchange -> nodes.addAll(List.of(exchange.from(), exchange.to())));
         return nodes.stream().sorted().toList();
     }
 
     /**
      * Makes a replay.
      *
-     * @param usual the ring, in case that no node has noted one
+     * @param defaultRing the ring, in case that no node has noted one
      */
-    public static Replay of(CollectedReplayNotes collected, Choice choice, Membership usual) {
+    public static Replay of(CollectedReplayNotes collected, Choice choice, Membership defaultRing) {
         MergedReplayNotes all = MergedReplayNotes.of(collected, _ -> true);
         ReplayKeySelector shown = ReplayKeySelector.of(all, choice);
         Set<Key> keys = new HashSet<>(shown.keys());
         ReplayBuilder replay =
                 new ReplayBuilder(
-                        MergedReplayNotes.of(collected, keys::contains), shown.keys(), usual);
-        return replay.make(shown.fromMicros(), choice);
+                        MergedReplayNotes.of(collected, keys::contains), shown.keys(), defaultRing);
+        return replay.build(shown.fromMicros(), choice);
     }
 
     // ---- what changes the picture
 
     private void at(long micros, Runnable change) {
         if (micros != NEVER) {
-            cues.add(new TimedChange(micros, change));
+            timedChanges.add(new TimedChange(micros, change));
         }
     }
 
@@ -120,16 +122,16 @@ public final class ReplayBuilder {
             at(
                     i == 0 ? Long.MIN_VALUE : rings.get(i).micros(),
                     () -> {
-                        state.uses(rings.get(ring).members());
+                        state.applyRing(rings.get(ring).members());
                         builder.use(ring);
                     });
         }
-        processEvents.forEach(event -> at(event.micros(), () -> state.changes(event)));
+        processEvents.forEach(event -> at(event.micros(), () -> state.applyProcessEvent(event)));
         history.runs().forEach(run -> at(run.firstMicros(), () -> state.beginsProcess(run.node())));
         ReplayLinkChangeFinder.of(history.notes(), processEvents)
-                .forEach(one -> at(one.micros(), () -> state.cuts(one)));
+                .forEach(report -> at(report.micros(), () -> state.applyFaults(report)));
         keys.forEach(this::planUnknownCopies);
-        copies.changes().forEach(change -> at(change.micros(), () -> state.holds(change)));
+        copies.changes().forEach(change -> at(change.micros(), () -> state.setCopy(change)));
         history.exchanges().forEach(this::plan);
         planNotes();
     }
@@ -141,91 +143,108 @@ public final class ReplayBuilder {
                     .preferenceList(key)
                     .owners()
                     .forEach(owner ->
-                            at(NodeCopyHistory.ALWAYS, () -> state.holdsUnknown(owner, key)));
+                            at(NodeCopyHistory.ALWAYS, () -> state.setCopyUnknown(owner, key)));
         }
     }
 
     private void planNotes() {
         Set<List<Object>> seen = new HashSet<>();
-        for (MergedReplayNotes.TimedNote dated : history.notes()) {
-            switch (dated.note()) {
+        for (MergedReplayNotes.TimedNote timed : history.notes()) {
+            switch (timed.note()) {
                 case Note.Holds holds -> {
-                    if (seen.add(List.of(dated.node(), holds.key()))) {
+                    if (seen.add(List.of(timed.node(), holds.key()))) {
                         // What a node has at the first look, it has had for longer.
                         List<Note.Hint> earlier = copies.earlierHints(holds);
                         at(
                                 NodeCopyHistory.ALWAYS,
-                                () -> state.keeps(dated.node(), holds.key(), earlier));
+                                () -> state.setHints(timed.node(), holds.key(), earlier));
                     }
-                    at(dated.micros(), () -> state.keeps(dated.node(), holds.key(), holds.hints()));
+                    at(
+                            timed.micros(),
+                            () -> state.setHints(timed.node(), holds.key(), holds.hints()));
                 }
                 case Note.Copied(var key, var to, var cell) -> {
-                    int from = nodes.indexOf(dated.node());
+                    int from = nodes.indexOf(timed.node());
                     MessageLabel label =
                             MessageLabel.of(new Reply.Cells(List.of(new Reply.KeyCell(key, cell))));
-                    fly(from, nodes.indexOf(to), label, dated.micros(), dated.micros() + 1);
+                    addMessage(from, nodes.indexOf(to), label, timed.micros(), timed.micros() + 1);
                 }
                 case Note.Asked request ->
                         at(
-                                dated.micros(),
-                                () -> clients.asks(dated, nodes.indexOf(dated.node()), request));
+                                timed.micros(),
+                                () ->
+                                        clients.onRequest(
+                                                timed, nodes.indexOf(timed.node()), request));
                 case Note.Told response -> {
                     int[] flight = {ReplayRecordingBuilder.UNSEEN};
-                    at(dated.micros(), () -> flight[0] = clients.hears(dated, response));
+                    at(timed.micros(), () -> flight[0] = clients.onAnswer(timed, response));
                     at(
-                            dated.micros() + ReplayRequestTracker.FLIGHT_MICROS,
-                            () -> builder.land(flight[0]));
+                            timed.micros() + ReplayRequestTracker.FLIGHT_MICROS,
+                            () -> builder.markArrived(flight[0]));
                 }
                 case Note.Believes belief ->
-                        at(dated.micros(), () -> state.believes(dated.node(), belief));
+                        at(timed.micros(), () -> state.applyBelief(timed.node(), belief));
                 default -> {}
             }
         }
     }
 
-    private void plan(RecordedRequestAndReply one) {
-        int from = nodes.indexOf(one.from());
-        int to = nodes.indexOf(one.to());
-        fly(from, to, MessageLabel.of(one.request()), one.sent(), one.received());
-        Reply reply = one.reply();
+    private void plan(RecordedRequestAndReply exchange) {
+        int from = nodes.indexOf(exchange.from());
+        int to = nodes.indexOf(exchange.to());
+        addMessage(
+                from,
+                to,
+                MessageLabel.of(exchange.request()),
+                exchange.sent(),
+                exchange.received());
+        Reply reply = exchange.reply();
         if (reply instanceof Reply.Failed failed) {
-            String why = one.from() + " gets no answer from " + one.to() + ": " + failed.detail();
-            at(one.heard(), () -> builder.tell(why));
+            String why =
+                    exchange.from()
+                            + " gets no answer from "
+                            + exchange.to()
+                            + ": "
+                            + failed.detail();
+            at(exchange.replyReceived(), () -> builder.addSentence(why));
         } else if (reply != null) {
-            fly(to, from, MessageLabel.of(reply), one.replied(), one.heard());
+            addMessage(
+                    to, from, MessageLabel.of(reply), exchange.replied(), exchange.replyReceived());
         }
-        if (one.isStored()
-                && one.request() instanceof Request.Write(var key, Cell cell, var cause, _)
+        if (exchange.isStored()
+                && exchange.request() instanceof Request.Write(var key, Cell cell, var cause, _)
                 && cause == Request.Cause.HINT) {
-            at(one.heard(), () -> state.dropsHint(one.from(), key, one.to(), cell));
+            at(
+                    exchange.replyReceived(),
+                    () -> state.dropHint(exchange.from(), key, exchange.to(), cell));
         }
     }
 
-    private void fly(int from, int to, MessageLabel label, long sent, long arrived) {
+    private void addMessage(int from, int to, MessageLabel label, long sent, long arrived) {
         int[] flight = {ReplayRecordingBuilder.UNSEEN};
-        at(sent, () -> flight[0] = builder.fly(from, to, label));
-        at(arrived, () -> builder.land(flight[0]));
+        at(sent, () -> flight[0] = builder.addMessage(from, to, label));
+        at(arrived, () -> builder.markArrived(flight[0]));
     }
 
     // ---- the recording
 
-    private Replay make(long fromMicros, Choice choice) {
+    private Replay build(long fromMicros, Choice choice) {
         long toMicros = choice.toMicros();
         List<ReplayChapter> chapters = ReplayEventExtractor.of(history, processEvents, copies);
         plan();
-        cues.sort(Comparator.comparingLong(TimedChange::micros));
-        long earliest = cues.get(Math.max(0, cues.size() - MAX_CUES)).micros();
+        timedChanges.sort(Comparator.comparingLong(TimedChange::micros));
+        long earliest = timedChanges.get(Math.max(0, timedChanges.size() - MAX_CUES)).micros();
         ReplayExcerpt excerpt =
                 ReplayExcerpt.of(
                         chapters, Math.max(fromMicros, earliest), toMicros, choice.requestMicros());
-        cues.addFirst(new TimedChange(excerpt.fromMicros(), builder::showMessages));
+        timedChanges.addFirst(new TimedChange(excerpt.fromMicros(), builder::showMessages));
         LatestFault fault = LatestFault.of(chapters, toMicros);
         excerpt.all()
-                .forEach(one -> {
-                    boolean opens = fault != null && one.micros() == fault.micros();
-                    at(one.micros(), () -> builder.begin(one, opens));
+                .forEach(chapter -> {
+                    boolean opens = fault != null && chapter.micros() == fault.micros();
+                    at(chapter.micros(), () -> builder.begin(chapter, opens));
                 });
-        cues.sort(Comparator.comparingLong(TimedChange::micros));
+        timedChanges.sort(Comparator.comparingLong(TimedChange::micros));
         play(excerpt, toMicros);
         long begin = excerpt.beginMicros();
         return new Replay(Replay.FORMAT, begin / 1_000, List.copyOf(builder.scenes), recording());
@@ -235,29 +254,29 @@ public final class ReplayBuilder {
         boolean empty = excerpt.chapters().isEmpty();
         long begin = excerpt.beginMicros();
         int next = 0;
-        while (next < cues.size() && cues.get(next).micros() < begin) {
-            cues.get(next++).change().run();
+        while (next < timedChanges.size() && timedChanges.get(next).micros() < begin) {
+            timedChanges.get(next++).change().run();
         }
-        builder.next(0, state.look());
+        builder.next(0, state.states());
         builder.step(
                 empty
                         ? "The nodes have noted nothing about this in the last minutes."
-                        : ReplayIntroAndOutro.opening(names, state.look()),
+                        : ReplayIntroAndOutro.intro(names, state.states()),
                 0,
                 null,
                 false);
-        while (next < cues.size() && cues.get(next).micros() <= to) {
-            long micros = cues.get(next).micros();
-            while (next < cues.size() && cues.get(next).micros() == micros) {
-                cues.get(next++).change().run();
+        while (next < timedChanges.size() && timedChanges.get(next).micros() <= to) {
+            long micros = timedChanges.get(next).micros();
+            while (next < timedChanges.size() && timedChanges.get(next).micros() == micros) {
+                timedChanges.get(next++).change().run();
             }
             if (excerpt.shows(micros)) {
-                builder.next(micros - begin, state.look());
+                builder.next(micros - begin, state.states());
             }
         }
         builder.end(
                 builder.events.size() - 1,
-                empty ? "" : ReplayIntroAndOutro.rest(names, state.look()));
+                empty ? "" : ReplayIntroAndOutro.outro(names, state.states()));
     }
 
     private Recording recording() {

@@ -9,4 +9,4 @@ import org.jspecify.annotations.Nullable;
  *
  * @param key the key that it is about, or null
  */
-record ReplayChapter(long micros, @Nullable Key key, ReplayEvent what) {}
+record ReplayChapter(long micros, @Nullable Key key, ReplayEvent event) {}

@@ -1,7 +1,7 @@
 package dev.minidynamo.teaching.replay;
 
 import dev.minidynamo.teaching.recording.MessageLabel;
-import dev.minidynamo.teaching.replay.capture.Note.Wish;
+import dev.minidynamo.teaching.replay.capture.Note.Operation;
 import dev.minidynamo.teaching.replay.merge.CollectedReplayNotes;
 
 import org.jspecify.annotations.Nullable;
@@ -22,7 +22,11 @@ sealed interface ReplayEvent {
      * @param storedOn where a successful write is stored; otherwise {@link Storage#NOWHERE}
      */
     record Request(
-            String node, Wish wish, String what, @Nullable MessageLabel answer, Storage storedOn)
+            String node,
+            Operation operation,
+            String what,
+            @Nullable MessageLabel answer,
+            Storage storedOn)
             implements ReplayEvent {
 
         boolean isSuccessful() {
@@ -67,7 +71,7 @@ sealed interface ReplayEvent {
      * @param held what it has afterwards; empty if this is unknown
      */
     record Delivery(
-            DeliveryPath way, String from, String to, String what, boolean needless, String held)
+            DeliveryPath path, String from, String to, String what, boolean needless, String held)
             implements ReplayEvent {}
 
     /** Requests, hints and deliveries that repeat earlier ones, and are told together. */

@@ -83,36 +83,39 @@ final class ReplayEventExtractor {
 
     private void addRequests() {
         Map<List<Long>, TimedNote> answers = new HashMap<>();
-        for (TimedNote dated : history.notes()) {
-            if (dated.note() instanceof Note.Told response) {
-                answers.put(List.of((long) dated.process(), response.call()), dated);
+        for (TimedNote timed : history.notes()) {
+            if (timed.note() instanceof Note.Told response) {
+                answers.put(List.of((long) timed.process(), response.call()), timed);
             }
         }
         WriteHolderFinder writes = new WriteHolderFinder(history, copies);
-        for (TimedNote dated : history.notes()) {
-            if (dated.note() instanceof Note.Asked(var call, var key, var wish, var value)) {
+        for (TimedNote timed : history.notes()) {
+            if (timed.note() instanceof Note.Asked(var call, var key, var operation, var value)) {
                 String what =
-                        wish == Note.Wish.WRITE
+                        operation == Note.Operation.WRITE
                                 ? key + " = " + RecordedVersionTable.text(value)
                                 : key.toString();
-                TimedNote end = answers.get(List.of((long) dated.process(), call));
+                TimedNote end = answers.get(List.of((long) timed.process(), call));
                 MessageLabel label = null;
                 ReplayEvent.Storage storage = ReplayEvent.Storage.NOWHERE;
                 if (end != null
                         && end.note() instanceof Note.Told(_, _, RecordedClientResult answer)) {
                     label = answer.words();
-                    if (wish != Note.Wish.READ && answer.version() != null) {
+                    if (operation != Note.Operation.READ && answer.version() != null) {
                         storage =
                                 writes.locate(
-                                        dated.node(),
+                                        timed.node(),
                                         key,
                                         answer.version(),
-                                        dated.micros(),
+                                        timed.micros(),
                                         end.micros());
                     }
                 }
-                String node = dated.node().value();
-                add(dated.micros(), key, new ReplayEvent.Request(node, wish, what, label, storage));
+                String node = timed.node().value();
+                add(
+                        timed.micros(),
+                        key,
+                        new ReplayEvent.Request(node, operation, what, label, storage));
             }
         }
     }
@@ -121,16 +124,16 @@ final class ReplayEventExtractor {
     private void addHints() {
         Map<List<Object>, List<Note.Hint>> known = new HashMap<>();
         Map<List<Object>, ReplayChapter> added = new LinkedHashMap<>();
-        for (TimedNote dated : history.notes()) {
-            if (dated.note() instanceof Note.Holds holds) {
-                List<Note.Hint> last = known.put(List.of(dated.node(), holds.key()), holds.hints());
+        for (TimedNote timed : history.notes()) {
+            if (timed.note() instanceof Note.Holds holds) {
+                List<Note.Hint> last = known.put(List.of(timed.node(), holds.key()), holds.hints());
                 List<Note.Hint> before = last == null ? copies.earlierHints(holds) : last;
                 for (Note.Hint hint : holds.hints()) {
                     if (!before.contains(hint)) {
                         // Of two hints that are stored together, the second replaces the first.
                         List<Object> id =
-                                List.of(dated.node(), holds.key(), hint.target(), dated.micros());
-                        added.put(id, hint(dated, holds.key(), hint));
+                                List.of(timed.node(), holds.key(), hint.target(), timed.micros());
+                        added.put(id, hint(timed, holds.key(), hint));
                     }
                 }
             }
@@ -138,14 +141,14 @@ final class ReplayEventExtractor {
         chapters.addAll(added.values());
     }
 
-    private ReplayChapter hint(TimedNote dated, Key key, Note.Hint hint) {
+    private ReplayChapter hint(TimedNote timed, Key key, Note.Hint hint) {
         Cell cell = copies.cellOf(hint);
-        Cell ofTarget = copies.at(hint.target(), key, dated.micros());
+        Cell ofTarget = copies.at(hint.target(), key, timed.micros());
         return new ReplayChapter(
-                dated.micros(),
+                timed.micros(),
                 key,
                 new ReplayEvent.HintKept(
-                        dated.node().value(),
+                        timed.node().value(),
                         hint.target().value(),
                         cell == null ? key.toString() : MessageLabel.assignment(key, cell),
                         cell != null && NodeCopyHistory.includes(ofTarget, cell)));
@@ -155,31 +158,31 @@ final class ReplayEventExtractor {
     private void addSuspicions() {
         Map<NodeId, Set<NodeId>> observers = new HashMap<>();
         Map<NodeId, ReplayChapter> last = new HashMap<>();
-        for (TimedNote dated : history.notes()) {
-            if (dated.note() instanceof Note.Believes(var peer, var word)) {
+        for (TimedNote timed : history.notes()) {
+            if (timed.note() instanceof Note.Believes(var peer, var word)) {
                 Set<NodeId> some = observers.computeIfAbsent(peer, _ -> new HashSet<>());
                 if (!word.equals("down")) {
-                    some.remove(dated.node());
-                } else if (some.add(dated.node()) && some.size() == 1) {
-                    last.put(dated.node(), suspicion(last.get(dated.node()), dated, peer));
+                    some.remove(timed.node());
+                } else if (some.add(timed.node()) && some.size() == 1) {
+                    last.put(timed.node(), suspicion(last.get(timed.node()), timed, peer));
                 }
             }
         }
     }
 
     /** Adds a suspicion, to the last one of the same observer if that is very recent. */
-    private ReplayChapter suspicion(@Nullable ReplayChapter last, TimedNote dated, NodeId peer) {
+    private ReplayChapter suspicion(@Nullable ReplayChapter last, TimedNote timed, NodeId peer) {
         List<String> nodes = new ArrayList<>();
-        long micros = dated.micros();
+        long micros = timed.micros();
         if (last != null
                 && micros - last.micros() < TOGETHER_MICROS
-                && last.what() instanceof ReplayEvent.Suspicion(_, var before)) {
+                && last.event() instanceof ReplayEvent.Suspicion(_, var before)) {
             chapters.remove(last);
             nodes.addAll(before);
             micros = last.micros();
         }
         nodes.add(peer.value());
-        add(micros, null, new ReplayEvent.Suspicion(dated.node().value(), nodes));
+        add(micros, null, new ReplayEvent.Suspicion(timed.node().value(), nodes));
         return chapters.getLast();
     }
 

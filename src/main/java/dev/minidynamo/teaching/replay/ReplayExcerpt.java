@@ -29,11 +29,13 @@ record ReplayExcerpt(
             List<ReplayChapter> chapters, long fromMicros, long toMicros, long requestMicros) {
         boolean calm = ReplayFaultCauseFinder.of(chapters, fromMicros).isEmpty();
         List<ReplayChapter> within =
-                RepeatedStepCollapser.fold(
+                RepeatedStepCollapser.collapse(
                         chapters.stream()
-                                .filter(one ->
-                                        one.micros() >= fromMicros && one.micros() <= toMicros)
-                                .dropWhile(one -> calm && ReplayFaultCauseFinder.isOpening(one))
+                                .filter(chapter ->
+                                        chapter.micros() >= fromMicros
+                                                && chapter.micros() <= toMicros)
+                                .dropWhile(chapter ->
+                                        calm && ReplayFaultCauseFinder.isOpening(chapter))
                                 .toList(),
                         requestMicros);
         int omitted = Math.max(0, within.size() - MAX_CHAPTERS);
@@ -58,7 +60,8 @@ record ReplayExcerpt(
     boolean shows(long micros) {
         return micros >= fromMicros
                 || background.stream()
-                        .anyMatch(one ->
-                                micros >= one.micros() && micros < one.micros() + NOTICED_MICROS);
+                        .anyMatch(chapter ->
+                                micros >= chapter.micros()
+                                        && micros < chapter.micros() + NOTICED_MICROS);
     }
 }

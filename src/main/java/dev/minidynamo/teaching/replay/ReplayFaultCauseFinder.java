@@ -27,15 +27,15 @@ final class ReplayFaultCauseFinder {
     static List<ReplayChapter> of(List<ReplayChapter> all, long micros) {
         Map<String, List<ReplayChapter>> inForce = new HashMap<>();
         Set<String> gone = new HashSet<>();
-        for (ReplayChapter one : all) {
-            if (one.micros() >= micros) {
+        for (ReplayChapter chapter : all) {
+            if (chapter.micros() >= micros) {
                 break;
             }
-            switch (one.what()) {
+            switch (chapter.event()) {
                 case ReplayEvent.ProcessChange(var node, var state, _) ->
-                        add(inForce, node, one, state == CollectedReplayNotes.State.UP);
+                        add(inForce, node, chapter, state == CollectedReplayNotes.State.UP);
                 case ReplayEvent.Network network ->
-                        add(inForce, LINKS, one, network.links().isEmpty());
+                        add(inForce, LINKS, chapter, network.links().isEmpty());
                 case ReplayEvent.Ring(var node, var change) -> {
                     if (change == ReplayEvent.Change.GONE) {
                         gone.add(node);
@@ -68,7 +68,7 @@ final class ReplayFaultCauseFinder {
 
     /** Whether this happens whenever a cluster starts. A replay does not begin with it. */
     static boolean isOpening(ReplayChapter chapter) {
-        return switch (chapter.what()) {
+        return switch (chapter.event()) {
             case ReplayEvent.Suspicion _ -> true;
             case ReplayEvent.ProcessChange(_, var state, _) ->
                     state == CollectedReplayNotes.State.STARTING

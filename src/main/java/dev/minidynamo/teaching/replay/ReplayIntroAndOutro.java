@@ -12,7 +12,7 @@ final class ReplayIntroAndOutro {
     private ReplayIntroAndOutro() {}
 
     /** Returns the text of the first step, with the faults whose beginning is not known. */
-    static String opening(List<String> names, List<RecordedNodeState> first) {
+    static String intro(List<String> names, List<RecordedNodeState> first) {
         StringBuilder text = new StringBuilder("This is the cluster before it happened.");
         for (String condition : List.of("down", "paused")) {
             List<String> nodes = in(condition, names, first);
@@ -25,7 +25,7 @@ final class ReplayIntroAndOutro {
     }
 
     /** Returns a sentence about what is still to come, or an empty text. */
-    static String rest(List<String> names, List<RecordedNodeState> last) {
+    static String outro(List<String> names, List<RecordedNodeState> last) {
         List<String> starting = in("starting", names, last);
         if (!starting.isEmpty()) {
             return "More will follow when "

@@ -53,7 +53,7 @@ record ReplayKeySelector(List<Key> keys, long fromMicros) {
                         .orElse(choice.fromMicros());
         return new ReplayKeySelector(
                 shown.stream()
-                        .filter(one -> one.completeFrom <= from)
+                        .filter(usedKey -> usedKey.completeFrom <= from)
                         .map(UsedKey::key)
                         .limit(MAX_SHOWN)
                         .toList(),
@@ -75,10 +75,10 @@ record ReplayKeySelector(List<Key> keys, long fromMicros) {
     /** Returns the keys that clients used within a time, the last one first. */
     private static List<Key> lastUsed(MergedReplayNotes all, ReplayBuilder.Choice choice) {
         return all.notes().reversed().stream()
-                .filter(one ->
-                        one.micros() >= choice.fromMicros() && one.micros() <= choice.toMicros())
-                .filter(one -> one.note() instanceof Note.Asked)
-                .map(one -> ((Note.Asked) one.note()).key())
+                .filter(note ->
+                        note.micros() >= choice.fromMicros() && note.micros() <= choice.toMicros())
+                .filter(note -> note.note() instanceof Note.Asked)
+                .map(note -> ((Note.Asked) note.note()).key())
                 .distinct()
                 .toList();
     }
@@ -89,12 +89,12 @@ record ReplayKeySelector(List<Key> keys, long fromMicros) {
         return keys.stream()
                 .limit(MAX_EXAMINED)
                 .map(key -> new UsedKey(key, Math.max(choice.fromMicros(), completeFrom(all, key))))
-                .filter(one -> one.completeFrom <= choice.toMicros())
+                .filter(usedKey -> usedKey.completeFrom <= choice.toMicros())
                 .toList();
     }
 
     private static List<UsedKey> withoutTraffic(List<UsedKey> keys) {
-        return keys.stream().filter(one -> !isTraffic(one.key)).toList();
+        return keys.stream().filter(usedKey -> !isTraffic(usedKey.key)).toList();
     }
 
     static boolean isTraffic(Key key) {
@@ -108,11 +108,11 @@ record ReplayKeySelector(List<Key> keys, long fromMicros) {
     private static long completeFrom(MergedReplayNotes all, Key key) {
         int bits = Long.numberOfTrailingZeros(key.token());
         Map<Integer, Long> from = new LinkedHashMap<>();
-        for (MergedReplayNotes.TimedNote dated : all.notes()) {
-            if (dated.note() instanceof Note.Thinned(int zeroBits)) {
-                long last = from.getOrDefault(dated.process(), Long.MIN_VALUE);
-                long now = last == Long.MAX_VALUE ? dated.micros() : last;
-                from.put(dated.process(), zeroBits > bits ? Long.MAX_VALUE : now);
+        for (MergedReplayNotes.TimedNote timed : all.notes()) {
+            if (timed.note() instanceof Note.Thinned(int zeroBits)) {
+                long last = from.getOrDefault(timed.process(), Long.MIN_VALUE);
+                long now = last == Long.MAX_VALUE ? timed.micros() : last;
+                from.put(timed.process(), zeroBits > bits ? Long.MAX_VALUE : now);
             }
         }
         for (MergedReplayNotes.Run run : all.runs()) {

@@ -37,9 +37,9 @@ final class ReplayLinkChangeFinder {
      */
     static List<Report> of(List<TimedNote> notes, List<CollectedReplayNotes.Event> processEvents) {
         List<Report> noted = new ArrayList<>();
-        for (TimedNote dated : notes) {
-            if (dated.note() instanceof Note.Links(var faults)) {
-                noted.add(new Report(dated.micros(), dated.node(), faults));
+        for (TimedNote timed : notes) {
+            if (timed.note() instanceof Note.Links(var faults)) {
+                noted.add(new Report(timed.micros(), timed.node(), faults));
             }
         }
         List<Report> all = new ArrayList<>(noted);
@@ -62,7 +62,8 @@ final class ReplayLinkChangeFinder {
     private static List<Note.Fault> lastNoted(
             List<Report> noted, CollectedReplayNotes.Event event) {
         return noted.reversed().stream()
-                .filter(one -> one.node.equals(event.node()) && one.micros <= event.micros())
+                .filter(report ->
+                        report.node.equals(event.node()) && report.micros <= event.micros())
                 .map(Report::faults)
                 .findFirst()
                 .orElse(List.of());

@@ -2,7 +2,7 @@ package dev.minidynamo.teaching.replay;
 
 import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.replay.ReplayEvent.Link;
-import dev.minidynamo.teaching.replay.capture.Note.Wish;
+import dev.minidynamo.teaching.replay.capture.Note.Operation;
 import dev.minidynamo.teaching.replay.merge.CollectedReplayNotes;
 
 import org.jspecify.annotations.Nullable;
@@ -46,25 +46,27 @@ final class ReplayNarrator {
         };
     }
 
-    private static String delivery(ReplayEvent.Delivery one) {
-        String from = one.from();
-        String to = one.to();
+    private static String delivery(ReplayEvent.Delivery delivery) {
+        String from = delivery.from();
+        String to = delivery.to();
         String result =
-                one.held().equals(one.what()) ? "" : " Now %s has %s.".formatted(to, one.held());
-        return switch (one.way()) {
-            case HINT -> hint(one);
+                delivery.held().equals(delivery.what())
+                        ? ""
+                        : " Now %s has %s.".formatted(to, delivery.held());
+        return switch (delivery.path()) {
+            case HINT -> hint(delivery);
             case LATE_WRITE ->
                     "The message of %s reaches %s late. Now it has %s."
-                            .formatted(from, to, one.held());
+                            .formatted(from, to, delivery.held());
             case READ_REPAIR ->
                     "A read has found that %s lacks %s, so %s sends it.%s This is called read repair."
-                            .formatted(to, one.what(), from, result);
+                            .formatted(to, delivery.what(), from, result);
             case ANTI_ENTROPY ->
                     "%s compares its copies with those of %s, and gets %s.%s This is called anti-entropy."
-                            .formatted(to, from, one.what(), result);
+                            .formatted(to, from, delivery.what(), result);
             case HANDOVER ->
                     "%s is not an owner, and hands %s over to the owner %s.%s"
-                            .formatted(from, one.what(), to, result);
+                            .formatted(from, delivery.what(), to, result);
         };
     }
 
@@ -84,7 +86,7 @@ final class ReplayNarrator {
     private static String request(ReplayEvent.Request request) {
         String node = request.node();
         String asked =
-                switch (request.wish()) {
+                switch (request.operation()) {
                     case READ -> "A client reads ";
                     case WRITE -> "A client writes ";
                     case DELETE -> "A client deletes ";
@@ -94,7 +96,7 @@ final class ReplayNarrator {
         if (answer == null) {
             return sentence + " No answer has been noted.";
         }
-        if (request.wish() == Wish.READ || answer.kind().equals(MessageLabel.NO)) {
+        if (request.operation() == Operation.READ || answer.kind().equals(MessageLabel.NO)) {
             return sentence + " " + node + " answers: " + answer.text() + ".";
         }
         return sentence + storage(request.storedOn());

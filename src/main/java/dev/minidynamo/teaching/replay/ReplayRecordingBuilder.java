@@ -54,7 +54,7 @@ public final class ReplayRecordingBuilder {
     }
 
     /** Returns the number of a new message. The question of a client left one event earlier. */
-    public int fly(int from, int to, MessageLabel label) {
+    public int addMessage(int from, int to, MessageLabel label) {
         if (!showsMessages) {
             return UNSEEN;
         }
@@ -66,7 +66,7 @@ public final class ReplayRecordingBuilder {
         return messages.size() - 1;
     }
 
-    public void land(int flight) {
+    public void markArrived(int flight) {
         if (flight != UNSEEN) {
             Message message = messages.get(flight).arrivedAt(events.size());
             messages.set(flight, message);
@@ -79,7 +79,7 @@ public final class ReplayRecordingBuilder {
         }
     }
 
-    public void tell(String text) {
+    public void addSentence(String text) {
         if (showsMessages) {
             sentences.add(text);
         }
@@ -112,11 +112,11 @@ public final class ReplayRecordingBuilder {
         if (!begun.isEmpty()) {
             String text =
                     begun.stream()
-                            .map(chapter -> ReplayNarrator.of(chapter.what()))
+                            .map(chapter -> ReplayNarrator.of(chapter.event()))
                             .reduce((one, next) -> one + " " + next)
                             .orElseThrow();
             boolean request =
-                    begun.stream().anyMatch(one -> one.what() instanceof ReplayEvent.Request);
+                    begun.stream().anyMatch(one -> one.event() instanceof ReplayEvent.Request);
             // The first key is one that the latest fault has affected.
             Key key =
                     beginsLatestFault && !keys.isEmpty() ? keys.getFirst() : begun.getLast().key();

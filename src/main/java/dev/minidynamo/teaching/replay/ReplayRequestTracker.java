@@ -82,55 +82,58 @@ final class ReplayRequestTracker {
         };
     }
 
-    void asks(MergedReplayNotes.TimedNote dated, int node, Note.Asked asked) {
+    void onRequest(MergedReplayNotes.TimedNote timed, int node, Note.Asked asked) {
         if (builder.showsMessages()) {
             MessageLabel label = labelOf(asked);
-            int question = builder.fly(Recording.CLIENT, node, label);
-            Request request = new Request(node, asked, label, question, dated.micros());
-            open.put(List.of((long) dated.process(), asked.call()), request);
+            int question = builder.addMessage(Recording.CLIENT, node, label);
+            Request request = new Request(node, asked, label, question, timed.micros());
+            open.put(List.of((long) timed.process(), asked.call()), request);
             requests.add(request);
         }
     }
 
     /** Returns the number of the message with the answer. */
-    int hears(MergedReplayNotes.TimedNote dated, Note.Told response) {
-        Request request = open.get(List.of((long) dated.process(), response.call()));
+    int onAnswer(MergedReplayNotes.TimedNote timed, Note.Told response) {
+        Request request = open.get(List.of((long) timed.process(), response.call()));
         if (request == null) {
             return ReplayRecordingBuilder.UNSEEN;
         }
-        request.ended = dated.micros();
+        request.ended = timed.micros();
         request.answer = response.answer();
-        request.flight = builder.fly(request.node, Recording.CLIENT, response.answer().words());
+        request.flight =
+                builder.addMessage(request.node, Recording.CLIENT, response.answer().words());
         return request.flight;
     }
 
     private record TimedChange(long micros, Runnable change) {}
 
     ClientObservations clientView() {
-        List<TimedChange> turns = new ArrayList<>();
-        for (Request one : requests) {
-            turns.add(new TimedChange(one.began - MARGIN_MICROS, () -> ask(one)));
-            if (one.answer != null) {
-                turns.add(new TimedChange(one.ended + MARGIN_MICROS, () -> answer(one)));
+        List<TimedChange> changes = new ArrayList<>();
+        for (Request request : requests) {
+            changes.add(new TimedChange(request.began - MARGIN_MICROS, () -> ask(request)));
+            if (request.answer != null) {
+                changes.add(new TimedChange(request.ended + MARGIN_MICROS, () -> answer(request)));
             }
         }
-        turns.sort(Comparator.comparingLong(TimedChange::micros));
-        turns.forEach(turn -> turn.change().run());
+        changes.sort(Comparator.comparingLong(TimedChange::micros));
+        changes.forEach(change -> change.change().run());
         return clientHistory.clientView();
     }
 
-    private void ask(Request one) {
-        one.noted = clientHistory.asked(one.node, one.request.key(), one.label, one.question);
+    private void ask(Request request) {
+        request.noted =
+                clientHistory.onRequest(
+                        request.node, request.request.key(), request.label, request.question);
     }
 
-    private void answer(Request one) {
-        RecordedClientResult answer = one.answer;
-        if (answer != null && one.noted != null) {
-            boolean known = answer.known() && !ring.keepsSiblings(one.request.key());
+    private void answer(Request request) {
+        RecordedClientResult answer = request.answer;
+        if (answer != null && request.noted != null) {
+            boolean known = answer.known() && !ring.keepsSiblings(request.request.key());
             RecordedClientResult judged =
                     new RecordedClientResult(
                             answer.words(), known, answer.version(), answer.strict());
-            clientHistory.answered(one.noted, judged, one.flight);
+            clientHistory.onAnswer(request.noted, judged, request.flight);
         }
     }
 }

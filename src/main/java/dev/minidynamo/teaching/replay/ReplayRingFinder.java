@@ -17,11 +17,11 @@ final class ReplayRingFinder {
     /** Returns the rings in their order. A node that has yet to join has a ring of its own. */
     static List<TimedRing> of(MergedReplayNotes history) {
         List<TimedRing> rings = new ArrayList<>();
-        for (MergedReplayNotes.TimedNote dated : history.notes()) {
-            if (dated.note() instanceof Note.Uses(Membership members)
+        for (MergedReplayNotes.TimedNote timed : history.notes()) {
+            if (timed.note() instanceof Note.Uses(Membership members)
                     && (rings.isEmpty()
                             || members.changes() > rings.getLast().members().changes())) {
-                rings.add(new TimedRing(dated.micros(), members));
+                rings.add(new TimedRing(timed.micros(), members));
             }
         }
         return rings;

@@ -29,7 +29,7 @@ final class ReplayState {
     private final List<NodeId> nodes;
     private final List<Key> keys;
     private final RecordedVersionTable versions;
-    private final List<ReplayedNode> actors = new ArrayList<>();
+    private final List<ReplayedNode> replayedNodes = new ArrayList<>();
 
     private final class ReplayedNode {
 
@@ -78,61 +78,61 @@ final class ReplayState {
         this.nodes = nodes;
         this.keys = keys;
         this.versions = versions;
-        nodes.forEach(_ -> actors.add(new ReplayedNode()));
+        nodes.forEach(_ -> replayedNodes.add(new ReplayedNode()));
     }
 
-    List<RecordedNodeState> look() {
-        return actors.stream().map(ReplayedNode::state).toList();
+    List<RecordedNodeState> states() {
+        return replayedNodes.stream().map(ReplayedNode::state).toList();
     }
 
-    private ReplayedNode actor(NodeId node) {
-        return actors.get(nodes.indexOf(node));
+    private ReplayedNode replayedNode(NodeId node) {
+        return replayedNodes.get(nodes.indexOf(node));
     }
 
-    void changes(CollectedReplayNotes.Event event) {
-        actor(event.node()).process = event.state();
+    void applyProcessEvent(CollectedReplayNotes.Event event) {
+        replayedNode(event.node()).process = event.state();
     }
 
     /** Forgets what the earlier process of a node thought of the others. */
     void beginsProcess(NodeId node) {
-        Arrays.fill(actor(node).peerViews, new PeerView("", 0));
+        Arrays.fill(replayedNode(node).peerViews, new PeerView("", 0));
     }
 
-    void uses(Membership members) {
+    void applyRing(Membership members) {
         for (NodeId node : nodes) {
-            actor(node).member = members.contains(node);
+            replayedNode(node).member = members.contains(node);
         }
     }
 
-    void believes(NodeId node, Note.Believes belief) {
+    void applyBelief(NodeId node, Note.Believes belief) {
         if (nodes.contains(belief.peer())) {
             double suspicion = SUSPICIONS.getOrDefault(belief.word(), 0.0);
-            actor(node).peerViews[nodes.indexOf(belief.peer())] =
+            replayedNode(node).peerViews[nodes.indexOf(belief.peer())] =
                     new PeerView(belief.word(), suspicion);
         }
     }
 
-    void cuts(ReplayLinkChangeFinder.Report report) {
-        actor(report.node()).cutOff =
+    void applyFaults(ReplayLinkChangeFinder.Report report) {
+        replayedNode(report.node()).cutOff =
                 report.faults().stream()
                         .filter(fault -> fault.cut() && nodes.contains(fault.peer()))
                         .map(fault -> nodes.indexOf(fault.peer()))
                         .toList();
     }
 
-    void holds(NodeCopyHistory.Change change) {
+    void setCopy(NodeCopyHistory.Change change) {
         Cell copy = change.copy();
-        actor(change.node()).copies[keys.indexOf(change.key())] =
+        replayedNode(change.node()).copies[keys.indexOf(change.key())] =
                 copy == null ? RecordedNodeState.NOTHING : numberOf(copy);
     }
 
     /** Shows "?" for a copy that no note describes. */
-    void holdsUnknown(NodeId node, Key key) {
-        actor(node).copies[keys.indexOf(key)] = versions.numberOf(Siblings.NOTHING);
+    void setCopyUnknown(NodeId node, Key key) {
+        replayedNode(node).copies[keys.indexOf(key)] = versions.numberOf(Siblings.NOTHING);
     }
 
-    void keeps(NodeId node, Key key, List<Note.Hint> hints) {
-        actor(node)
+    void setHints(NodeId node, Key key, List<Note.Hint> hints) {
+        replayedNode(node)
                 .hints
                 .put(
                         keys.indexOf(key),
@@ -140,14 +140,14 @@ final class ReplayState {
     }
 
     /** Removes a delivered hint, unless the keeper's own notes say so already. */
-    void dropsHint(NodeId keeper, Key key, NodeId target, Cell delivered) {
+    void dropHint(NodeId keeper, Key key, NodeId target, Cell delivered) {
         Predicate<Note.Hint> isDelivered =
                 hint ->
                         hint.target().equals(target)
                                 && hint.version().equals(delivered.version())
                                 && (hint.siblings() == null
                                         || NodeCopyHistory.includes(delivered, hint.siblings()));
-        actor(keeper)
+        replayedNode(keeper)
                 .hints
                 .computeIfPresent(
                         keys.indexOf(key),

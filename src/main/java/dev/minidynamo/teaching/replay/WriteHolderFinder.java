@@ -34,7 +34,7 @@ final class WriteHolderFinder {
 
         List<NodeId> before(Version version, long micros) {
             return times.getOrDefault(version, Map.of()).entrySet().stream()
-                    .filter(one -> one.getValue() < micros)
+                    .filter(entry -> entry.getValue() < micros)
                     .map(Map.Entry::getKey)
                     .toList();
         }
@@ -52,40 +52,43 @@ final class WriteHolderFinder {
 
     WriteHolderFinder(MergedReplayNotes history, NodeCopyHistory copies) {
         this.copies = copies;
-        for (MergedReplayNotes.TimedNote dated : history.notes()) {
-            if (dated.note() instanceof Note.Holds holds) {
-                holds.hints().forEach(hint -> add(dated, holds.key(), hint));
+        for (MergedReplayNotes.TimedNote timed : history.notes()) {
+            if (timed.note() instanceof Note.Holds holds) {
+                holds.hints().forEach(hint -> add(timed, holds.key(), hint));
             }
         }
-        for (RecordedRequestAndReply one : history.exchanges()) {
-            if (one.request() instanceof Request.Write write
+        for (RecordedRequestAndReply exchange : history.exchanges()) {
+            if (exchange.request() instanceof Request.Write write
                     && write.cause() == Request.Cause.CLIENT
-                    && one.reply() instanceof Reply.Written) {
-                timesOf(one, write).add(write.cell().version(), one.to(), one.replied());
+                    && exchange.reply() instanceof Reply.Written) {
+                timesOf(exchange, write)
+                        .add(write.cell().version(), exchange.to(), exchange.replied());
             }
         }
     }
 
-    private void add(MergedReplayNotes.TimedNote dated, Key key, Note.Hint hint) {
-        hints.computeIfAbsent(List.of(dated.node(), key, hint.target()), _ -> new TreeMap<>())
-                .put(dated.micros(), hint);
-        keptAsHint.add(hint.version(), dated.node(), dated.micros());
+    private void add(MergedReplayNotes.TimedNote timed, Key key, Note.Hint hint) {
+        hints.computeIfAbsent(List.of(timed.node(), key, hint.target()), _ -> new TreeMap<>())
+                .put(timed.micros(), hint);
+        keptAsHint.add(hint.version(), timed.node(), timed.micros());
         if (hint.siblings() != null) {
             hint.siblings()
                     .values()
                     .forEach(
-                            value -> keptAsHint.add(value.version(), dated.node(), dated.micros()));
+                            value -> keptAsHint.add(value.version(), timed.node(), timed.micros()));
         }
     }
 
     /** Returns the times to which an acknowledged write belongs. */
-    private FirstTimes timesOf(RecordedRequestAndReply one, Request.Write write) {
+    private FirstTimes timesOf(RecordedRequestAndReply exchange, Request.Write write) {
         if (write.hintFor() == null) {
             return acknowledged;
         }
         Map.Entry<Long, Note.Hint> kept =
-                hints.getOrDefault(List.of(one.to(), one.key(), write.hintFor()), new TreeMap<>())
-                        .floorEntry(one.replied());
+                hints.getOrDefault(
+                                List.of(exchange.to(), exchange.key(), write.hintFor()),
+                                new TreeMap<>())
+                        .floorEntry(exchange.replied());
         return kept != null && replaces(kept.getValue(), write.cell())
                 ? supersededAsHint
                 : keptAsHint;

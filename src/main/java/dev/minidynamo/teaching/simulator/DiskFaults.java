@@ -36,7 +36,7 @@ public final class DiskFaults implements SimDisk.Faults {
         syncsLeft = -1;
     }
 
-    public boolean gaveAny() {
+    public boolean hasInjectedAny() {
         return gaveAny;
     }
 

@@ -66,7 +66,7 @@ public final class FaultInjector {
                 node.clock.jump(-amount);
             }
             case READ_ERROR -> {
-                cluster.observer().destroyed(node);
+                cluster.listener().destroyed(node);
                 node.faults.failReads(amount);
                 undoAfter(millis, node.faults::clear);
             }
@@ -75,7 +75,7 @@ public final class FaultInjector {
             case DISK_FULL -> fill(node.disk(), fault);
             case FULL_RESTART -> restartFull(node, fault);
             case FILLED_BY_HINTS -> {
-                undoAfter(millis, () -> cluster.observer().shouldHoldNoHints(node));
+                undoAfter(millis, () -> cluster.listener().shouldHoldNoHints(node));
                 fill(node.disk(), fault);
             }
             case SLOW_DISK -> during(fault, node.disk()::setSyncMillis);
@@ -83,7 +83,7 @@ public final class FaultInjector {
             case LATE_JOB -> node.workers().get(b % 3).delayNext(amount);
             case BIT_FLIP, UNREADABLE_SECTOR, LOST_FILE, MISPLACED_BLOCK -> damage(node, fault);
             case MISDIRECTED_WRITE ->
-                    node.disk().misdirectWrite(amount, () -> cluster.observer().misdirected(node));
+                    node.disk().misdirectWrite(amount, () -> cluster.listener().misdirected(node));
         }
         if (fault.kind().group == FaultGroup.CLOCKS) {
             undoAfter(millis, node.clock::correct);
@@ -125,7 +125,7 @@ public final class FaultInjector {
     }
 
     private void wipe(SimNode node, long millis) {
-        cluster.observer().destroyed(node);
+        cluster.listener().destroyed(node);
         node.endFor(End.KILL, millis);
         node.disk().lose();
     }
@@ -144,11 +144,11 @@ public final class FaultInjector {
         undoAfter(
                 millis,
                 () -> {
-                    cluster.observer().destroyed(node);
+                    cluster.listener().destroyed(node);
                     cluster.trace.add(32, node.index, () -> node.id + " gets its old backup");
                     node.endFor(End.KILL, 200);
                     node.replaceDisk(copy);
-                    cluster.observer().restored(node);
+                    cluster.listener().restored(node);
                 });
     }
 
@@ -222,7 +222,7 @@ public final class FaultInjector {
      * the fault's duration.
      */
     private void restartFull(SimNode node, Fault fault) {
-        undoAfter(fault.millis(), () -> cluster.observer().shouldBeReady(node));
+        undoAfter(fault.millis(), () -> cluster.listener().shouldBeReady(node));
         fill(node.disk(), fault);
         compact(node);
         End end = fault.amount() % 2 == 0 ? End.KILL : End.POWER_LOSS;
@@ -236,7 +236,7 @@ public final class FaultInjector {
         if (paths.isEmpty()) {
             return;
         }
-        cluster.observer().damaged(node);
+        cluster.listener().damaged(node);
         String path = paths.get((int) (fault.amount() % paths.size()));
         byte[] bytes = disk.file(path).bytes();
         long place = fault.amount() / paths.size() % bytes.length;
@@ -244,7 +244,7 @@ public final class FaultInjector {
         switch (fault.kind()) {
             case BIT_FLIP -> disk.file(path).flipBit(place * 8 + (fault.amount() >>> 40) % 8);
             case UNREADABLE_SECTOR -> {
-                disk.file(path).spoilSector((int) place);
+                disk.file(path).makeSectorUnreadable((int) place);
                 if ((fault.amount() >>> 40) % 2 == 0) {
                     node.endFor(End.KILL, 100);
                 }

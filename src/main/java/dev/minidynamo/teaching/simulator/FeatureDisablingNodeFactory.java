@@ -183,7 +183,7 @@ public record FeatureDisablingNodeFactory(Set<OptionalStoreFeature> disabled, bo
                     || !(write.cell() instanceof Cell.Tombstone delete)) {
                 return onReply;
             }
-            return reply -> store.giveUp(write.key(), delete.version(), _ -> onReply.accept(reply));
+            return reply -> store.remove(write.key(), delete.version(), _ -> onReply.accept(reply));
         }
     }
 }

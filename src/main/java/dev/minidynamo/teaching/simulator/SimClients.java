@@ -30,24 +30,24 @@ public final class SimClients {
     private final Map<Integer, PlanStep.Request> open = new LinkedHashMap<>();
     private final Map<Integer, List<PlanStep.Request>> followers = new LinkedHashMap<>();
     private List<PlanStep.Request> waiting = new ArrayList<>();
-    private boolean over;
+    private boolean stopped;
 
     public SimClients(SimCluster cluster, Invoker invoker) {
         this.cluster = cluster;
         this.invoker = invoker;
     }
 
-    public void take(PlanStep.Request request) {
+    public void submit(PlanStep.Request request) {
         if (open.containsKey(request.after())) {
             followers.computeIfAbsent(request.after(), id -> new ArrayList<>()).add(request);
             open.put(request.id(), request);
         } else {
-            ask(request);
+            send(request);
         }
     }
 
-    private void ask(PlanStep.Request request) {
-        if (over) {
+    private void send(PlanStep.Request request) {
+        if (stopped) {
             return;
         }
         open.put(request.id(), request);
@@ -67,7 +67,7 @@ public final class SimClients {
         open.remove(id);
         List<PlanStep.Request> next = followers.remove(id);
         if (next != null) {
-            next.forEach(this::ask);
+            next.forEach(this::send);
         }
     }
 
@@ -95,8 +95,8 @@ public final class SimClients {
     }
 
     /** Cancels all requests that have not been sent. */
-    public void giveUp() {
-        over = true;
+    public void abandonAll() {
+        stopped = true;
         waiting.clear();
         followers.clear();
     }

@@ -30,7 +30,7 @@ public final class SimCluster {
     private PlanStep.Copies copies; // from the newest nodes.json
     private final List<Membership> rings = new ArrayList<>();
     private final Map<Long, Integer> numbers = new HashMap<>();
-    private SimClusterListener observer = new SimClusterListener() {};
+    private SimClusterListener listener = new SimClusterListener() {};
     public final List<SimNode> nodes = new ArrayList<>();
     public final SimOperator operator = new SimOperator(this);
     public final List<Key> keys = new ArrayList<>();
@@ -57,13 +57,13 @@ public final class SimCluster {
         }
     }
 
-    /** Sets the observer that receives all further events. */
-    public void observe(SimClusterListener newObserver) {
-        observer = newObserver;
+    /** Sets the listener that receives all further events. */
+    public void setListener(SimClusterListener newObserver) {
+        listener = newObserver;
     }
 
-    SimClusterListener observer() {
-        return observer;
+    SimClusterListener listener() {
+        return listener;
     }
 
     /** Returns the ring of a configuration, from a cache that all simulations share. */
@@ -103,7 +103,7 @@ public final class SimCluster {
                 after(pause, node::takeNewestFile);
                 pause += change.millis() / nodes.size();
             } else if (node.isNamed()) {
-                observer.removed(node);
+                listener.removed(node);
                 node.takeNewestFile();
             }
         }
@@ -121,13 +121,13 @@ public final class SimCluster {
      * Whether the newest ring is the intended one: the ring of the newest {@code nodes.json} or, if
      * nodes have joined or left at runtime, a ring with the members that the operator wants.
      */
-    public boolean hasWishedRing() {
+    public boolean hasDesiredRing() {
         Membership newest = rings.get(newestRing());
         if (!newest.ofFiles()) {
-            return operator.isContent(newest);
+            return operator.isDone(newest);
         }
         Membership now = Membership.of(newest.config());
-        return operator.isContent(now)
+        return operator.isDone(now)
                 && Ring.fingerprintOf(now) == Ring.fingerprintOf(Membership.of(file(newestFile())));
     }
 
@@ -156,7 +156,7 @@ public final class SimCluster {
         Integer known = numbers.putIfAbsent(ring.fingerprint(), rings.size());
         if (known == null) {
             rings.add(ring.members());
-            observer.newRing(rings.size() - 1);
+            listener.newRing(rings.size() - 1);
         }
         int number = known == null ? rings.size() - 1 : known;
         if (ring.members().epoch() > rings.get(number).epoch()) {

@@ -66,7 +66,7 @@ public final class SimFile {
     }
 
     /** Makes a sector unreadable until it is written again. */
-    public void spoilSector(int position) {
+    public void makeSectorUnreadable(int position) {
         int from = position / SECTOR * SECTOR;
         unreadable.set(from, from + SECTOR);
     }

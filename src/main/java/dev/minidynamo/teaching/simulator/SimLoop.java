@@ -17,11 +17,11 @@ public final class SimLoop {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final PriorityQueue<Event> queue = new PriorityQueue<>();
-    private final SimProcess eternal = new SimProcess();
+    private final SimProcess simulatorProcess = new SimProcess();
     private long nowNanos;
     private long sequence;
 
-    private record Event(long nanos, long sequence, SimProcess life, Runnable task)
+    private record Event(long nanos, long sequence, SimProcess process, Runnable task)
             implements Comparable<Event> {
 
         @Override
@@ -45,7 +45,7 @@ public final class SimLoop {
 
     /** Schedules a task that belongs to no process. */
     public void at(long nanos, Runnable task) {
-        at(nanos, eternal, task);
+        at(nanos, simulatorProcess, task);
     }
 
     /** Returns the scheduler for the process of {@code process}. */
@@ -93,7 +93,7 @@ public final class SimLoop {
             return false;
         }
         nowNanos = event.nanos();
-        event.life().run(event.task());
+        event.process().run(event.task());
         return true;
     }
 

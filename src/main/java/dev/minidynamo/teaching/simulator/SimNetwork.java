@@ -43,8 +43,8 @@ public final class SimNetwork {
             int sweepMillis) {
 
         /** Creates rates for senders that discover each timeout at once. */
-        public Rates(int lost, int doubled, int slow, long minMicros, long maxMicros) {
-            this(lost, doubled, slow, minMicros, maxMicros, 0);
+        public Rates(int lost, int duplicated, int slow, long minMicros, long maxMicros) {
+            this(lost, duplicated, slow, minMicros, maxMicros, 0);
         }
 
         /** Returns the same rates for senders that discover timeouts as late as in production. */
@@ -94,7 +94,7 @@ public final class SimNetwork {
         private final long[][] nextMillis;
         private int lossPercent;
         private int doublePercent;
-        private boolean calm;
+        private boolean healed;
 
         Links(int nodes) {
             cuts = new int[nodes][nodes];
@@ -107,7 +107,7 @@ public final class SimNetwork {
             cuts[from][to] = Math.max(0, cuts[from][to] + by);
         }
 
-        public void mend(int from, int to) {
+        public void reconnect(int from, int to) {
             cuts[from][to] = 0;
             slowMillis[from][to] = 0;
             holdMillis[from][to] = 0;
@@ -149,12 +149,12 @@ public final class SimNetwork {
         public void heal() {
             for (int from = 0; from < cuts.length; from++) {
                 for (int to = 0; to < cuts.length; to++) {
-                    mend(from, to);
+                    reconnect(from, to);
                 }
             }
             lossPercent = 0;
             doublePercent = 0;
-            calm = true;
+            healed = true;
         }
     }
 
@@ -170,7 +170,7 @@ public final class SimNetwork {
             Reply silence = new Reply.Failed(Reply.Failure.TIMEOUT, "no answer in time");
             long sweep = base.sweepMillis() == 0 ? 0 : random.nextInt(base.sweepMillis());
             at((timeout + sweep) * NANOS, process, () -> call.answer(silence));
-            cluster.observer().asked(self, peer, request);
+            cluster.listener().asked(self, peer, request);
             RequestBatch.Item item = new RequestBatch.Item((int) timeout, priority, request);
             RequestBatch batch = new RequestBatch(last(self).header(), List.of(item));
             byte[] bytes = BatchCodec.encode(batch);
@@ -205,30 +205,30 @@ public final class SimNetwork {
     private void transmit(Call call, @Nullable Reply reply, Runnable arrival) {
         SimNode from = reply == null ? call.from : call.to;
         SimNode to = reply == null ? call.to : call.from;
-        int copies = befalls(base.doublePerMille(), links.doublePercent) ? 2 : 1;
+        int copies = happens(base.doublePerMille(), links.doublePercent) ? 2 : 1;
         for (int i = 0; i < copies; i++) {
             long arrives = LOST;
             if (links.isCut(from.index, to.index)
-                    || befalls(base.lostPerMille(), links.lossPercent)) {
+                    || happens(base.lostPerMille(), links.lossPercent)) {
                 cluster.trace.add(2, to.index, () -> "lost: " + from.id + " -> " + to.id);
             } else {
                 arrives = loop.nowNanos() + delayNanos(from.index, to.index);
             }
-            cluster.observer().travels(from, to, call.request, reply, arrives);
+            cluster.listener().travels(from, to, call.request, reply, arrives);
             if (arrives != LOST) {
                 loop.at(arrives, wire, arrival);
             }
         }
     }
 
-    private boolean befalls(int perMille, int percent) {
-        return !links.calm && (random.nextInt(1000) < perMille || random.nextInt(100) < percent);
+    private boolean happens(int perMille, int percent) {
+        return !links.healed && (random.nextInt(1000) < perMille || random.nextInt(100) < percent);
     }
 
     private long delayNanos(int from, int to) {
         long spread = base.maxMicros() - base.minMicros();
         long micros = base.minMicros() + random.nextInt((int) spread + 1);
-        if (!links.calm && random.nextInt(1000) < base.slowPerMille()) {
+        if (!links.healed && random.nextInt(1000) < base.slowPerMille()) {
             micros += random.nextInt(1_500_000);
         }
         long millis = links.slowMillis[from][to] + links.takeNextMillis(from, to);
@@ -300,7 +300,7 @@ public final class SimNetwork {
     private void respond(Call call, BatchAnswer answer) {
         Reply reply = replyIn(answer);
         if (answer instanceof BatchAnswer.Replies) {
-            cluster.observer().answered(call.to, call.request, reply);
+            cluster.listener().answered(call.to, call.request, reply);
         }
         byte[] bytes = BatchCodec.encode(answer, ANSWER_BYTES);
         cluster.trace.add(

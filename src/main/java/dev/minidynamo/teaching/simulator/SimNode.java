@@ -55,7 +55,7 @@ public final class SimNode {
     private boolean healed;
     private long heldDownUntilMillis;
     private End crashEnd = End.POWER_LOSS;
-    private int lives;
+    private int starts;
     private long interruptedNanos = -1;
     long bootedNanos;
     boolean everReady;
@@ -133,14 +133,14 @@ public final class SimNode {
             return;
         }
         bootedNanos = cluster.loop.nowNanos();
-        lives++;
+        starts++;
         process = new SimProcess(() -> ended(crashEnd));
         node = null;
         ready = false;
         disk.setFaults(faults);
         startWorkers();
         ClusterConfig config = nodesFile();
-        NodeEnvironment ports =
+        NodeEnvironment environment =
                 new NodeEnvironment(
                         clock,
                         cluster.loop.scheduler(process),
@@ -153,14 +153,14 @@ public final class SimNode {
                         cluster.network.transport(this, process),
                         this::fatal,
                         progress -> {});
-        cluster.trace.add(10, index, () -> id + " starts, life " + lives);
-        cluster.loop.at(cluster.loop.nowNanos(), process, () -> assemble(config, ports));
+        cluster.trace.add(10, index, () -> id + " starts, life " + starts);
+        cluster.loop.at(cluster.loop.nowNanos(), process, () -> assemble(config, environment));
     }
 
-    private void assemble(ClusterConfig config, NodeEnvironment ports) {
+    private void assemble(ClusterConfig config, NodeEnvironment environment) {
         NodeOptions options = SimNodeOptions.node(id, config, comparison(), cluster.spec);
         cluster.nodeFactory
-                .assembly(options, ports)
+                .assembly(options, environment)
                 .assemble(assembled -> run(assembled, config), this::notStarted);
     }
 
@@ -180,7 +180,7 @@ public final class SimNode {
 
     /** Removes the node permanently, together with its data. */
     void takeAway() {
-        cluster.observer().removed(this);
+        cluster.listener().removed(this);
         goAway();
     }
 
@@ -235,25 +235,25 @@ public final class SimNode {
         last = assembled;
         startedWith = config;
         admission = cluster.nodeFactory.admission(assembled, config);
-        cluster.observer().opened(this, assembled);
+        cluster.listener().opened(this, assembled);
         assembled.gossip().onChange(members -> ring());
         assembled.gossip().onLeft(() -> cluster.after(0, this::goAway));
         assembled.start();
         ready = true;
         everReady = true;
-        cluster.observer().ready(this);
+        cluster.listener().ready(this);
         cluster.trace.add(11, index, () -> id + " is ready");
     }
 
     private void notStarted(IOException failure) {
         cluster.trace.add(12, index, () -> id + " does not start: " + failure);
-        cluster.observer().notStarted(this, failure);
+        cluster.listener().notStarted(this, failure);
         end(End.EXIT);
     }
 
     private void fatal(String why) {
         cluster.trace.add(13, index, () -> id + " stops for good: " + why);
-        cluster.observer().givesUp(this, why);
+        cluster.listener().givesUp(this, why);
         crashEnd = End.EXIT;
         throw new SimCrashError(why);
     }
@@ -278,17 +278,17 @@ public final class SimNode {
         interruptedNanos = cluster.loop.nowNanos();
         if (end == End.POWER_LOSS) {
             disk.losePower();
-            cluster.observer().powerLost(this);
+            cluster.listener().powerLost(this);
         } else {
             disk.killProcess();
         }
-        cluster.observer().ended(this);
+        cluster.listener().ended(this);
         cluster.network.processEnded(this);
-        int before = lives;
+        int before = starts;
         cluster.after(
                 RESTART_MILLIS,
                 () -> {
-                    if (lives == before) {
+                    if (starts == before) {
                         bootUnlessHeldDown();
                     }
                 });

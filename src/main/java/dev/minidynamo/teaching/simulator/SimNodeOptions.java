@@ -91,7 +91,7 @@ public final class SimNodeOptions {
         StoreOptions store =
                 StoreOptions.defaults(config.cluster(), self)
                         .withLog(log)
-                        .withUpkeep(
+                        .withMaintenance(
                                 new Maintenance(
                                         /* snapshotBytes= */ 6 << 10,
                                         /* snapshotMillis= */ Long.MAX_VALUE,

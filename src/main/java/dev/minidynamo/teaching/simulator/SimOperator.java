@@ -16,8 +16,8 @@ public final class SimOperator {
     private static final long TIMEOUT_MILLIS = 5_000;
 
     private final SimCluster cluster;
-    private long wished = -1;
-    private String objection = "";
+    private long desiredMembers = -1;
+    private String refusal = "";
     private long askedMillis = -TIMEOUT_MILLIS;
 
     SimOperator(SimCluster cluster) {
@@ -25,43 +25,45 @@ public final class SimOperator {
     }
 
     /** Sets the intended members: the nodes whose bits are set. */
-    public void wish(long members) {
-        boolean first = wished < 0;
-        wished = members;
+    public void setDesiredMembers(long members) {
+        boolean first = desiredMembers < 0;
+        desiredMembers = members;
         if (first) {
-            look();
+            poll();
         }
     }
 
     /** Adds a node to the intended members or, if it is one of them, removes it. */
-    public void wishOther(SimNode node) {
-        wish((wished < 0 ? cluster.spec.firstMembers() : wished) ^ 1L << node.index);
+    public void toggleDesiredMember(SimNode node) {
+        setDesiredMembers(
+                (desiredMembers < 0 ? cluster.spec.firstMembers() : desiredMembers)
+                        ^ 1L << node.index);
     }
 
     /** Whether the ring has the intended members. */
-    boolean isContent(Membership now) {
-        return wished < 0
+    boolean isDone(Membership now) {
+        return desiredMembers < 0
                 || (now.leaving() == null
                         && cluster.nodes.stream()
-                                .allMatch(node -> now.contains(node.id) == isWished(node)));
+                                .allMatch(node -> now.contains(node.id) == isDesired(node)));
     }
 
-    private boolean isWished(SimNode node) {
-        return (wished >>> node.index & 1) == 1;
+    private boolean isDesired(SimNode node) {
+        return (desiredMembers >>> node.index & 1) == 1;
     }
 
-    private void look() {
-        cluster.after(RETRY_MILLIS, this::look);
+    private void poll() {
+        cluster.after(RETRY_MILLIS, this::poll);
         for (SimNode node : cluster.nodes) {
             Node running = node.paused() ? null : node.node();
-            if (running != null && running.gossip().isMember() && isWished(node)) {
-                ask(node, running);
+            if (running != null && running.gossip().isMember() && isDesired(node)) {
+                requestChange(node, running);
                 return;
             }
         }
     }
 
-    private void ask(SimNode node, Node running) {
+    private void requestChange(SimNode node, Node running) {
         if (cluster.loop.nowMillis() - askedMillis < TIMEOUT_MILLIS) {
             return;
         }
@@ -71,18 +73,18 @@ public final class SimOperator {
             cluster.loop.at(
                     cluster.loop.nowNanos(),
                     node.process(),
-                    () -> running.ringChanges().change(next, this::hear));
+                    () -> running.ringChanges().change(next, this::onReply));
         }
     }
 
-    private void hear(String why) {
+    private void onReply(String why) {
         askedMillis = 0;
-        objection = why.isEmpty() ? "" : "the ring cannot change yet: " + why;
+        refusal = why.isEmpty() ? "" : "the ring cannot change yet: " + why;
     }
 
     /** Returns the reason why the nodes refused the last change, or an empty text. */
-    public String objection() {
-        return objection;
+    public String refusal() {
+        return refusal;
     }
 
     /**
@@ -94,7 +96,7 @@ public final class SimOperator {
         int spare = now.config().nodes().size() - now.config().n();
         List<SimNode> leaving =
                 cluster.nodes.stream()
-                        .filter(node -> now.contains(node.id) && !isWished(node))
+                        .filter(node -> now.contains(node.id) && !isDesired(node))
                         .toList();
         List<SimNode> dead =
                 leaving.stream()
@@ -109,7 +111,7 @@ public final class SimOperator {
             return now.without(dead.stream().map(node -> node.id).toArray(NodeId[]::new));
         }
         for (SimNode node : cluster.nodes) {
-            if (isWished(node) && !now.contains(node.id)) {
+            if (isDesired(node) && !now.contains(node.id)) {
                 node.bootAsNewcomer();
                 return now.with(SimClusterSpec.member(node.index));
             }

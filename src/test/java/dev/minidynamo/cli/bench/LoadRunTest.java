@@ -42,11 +42,11 @@ class LoadRunTest {
 
     @Test
     void everyKeyIsStoredBeforeItIsReadAndNothingFails() throws Exception {
-        try (KeyValueStub one = new KeyValueStub(n -> 0)) {
-            BenchResult result = run(YcsbWorkload.C, true, one.uri());
+        try (KeyValueStub stub = new KeyValueStub(n -> 0)) {
+            BenchResult result = run(YcsbWorkload.C, true, stub.uri());
 
-            assertThat(one.values()).hasSize(KEYS);
-            assertThat(one.values().values()).allMatch(value -> value.length == 50);
+            assertThat(stub.values()).hasSize(KEYS);
+            assertThat(stub.values().values()).allMatch(value -> value.length == 50);
             assertThat(result.errors()).isEmpty();
             assertThat(result.missing()).isZero();
             assertThat(result.operations()).isPositive().isEqualTo(result.reads().count());
@@ -55,10 +55,10 @@ class LoadRunTest {
 
     @Test
     void anUnknownHostEndsTheRun() throws Exception {
-        try (KeyValueStub one = new KeyValueStub(n -> 0)) {
+        try (KeyValueStub stub = new KeyValueStub(n -> 0)) {
             URI nowhere = URI.create("http://nowhere.invalid:9001");
 
-            assertThatThrownBy(() -> run(YcsbWorkload.W, true, one.uri(), nowhere))
+            assertThatThrownBy(() -> run(YcsbWorkload.W, true, stub.uri(), nowhere))
                     .isInstanceOf(CommandException.class)
                     .hasMessage("the host of http://nowhere.invalid:9001 is unknown.");
         }
@@ -66,12 +66,12 @@ class LoadRunTest {
 
     @Test
     void allTargetsAreAskedInTurn() throws Exception {
-        try (KeyValueStub one = new KeyValueStub(n -> 0);
+        try (KeyValueStub stub = new KeyValueStub(n -> 0);
                 KeyValueStub two = new KeyValueStub(n -> 0)) {
-            BenchResult result = run(YcsbWorkload.W, true, one.uri(), two.uri());
+            BenchResult result = run(YcsbWorkload.W, true, stub.uri(), two.uri());
 
             assertThat(result.errors()).isEmpty();
-            assertThat(one.requests()).isCloseTo(two.requests(), Percentage.withPercentage(20));
+            assertThat(stub.requests()).isCloseTo(two.requests(), Percentage.withPercentage(20));
         }
     }
 
@@ -89,9 +89,9 @@ class LoadRunTest {
 
     @Test
     void aTargetThatIsNotThereIsAnErrorForEachOfItsRequests() throws Exception {
-        try (KeyValueStub one = new KeyValueStub(n -> 0)) {
+        try (KeyValueStub stub = new KeyValueStub(n -> 0)) {
             URI nobody = URI.create("http://127.0.0.1:1");
-            BenchResult result = run(YcsbWorkload.W, false, one.uri(), nobody);
+            BenchResult result = run(YcsbWorkload.W, false, stub.uri(), nobody);
 
             assertThat(result.errorCount()).isPositive();
             assertThat(result.errors().keySet()).allMatch(reason -> reason.endsWith("127.0.0.1:1"));
@@ -101,12 +101,12 @@ class LoadRunTest {
 
     @Test
     void aSilentTargetIsAnErrorAndDoesNotDelayTheEnd() throws Exception {
-        try (KeyValueStub one = new KeyValueStub(n -> 0);
+        try (KeyValueStub stub = new KeyValueStub(n -> 0);
                 ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             URI nobody = URI.create("http://127.0.0.1:" + silent.getLocalPort());
             long from = System.nanoTime();
 
-            BenchResult result = run(YcsbWorkload.W, false, one.uri(), nobody);
+            BenchResult result = run(YcsbWorkload.W, false, stub.uri(), nobody);
 
             assertThat(Duration.ofNanos(System.nanoTime() - from)).isLessThan(options.timeout);
             assertThat(result.operations()).isPositive();
@@ -146,8 +146,8 @@ class LoadRunTest {
     @Test
     void anOpenLoopKeepsItsRate() throws Exception {
         options.rate = 100;
-        try (KeyValueStub one = new KeyValueStub(n -> 0)) {
-            BenchResult result = run(YcsbWorkload.A, true, one.uri());
+        try (KeyValueStub stub = new KeyValueStub(n -> 0)) {
+            BenchResult result = run(YcsbWorkload.A, true, stub.uri());
 
             assertThat(result.throughput()).isBetween(50.0, 115.0);
             assertThat(result.corrected()).isTrue();
@@ -156,11 +156,11 @@ class LoadRunTest {
 
     @Test
     void readModifyWriteCountsAsOneWrite() throws Exception {
-        try (KeyValueStub one = new KeyValueStub(n -> 0)) {
-            BenchResult result = run(YcsbWorkload.F, true, one.uri());
+        try (KeyValueStub stub = new KeyValueStub(n -> 0)) {
+            BenchResult result = run(YcsbWorkload.F, true, stub.uri());
 
             assertThat(result.errors()).isEmpty();
-            assertThat((long) one.requests())
+            assertThat((long) stub.requests())
                     .isGreaterThanOrEqualTo(
                             KEYS + result.reads().count() + 2 * result.writes().count());
         }

@@ -133,7 +133,7 @@ class ImportTest extends CommandLineFixture {
     }
 
     @Test
-    void whatANodeRefusesStopsItAtThatLine() throws IOException {
+    void anImportStopsAtTheLineThatANodeRefuses() throws IOException {
         try (KeyValueStub stub = new KeyValueStub(n -> n == 5 ? 413 : 0)) {
             assertThat(take(stub, GOOD + GOOD)).isEqualTo(2);
             assertOneSentence(

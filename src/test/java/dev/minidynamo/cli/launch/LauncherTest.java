@@ -30,7 +30,7 @@ class LauncherTest {
     }
 
     @Test
-    void aPersonIsToldWhichJavaIsNeededAndWhereItLooked() {
+    void theErrorNamesTheNeededJavaAndTheSearchedFolders() {
         assertThat(Launcher.noSuitableJava())
                 .startsWith("Mini Dynamo needs Java 25 or newer, but this is Java ")
                 .contains("JAVA_HOME", "/usr/lib/jvm");

@@ -63,8 +63,8 @@ class ClusterSnapshotTest {
     }
 
     private static Map<String, Object> missing(String peer) {
-        Map<String, String> heard = Map.of("id", peer, "liveness", "DOWN");
-        return Map.of("peers", Map.of("peers", List.of(heard)));
+        Map<String, String> peerStatus = Map.of("id", peer, "liveness", "DOWN");
+        return Map.of("peers", Map.of("peers", List.of(peerStatus)));
     }
 
     @Test

@@ -106,9 +106,9 @@ class ClusterHealthFactsTest {
         assertThat(sentence(moving)).endsWith("can lose 1 node until n4 has caught up");
         assertThat(new ClusterHealthFacts(moving).level()).isEqualTo("degraded");
 
-        ClusterSnapshot one =
+        ClusterSnapshot snapshot =
                 snapshot(NodeCondition.UP, NodeCondition.UP, NodeCondition.DOWN, NodeCondition.UP);
-        assertThat(sentence(told(one, "n4", waiting(one, 0, Ring.PARTITIONS - 1))))
+        assertThat(sentence(told(snapshot, "n4", waiting(snapshot, 0, Ring.PARTITIONS - 1))))
                 .endsWith("can lose 0 more nodes until n4 has caught up");
     }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class DebugResponseBuilderTest {
 
     @Test
-    void theTickOfSnapshotsTellsTheIntervalThatWasGiven() {
+    void theSnapshotTickReportsTheConfiguredInterval() {
         StoreOptions options = StoreOptions.defaults("test", new NodeId("n1"));
         assertThat(DebugResponseBuilder.snapshotTick(options))
                 .isEqualTo("every 67108864 bytes of log");

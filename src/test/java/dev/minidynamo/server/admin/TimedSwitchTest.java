@@ -40,7 +40,7 @@ class TimedSwitchTest {
                     state::set);
 
     @Test
-    void whatIsSetForAWhileIsAsBeforeWhenItIsOver() {
+    void aTemporarySettingIsRestoredWhenItEnds() {
         enabled.setFor(60, false);
         assertThat(state).isFalse();
         timers.get(60_000L).run();

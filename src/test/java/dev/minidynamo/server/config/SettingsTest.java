@@ -174,7 +174,8 @@ class SettingsTest {
                 "max-value-bytes|7340033|max-value-bytes is \"7340033\"; it must be a whole number"
                         + " from 1 to 7340032.",
             })
-    void aWrongValueIsToldWithItsNameAndWhatIsAccepted(String name, String value, String sentence) {
+    void anInvalidValueIsReportedWithItsNameAndTheAcceptedValues(
+            String name, String value, String sentence) {
         assertThatThrownBy(() -> given(name, value))
                 .satisfies(e -> assertThat(sentenceOf(e)).isEqualTo(sentence));
     }

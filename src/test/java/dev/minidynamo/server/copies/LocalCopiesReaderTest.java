@@ -46,7 +46,7 @@ class LocalCopiesReaderTest {
 
     @BeforeEach
     void theNodeIsAlone() {
-        script.cluster.observe(new SimClusterListener() {});
+        script.cluster.setListener(new SimClusterListener() {});
         script.node(1).endFor(SimNode.End.KILL, 10_000_000);
         script.node(2).endFor(SimNode.End.KILL, 10_000_000);
         reader = new LocalCopiesReader(node());

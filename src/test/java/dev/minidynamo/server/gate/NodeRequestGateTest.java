@@ -166,7 +166,7 @@ class NodeRequestGateTest {
     }
 
     @Test
-    void whoShowsTheTokenMayUseAnyName() throws IOException {
+    void aClientWithTheTokenMayUseAnyHostName() throws IOException {
         assertThat(ofHost("kv.example", guarded, "/kv/none", TOKEN).status()).isEqualTo(404);
     }
 

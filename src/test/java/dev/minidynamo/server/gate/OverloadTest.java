@@ -58,7 +58,7 @@ class OverloadTest {
     }
 
     @Test
-    void whatIsOverTheBoundIsToldSoAndDidNothing() {
+    void aRequestBeyondTheLimitIsRefusedWithoutEffect() {
         node.replica.silent = true;
         var held = CompletableFuture.allOf(hold("/kv/a?timeout=3000"), hold("/kv/b?timeout=3000"));
         await().until(() -> send("GET", "/kv/c?timeout=1", 0).text().contains("overloaded"));

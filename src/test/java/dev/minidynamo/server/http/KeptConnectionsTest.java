@@ -184,7 +184,7 @@ class KeptConnectionsTest {
     }
 
     @Test
-    void whatComesBeforeTheAnswerWaitsForIt() throws IOException {
+    void aPipelinedRequestWaitsForTheEarlierAnswer() throws IOException {
         node.replica.silent = true;
         try (RawHttp.Kept connection = connect()) {
             connection.send(request("GET", "/kv/slow", "", ""));
@@ -196,7 +196,7 @@ class KeptConnectionsTest {
     }
 
     @Test
-    void whoReadsSlowlyGetsAllOfALongValue() throws IOException {
+    void aSlowReaderGetsAllOfALongValue() throws IOException {
         String value = "0123456789abcdef".repeat(1 << 16);
         try (RawHttp.Kept connection = connect()) {
             send(connection, request("PUT", "/kv/long", "", value));
@@ -231,22 +231,22 @@ class KeptConnectionsTest {
     }
 
     @Test
-    void whatIsMoreThanTheNodeTakesOnIsTurnedAway() throws IOException {
+    void requestsBeyondTheCapacityOfTheNodeAreRefused() throws IOException {
         node.replica.silent = true;
         List<RawHttp.Kept> held = new ArrayList<>();
         try (RawHttp.Kept connection = connect()) {
             for (int i = 0; i < OPERATIONS; i++) {
-                RawHttp.Kept one = connect();
-                held.add(one);
-                one.send(request("GET", "/kv/held", "", ""));
+                RawHttp.Kept kept = connect();
+                held.add(kept);
+                kept.send(request("GET", "/kv/held", "", ""));
             }
             await().until(() -> {
                 RawHttp.Answer answer = send(connection, request("PUT", "/kv/a", "", "v"));
                 return answer.text().contains("overloaded");
             });
-            for (RawHttp.Kept one : held) {
-                assertThat(one.answer().status()).isEqualTo(503);
-                one.close();
+            for (RawHttp.Kept kept : held) {
+                assertThat(kept.answer().status()).isEqualTo(503);
+                kept.close();
             }
             node.replica.silent = false;
             assertThat(send(connection, request("PUT", "/kv/a", "", "v")).status()).isEqualTo(204);
@@ -284,7 +284,7 @@ class KeptConnectionsTest {
     }
 
     @Test
-    void whatTheNodeDoesNotDoInTimeIsToldSo() throws IOException {
+    void aTimeoutOfTheNodeIsReported() throws IOException {
         node.replica.silent = true;
         try (RawHttp.Kept connection = connect()) {
             String body = "{\"key\":\"a\"}";

@@ -101,7 +101,7 @@ class ConditionalRequestsTest extends AbstractOneNodeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/kv/cached", "/kv/absent", "/kv?prefix=", "/kv/cached?r=1", "/health"})
-    void whoeverKeepsAnAnswerMustAskWhetherItStillHolds(String target) throws IOException {
+    void aCachedAnswerMustBeRevalidated(String target) throws IOException {
         put("/kv/cached", "v");
         assertThat(get(target).header("Cache-Control")).isEqualTo("no-cache");
     }

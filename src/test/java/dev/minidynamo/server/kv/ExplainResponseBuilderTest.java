@@ -59,13 +59,13 @@ class ExplainResponseBuilderTest {
     }
 
     @Test
-    void shortValuesAreToldWithWhatReplacesThem() {
+    void shortValuesAreReportedWithTheirContext() {
         assertThat(two(1_000).siblings()).hasSize(2);
         assertThat(two(1_000).context()).isNotNull();
     }
 
     @Test
-    void ofLongValuesOnlyTheLengthIsTold() {
+    void onlyTheLengthOfALongValueIsReported() {
         assertThat(two(40_000).valueBytes()).isEqualTo(80_000);
         assertThat(JsonMapping.MAPPER.writeValueAsString(two(40_000)))
                 .doesNotContain("siblings", "context", "valueBase64");

@@ -163,7 +163,7 @@ class KeyValueTest extends AbstractOneNodeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/kv/there", "/kv/there?r=1", "/kv?key=there", "/kv"})
-    void whoAsksForItsOptionsIsToldTheMethods(String target) throws IOException {
+    void optionsListsTheMethods(String target) throws IOException {
         RawHttp.Answer answer = send("OPTIONS", target, "", new byte[0]);
 
         assertThat(answer.status()).isEqualTo(200);

@@ -45,7 +45,7 @@ class NodeStatusSamplerTest {
     }
 
     @Test
-    void aLoopThatAnswersNothingForSecondsIsToldFromOneThatIsLate() {
+    void aStuckLoopIsDistinguishedFromALateOne() {
         assertThat(samples.latestUnlessHung()).isNotNull();
         hung = true;
         seconds += 60;

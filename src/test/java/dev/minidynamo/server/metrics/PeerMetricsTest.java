@@ -30,7 +30,7 @@ class PeerMetricsTest {
     }
 
     @Test
-    void whoJoinsHasMetricsAndWhoHasLeftHasNone() {
+    void aPeerHasMetricsFromItsJoinUntilItLeaves() {
         PeerMetrics metrics = new PeerMetrics(registry, new NodeStatusSampler(null, null, null));
         metrics.setPeers(List.of(N2, N3));
         int ofTwo = registry.getMeters().size();

@@ -160,7 +160,7 @@ class HttpTransportTest {
     }
 
     @Test
-    void whateverWaitsGoesInOnePost() throws InterruptedException {
+    void allQueuedRequestsGoInOnePost() throws InterruptedException {
         holdTheFirstBatch();
         List<BlockingQueue<Reply>> waiting = new ArrayList<>();
         for (int i = 0; i < 300; i++) {
@@ -297,8 +297,7 @@ class HttpTransportTest {
     }
 
     @Test
-    void whatASlowLinkHoldsUpForTooLongIsGivenUpAndHoldsUpNothingElse()
-            throws InterruptedException {
+    void aRequestTimesOutOnASlowLinkWithoutDelayingOthers() throws InterruptedException {
         node.faults.put(N2, false, 60_000, 0, 60);
         assertThat(first(node.ping(N2, 100)))
                 .isInstanceOfSatisfying(

@@ -152,7 +152,7 @@ class ReplicationControllerTest {
     }
 
     @Test
-    void whatIsNotDoneInItsTimeIsSaidToBeOverdue() throws Exception {
+    void aRequestThatMissesItsDeadlineIsReportedAsOverdue() throws Exception {
         second.replica.silent = true;
         BatchAnswer answer = post(good(), 100, new Request.Ping(1), new Request.Ping(2));
         assertThat(((BatchAnswer.Replies) answer).replies())

@@ -30,14 +30,14 @@ class RingMismatchTrackerTest {
     }
 
     @Test
-    void whoIsNoPeerAnyMoreHasNoOtherRing() {
+    void theMismatchOfARemovedPeerIsForgotten() {
         rings.refused(N2, "n2 has another ring");
         rings.forget(N2);
         assertThat(rings.peers()).isEmpty();
     }
 
     @Test
-    void aRingThatStaysAnotherIsToldOnceAndSoIsItsEnd(CapturedOutput output) {
+    void aLastingMismatchAndItsEndAreEachLoggedOnce(CapturedOutput output) {
         for (int i = 0; i < 9; i++) {
             rings.refused(N2, "n2 has another ring");
             now += SECOND;

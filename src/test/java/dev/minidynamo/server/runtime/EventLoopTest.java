@@ -79,7 +79,7 @@ class EventLoopTest {
     }
 
     @Test
-    void whatWaitsForAnIdleLoopComesAfterAllThatThereIsToDo() {
+    void anIdleTaskRunsAfterAllOtherTasks() {
         List<String> ran = new CopyOnWriteArrayList<>();
         loop.execute(() -> {
             loop.whenIdle(() -> ran.add("idle"));
@@ -205,7 +205,7 @@ class EventLoopTest {
     }
 
     @Test
-    void whatARequestCausesEndsTheRequestAlone() throws InterruptedException {
+    void anExceptionInARequestEndsOnlyThatRequest() throws InterruptedException {
         List<Boolean> well = new CopyOnWriteArrayList<>();
         loop.execute(() -> well.add(loop.attempt(() -> overflow(0))));
         loop.execute(() -> well.add(loop.attempt(() -> fail("planted"))));

@@ -27,7 +27,7 @@ class AbsentFallbackDropsTheLastCopyTest {
     @Test
     void aWriteSurvivesTheLossOfOneDisk() {
         SimScript script = new SimScript(4, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
-        script.cluster.observe(new SimClusterListener() {});
+        script.cluster.setListener(new SimClusterListener() {});
         Key key = SimClusterSpec.key(0);
         List<Integer> order = script.order(0);
         int owner = order.get(0);

@@ -29,7 +29,7 @@ class BackupPassesWithOnePeerTest {
     @Test
     void anOldBackupDoesNotCount() {
         SimScript script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
-        script.cluster.observe(new SimClusterListener() {});
+        script.cluster.setListener(new SimClusterListener() {});
         Key key = SimClusterSpec.key(0);
         script.run(1_000);
         new FaultInjector(script.cluster)

@@ -149,7 +149,8 @@ class ClocksSetBackTest {
     @DisplayName("P14: of two values that are to live for a while both stay")
     void siblingsLiveAsLongAsTheyAreTo() {
         SimScript script = afterAYearAhead();
-        script.cluster.observe(new SimClusterListener() {}); // which would look for ordinary keys
+        script.cluster.setListener(
+                new SimClusterListener() {}); // which would look for ordinary keys
         Key key = Key.utf8(SimClusterSpec.SIBLINGS + 1);
         putFor(script, key, "milk", 5_000);
         putFor(script, key, "bread", 5_000);
@@ -202,7 +203,7 @@ class ClocksSetBackTest {
 
     @Test
     @DisplayName("P8: a node that was ahead while it was alone, and wrote nothing, is not followed")
-    void whoWroteNothingIsNotFollowed() {
+    void theClockOfANodeThatWroteNothingIsNotFollowed() {
         SimScript script = SimScript.withClocksAhead(3, 3, 2, 2, YEAR);
         script.node(0).boot();
         script.run(15_000);

@@ -27,7 +27,7 @@ class CutOffStartIsForeverTest {
     @ValueSource(ints = {2_000, 4_000})
     void twoConnectedOwnersServeStrictRequests(int lateMillis) {
         SimScript script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
-        script.cluster.observe(new SimClusterListener() {});
+        script.cluster.setListener(new SimClusterListener() {});
         Key key = SimClusterSpec.key(0);
         assertThat(script.put(0, key, 2, QuorumMode.STRICT))
                 .isInstanceOf(WriteOutcome.Written.class);

@@ -30,7 +30,7 @@ class CutOffStartTest {
 
     @BeforeEach
     void observeNothing() {
-        script.cluster.observe(new SimClusterListener() {});
+        script.cluster.setListener(new SimClusterListener() {});
     }
 
     private ReadEligibility mayAnswer(int node) {

@@ -39,7 +39,7 @@ class LateHintAfterReapingTest {
         int target = order.get(2);
         int fallback = order.get(3);
         boolean[] delayed = {false};
-        script.cluster.observe(
+        script.cluster.setListener(
                 new SimClusterListener() {
                     @Override
                     public void asked(SimNode from, SimNode to, Request request) {

@@ -88,7 +88,7 @@ class NetworkFailuresTest extends FailingCluster {
     @DisplayName("The network splits, four nodes: a cart keeps the values of both sides")
     void fourNodesSplitWithACart() {
         start(4);
-        cluster.cluster.observe(new SimClusterListener() {}); // Watch knows no siblings
+        cluster.cluster.setListener(new SimClusterListener() {}); // Watch knows no siblings
         Key cart = Key.utf8(SimClusterSpec.SIBLINGS + "ann");
         split(List.of(0, 1), List.of(2, 3), true);
         assertThat(cluster.write(nodes.get(0), cart, "milk", null))

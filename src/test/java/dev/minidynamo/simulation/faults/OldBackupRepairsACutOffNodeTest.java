@@ -32,7 +32,7 @@ class OldBackupRepairsACutOffNodeTest {
     @ValueSource(ints = {1_000, 5_000})
     void aDeletedValueStaysDeleted(int earlierMillis) {
         SimScript script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
-        script.cluster.observe(new SimClusterListener() {});
+        script.cluster.setListener(new SimClusterListener() {});
         Key key = SimClusterSpec.key(0);
         assertThat(script.put(0, key, 3, QuorumMode.STRICT))
                 .isInstanceOf(WriteOutcome.Written.class);

@@ -33,7 +33,7 @@ class OldBackupTest {
 
     @BeforeEach
     void observeNothing() {
-        script.cluster.observe(new SimClusterListener() {});
+        script.cluster.setListener(new SimClusterListener() {});
     }
 
     /** Copies the disk of a node now, and brings the copy back when the time is over. */

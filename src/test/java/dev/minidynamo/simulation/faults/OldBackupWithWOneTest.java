@@ -26,7 +26,7 @@ class OldBackupWithWOneTest {
     @CsvSource({"2, 2", "3, 1", "1, 1"})
     void aDeletedValueStaysDeleted(int r, int w) {
         SimScript script = new SimScript(3, 3, r, w, SimClusterSpec.Comparison.ALWAYS);
-        script.cluster.observe(new SimClusterListener() {});
+        script.cluster.setListener(new SimClusterListener() {});
         Key key = SimClusterSpec.key(0);
         assertThat(script.put(0, key, 3, QuorumMode.STRICT))
                 .isInstanceOf(WriteOutcome.Written.class);

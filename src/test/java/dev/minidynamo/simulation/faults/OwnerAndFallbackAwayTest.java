@@ -29,7 +29,7 @@ class OwnerAndFallbackAwayTest {
     @ParameterizedTest(name = "the owner returns {0} ms later, and has missed {1} writes")
     @CsvSource({"15000, 1500", "0, 1500"})
     void aWriteOnTwoDisksSurvives(long laterMillis, int missed) {
-        script.cluster.observe(new SimClusterListener() {});
+        script.cluster.setListener(new SimClusterListener() {});
         Key key = SimClusterSpec.key(0);
         List<Integer> order = script.order(0);
         int owner = order.get(0);

@@ -36,7 +36,7 @@ class ReapingOvertakenByAHintTest {
     void aDeletedValueStaysDeleted(int downMillis) {
         SimScript script =
                 new SimScript(6, 1, 3, 2, 2, SimClusterSpec.Comparison.SELDOM, SyncMode.ALWAYS);
-        script.cluster.observe(new SimClusterListener() {});
+        script.cluster.setListener(new SimClusterListener() {});
         Ring before = SimCluster.ring(script.cluster.spec.config(0b011111));
         Ring after = SimCluster.ring(script.cluster.spec.config(0b111111));
         Key key =
@@ -68,7 +68,7 @@ class ReapingOvertakenByAHintTest {
         script.join(fallback, target);
         script.run(2_000);
         boolean[] asked = {false};
-        script.cluster.observe(
+        script.cluster.setListener(
                 new SimClusterListener() {
                     @Override
                     public void asked(SimNode from, SimNode to, Request request) {

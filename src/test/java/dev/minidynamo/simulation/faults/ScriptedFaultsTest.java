@@ -247,7 +247,7 @@ class ScriptedFaultsTest {
     @ParameterizedTest(name = "N={0}, R={1}, W={2}, written before: {3}")
     @CsvSource({"3, 2, 2, true", "3, 1, 3, true", "3, 2, 2, false", "3, 1, 3, false"})
     @DisplayName("P5: while some nodes have another nodes.json, all answer what was written last")
-    void whoHasTheOldFileAnswersWhatWasWrittenLast(int n, int r, int w, boolean written) {
+    void aNodeWithTheOldFileReturnsTheLatestWrite(int n, int r, int w, boolean written) {
         SimScript script = new SimScript(4, n, r, w, SimClusterSpec.Comparison.ALWAYS);
         List<Integer> order = script.order(0);
         int joins = order.getFirst();
@@ -371,13 +371,13 @@ class ScriptedFaultsTest {
 
     private static boolean isLiveAt(SimScript script, List<Integer> nodes, Key key) {
         return nodes.stream()
-                .map(i -> script.node(i).node().store().meta(key))
+                .map(i -> script.node(i).node().store().entry(key))
                 .anyMatch(meta -> meta != null && !meta.tombstone());
     }
 
     @Test
     @DisplayName("P12: what waits for a disk that hangs is bounded, and hinted elsewhere")
-    void whatWaitsForAHangingDiskIsBounded() {
+    void theQueueOfAHangingDiskIsBounded() {
         SimScript script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
         script.node(0).disk().setSyncMillis(3_600_000);
         int written = 0;

@@ -35,7 +35,7 @@ class StrictReadAfterAPowerLossTest {
 
     private static int missedOfTen(SyncMode sync) {
         SimScript script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.SELDOM, sync);
-        script.cluster.observe(new SimClusterListener() {});
+        script.cluster.setListener(new SimClusterListener() {});
         int missed = 0;
         for (int i = 0; i < 10; i++) {
             Key key = SimClusterSpec.key(i);

@@ -27,7 +27,7 @@ class UpgradeTest {
     private static WriteOutcome releasedPut(SimScript script, int at) {
         WriteOutcome first = script.put(at, KEY, QUORUM, QuorumMode.SLOPPY);
         boolean superseded =
-                first.replicas().stream().anyMatch(one -> one.answer() == Kind.SUPERSEDED);
+                first.replicas().stream().anyMatch(answer -> answer.answer() == Kind.SUPERSEDED);
         return superseded ? script.put(at, KEY, QUORUM, QuorumMode.SLOPPY) : first;
     }
 

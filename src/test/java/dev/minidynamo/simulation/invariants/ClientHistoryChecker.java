@@ -132,7 +132,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
                                 ? monitor.heldByAll().held(0, key)
                                 : null);
         operation.deletedEverywhere = monitor.heldByAll().deleted(target.ring(), key);
-        operation.stampFloor = monitor.stamps().lastOf(target);
+        operation.stampFloor = monitor.timestampChecker().lastOf(target);
         operations.put(request.id(), operation);
         if (PlanQueries.mustBeServed(request)) {
             cluster.nodes.stream()
@@ -192,7 +192,8 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
     private void wrote(RecordedOperation operation, WriteOutcome outcome) {
         operation.written = outcome;
         operation.waitedForHintLog =
-                outcome.replicas().stream().anyMatch(one -> isCreatingHintLog(operation, one));
+                outcome.replicas().stream()
+                        .anyMatch(answer -> isCreatingHintLog(operation, answer));
         ended(operation);
         saysWhatItWas(operation, outcome.rounds().strict());
         if (outcome instanceof WriteOutcome.Written done) {
@@ -320,10 +321,10 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
     private boolean comesFromHiddenLoss(ReadOutcome outcome) {
         return PlanQueries.hidesLostData(cluster.plan)
                 && outcome.replicas().stream()
-                        .filter(one -> one.answer() == Kind.MISSING)
-                        .anyMatch(one ->
+                        .filter(answer -> answer.answer() == Kind.MISSING)
+                        .anyMatch(answer ->
                                 monitor.isLost(
-                                        cluster.nodes.get(SimClusterSpec.index(one.node()))));
+                                        cluster.nodes.get(SimClusterSpec.index(answer.node()))));
     }
 
     private void check(RecordedOperation operation, Cell cell, ReadOutcome outcome) {
@@ -350,7 +351,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
     private void checkExpiry(RecordedOperation operation, Cell.Live cell, boolean gone) {
         Node asked = cluster.nodes.get(operation.request.node()).node();
         boolean knowsTheTime = asked != null && asked.failureDetector().knownClocks() >= 1;
-        long late = monitor.stamps().nowMillis() - cell.deadSinceMillis();
+        long late = monitor.timestampChecker().nowMillis() - cell.deadSinceMillis();
         InvariantViolation.check(
                 !knowsTheTime
                         || PlanQueries.manyClocksAreWrong(cluster.plan)

@@ -47,7 +47,7 @@ public final class ConvergenceChecker {
 
     /** What still keeps the cluster from having converged; empty if nothing does. */
     public String pending() {
-        if (!cluster.hasWishedRing()) {
+        if (!cluster.hasDesiredRing()) {
             return "the ring is not yet as wished";
         }
         for (SimNode node : cluster.members()) {
@@ -104,7 +104,7 @@ public final class ConvergenceChecker {
     }
 
     private static IndexEntry meta(SimNode node, Key key) {
-        return node.node().store().meta(key);
+        return node.node().store().entry(key);
     }
 
     private static Version version(IndexEntry meta) {

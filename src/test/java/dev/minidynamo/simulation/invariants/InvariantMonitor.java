@@ -37,7 +37,7 @@ public final class InvariantMonitor implements SimClusterListener {
     private final LostWriteChecker lostWrites;
     private final DurabilityChecker durability;
     private final StoreHistoryChecker stores;
-    private final TimestampChecker stamps;
+    private final TimestampChecker timestampChecker;
 
     public InvariantMonitor(SimCluster cluster) {
         this.cluster = cluster;
@@ -47,7 +47,7 @@ public final class InvariantMonitor implements SimClusterListener {
         this.history = new ClientHistoryChecker(cluster, this);
         this.lostWrites = new LostWriteChecker(cluster, this);
         this.heldByAll = new CommonVersionTracker(cluster, this);
-        this.stamps = new TimestampChecker(cluster);
+        this.timestampChecker = new TimestampChecker(cluster);
     }
 
     VersionContentChecker versions() {
@@ -145,8 +145,8 @@ public final class InvariantMonitor implements SimClusterListener {
         return heldByAll;
     }
 
-    TimestampChecker stamps() {
-        return stamps;
+    TimestampChecker timestampChecker() {
+        return timestampChecker;
     }
 
     // ---- processes
@@ -169,7 +169,7 @@ public final class InvariantMonitor implements SimClusterListener {
     @Override
     public void givesUp(SimNode node, String why) {
         InvariantViolation.check(
-                node.faults.gaveAny() || isLost(node),
+                node.faults.hasInjectedAny() || isLost(node),
                 "P9",
                 () -> node.id + " stops, though its disk gave no error: " + why);
     }
@@ -221,7 +221,7 @@ public final class InvariantMonitor implements SimClusterListener {
 
     /** Called after every event. */
     public void afterEvent() {
-        stamps.afterEvent();
+        timestampChecker.afterEvent();
         stores.afterEvent();
         unsynced().afterEvent();
         lostWrites.afterEvent();
@@ -261,7 +261,7 @@ public final class InvariantMonitor implements SimClusterListener {
 
     /** What a message or an answer has told of a key. */
     void saw(Key key, Cell cell) {
-        stamps.saw(cell.version());
+        timestampChecker.saw(cell.version());
         versions.saw(key, cell);
     }
 }

@@ -63,22 +63,26 @@ public final class SiblingBoundsChecker implements SimClusterListener {
     }
 
     public void afterEvent() {
-        for (Stored one : unchecked) {
-            check(one, one.copy.values().size(), (owners + nodes) * limits.maxValues(), "values");
-            check(one, one.copy.valueBytes(), (owners + nodes) * limits.maxBytes(), "bytes");
+        for (Stored stored : unchecked) {
             check(
-                    one,
-                    one.copy.seen().size(),
+                    stored,
+                    stored.copy.values().size(),
+                    (owners + nodes) * limits.maxValues(),
+                    "values");
+            check(stored, stored.copy.valueBytes(), (owners + nodes) * limits.maxBytes(), "bytes");
+            check(
+                    stored,
+                    stored.copy.seen().size(),
                     owners * limits.maxVectorEntries() + nodes * limits.maxValues(),
                     "entries in its vector");
         }
         unchecked.clear();
     }
 
-    private void check(Stored one, int size, int bound, String what) {
+    private void check(Stored stored, int size, int bound, String what) {
         InvariantViolation.check(
                 size <= bound,
                 "S5",
-                () -> one.key + " has " + size + " " + what + " at " + one.node.id);
+                () -> stored.key + " has " + size + " " + what + " at " + stored.node.id);
     }
 }

@@ -100,7 +100,7 @@ final class StoreHistoryChecker {
         running.store().onChange((leaf, before, after) -> changes.add(new Change(node, leaf)));
         for (Key key : cluster.keys) {
             staysGone(node, key, running.store().version(key));
-            look(node, running, key);
+            inspect(node, running, key);
         }
         changes.clear();
     }
@@ -142,7 +142,7 @@ final class StoreHistoryChecker {
             }
             for (Key key : cluster.keys) {
                 if (key.token() >>> 48 == change.leaf) {
-                    look(change.node, node, key);
+                    inspect(change.node, node, key);
                 }
             }
         }
@@ -163,9 +163,9 @@ final class StoreHistoryChecker {
                 () -> node.id + " had nothing of " + key + ", and after a restart " + found);
     }
 
-    private void look(SimNode node, Node running, Key key) {
+    private void inspect(SimNode node, Node running, Key key) {
         Held before = held.get(node.index).get(key);
-        IndexEntry meta = running.store().meta(key);
+        IndexEntry meta = running.store().entry(key);
         if (meta == null) {
             holdsNothing(node, key, before);
         } else {
@@ -202,7 +202,7 @@ final class StoreHistoryChecker {
         held.get(node.index).put(key, new Held(version, meta.deadSinceMillis()));
         monitor.versions().held(node, running, meta);
         notDeletedBefore(node, key, version, meta.tombstone());
-        monitor.stamps().notFromTheFuture(node, key, version);
+        monitor.timestampChecker().notFromTheFuture(node, key, version);
         if (!destroyed.get(node.index)
                 || running.store().holds(key, version)) { // not a damaged record
             durability.shows(node, key, version);
@@ -230,7 +230,7 @@ final class StoreHistoryChecker {
                                 + key
                                 + "; all owners held at the most "
                                 + everywhere);
-        long age = monitor.stamps().nowMillis() - before.deadSinceMillis;
+        long age = monitor.timestampChecker().nowMillis() - before.deadSinceMillis;
         InvariantViolation.check(
                 age + REAP_SLACK_MILLIS >= SimNodeOptions.GRACE_MILLIS
                         || PlanQueries.manyClocksAreWrong(cluster.plan),

@@ -59,9 +59,9 @@ public final class StrictHistoryChecker {
         }
     }
 
-    private void add(LinearizabilityChecker oneCopy, Told one) {
-        RecordedOperation operation = one.operation;
-        List<Version> possible = new ArrayList<>(one.forgotten);
+    private void add(LinearizabilityChecker oneCopy, Told told) {
+        RecordedOperation operation = told.operation;
+        List<Version> possible = new ArrayList<>(told.forgotten);
         if (operation.version() != null) {
             possible.addFirst(operation.version());
         }

@@ -34,7 +34,7 @@ class FaultsDuringAJoinTest {
     private final Key key = StrictReadsDuringAJoinTest.keyThatMoves(script);
 
     FaultsDuringAJoinTest() {
-        script.cluster.observe(new SimClusterListener() {});
+        script.cluster.setListener(new SimClusterListener() {});
     }
 
     private void isWritten(int at, Key key, String text, Siblings context) {

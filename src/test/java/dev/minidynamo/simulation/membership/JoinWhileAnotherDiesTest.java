@@ -42,7 +42,7 @@ class JoinWhileAnotherDiesTest {
     }
 
     private void joinAndKill(int dead) {
-        script.cluster.observe(new SimClusterListener() {});
+        script.cluster.setListener(new SimClusterListener() {});
         assertThat(failures(QuorumMode.STRICT)).isZero();
         script.node(3).bootAsNewcomer();
         script.run(2_000);

@@ -75,7 +75,7 @@ class JoinsTest {
         Join(int number) {
             this.number = number;
             this.random = new SimRandom(number);
-            script.cluster.observe(new SimClusterListener() {});
+            script.cluster.setListener(new SimClusterListener() {});
         }
 
         List<String> staleReads() {

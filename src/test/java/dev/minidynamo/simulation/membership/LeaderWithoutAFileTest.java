@@ -23,7 +23,7 @@ class LeaderWithoutAFileTest {
     @Test
     void theQuorumsOfTheFileComeToHold() {
         SimScript script = new SimScript(4, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
-        script.cluster.observe(new SimClusterListener() {});
+        script.cluster.setListener(new SimClusterListener() {});
         script.node(0).endFor(SimNode.End.KILL, 10_000);
         script.node(0).disk().lose();
         script.run(3_000);

@@ -41,7 +41,7 @@ class NewNodesStartFirstTest {
                         2,
                         SimClusterSpec.Comparison.ALWAYS,
                         SyncMode.ALWAYS);
-        script.cluster.observe(new SimClusterListener() {});
+        script.cluster.setListener(new SimClusterListener() {});
         assertThat(script.put(0, SimClusterSpec.key(1_000), 2, QuorumMode.SLOPPY))
                 .isInstanceOf(WriteOutcome.Written.class);
         List.of(0, 1, 2).forEach(old -> script.node(old).endFor(SimNode.End.KILL, startMillis));

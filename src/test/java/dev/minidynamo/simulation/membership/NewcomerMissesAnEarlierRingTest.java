@@ -49,7 +49,7 @@ class NewcomerMissesAnEarlierRingTest {
 
     @Test
     void aStrictReadFindsWhatAllOwnersHadStored() {
-        script.cluster.observe(new SimClusterListener() {});
+        script.cluster.setListener(new SimClusterListener() {});
         List<Key> keys = IntStream.range(0, KEYS).mapToObj(SimClusterSpec::key).toList();
         keys.forEach(key ->
                 assertThat(script.put(0, key, 3, QuorumMode.STRICT))

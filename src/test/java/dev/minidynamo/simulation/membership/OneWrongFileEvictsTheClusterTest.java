@@ -54,7 +54,7 @@ class OneWrongFileEvictsTheClusterTest {
 
     private static SimScript fiveNodes() {
         SimScript script = new SimScript(5, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
-        script.cluster.observe(new SimClusterListener() {});
+        script.cluster.setListener(new SimClusterListener() {});
         return script;
     }
 

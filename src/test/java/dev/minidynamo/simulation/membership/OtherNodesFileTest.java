@@ -62,7 +62,7 @@ class OtherNodesFileTest {
     void moreNodesHideNoKey() {
         SimScript seven =
                 new SimScript(7, 4, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
-        seven.cluster.observe(new SimClusterListener() {});
+        seven.cluster.setListener(new SimClusterListener() {});
         assertThat(mostMissing(seven, 0b1111111)).isZero();
     }
 

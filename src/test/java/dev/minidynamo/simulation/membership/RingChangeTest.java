@@ -140,7 +140,7 @@ class RingChangeTest {
 
     @Test
     @DisplayName("A member that dies while it leaves can be taken out")
-    void whoDiesWhileItLeavesCanBeTakenOut() {
+    void aNodeThatDiesWhileItLeavesCanBeRemoved() {
         writeAll();
         join();
         assertThat(script.change(2, now -> now.leaving(SimClusterSpec.id(0)))).isEmpty();
@@ -155,7 +155,7 @@ class RingChangeTest {
     @Test
     @DisplayName(
             "Who leaves stays, if another one dies meanwhile and each key needs all the others")
-    void whoLeavesStaysWhereAnotherOneDies() {
+    void aLeavingNodeStaysIfAnotherNodeDies() {
         writeAll();
         join();
         assertThat(script.change(2, now -> now.leaving(SimClusterSpec.id(3)))).isEmpty();
@@ -227,7 +227,7 @@ class RingChangeTest {
 
         assertThat(
                         five.runUntil(
-                                () -> five.cluster.hasWishedRing() && five.isSettled(1, 2, 3, 4),
+                                () -> five.cluster.hasDesiredRing() && five.isSettled(1, 2, 3, 4),
                                 60_000))
                 .isTrue();
     }
@@ -276,7 +276,7 @@ class RingChangeTest {
 
     @Test
     @DisplayName("Of two wishes at once one comes true")
-    void ofTwoWishesAtOnceOneComesTrue() {
+    void oneOfTwoConcurrentRingChangesSucceeds() {
         join();
         List<String> answers = new ArrayList<>();
         for (int at : List.of(1, 2)) {

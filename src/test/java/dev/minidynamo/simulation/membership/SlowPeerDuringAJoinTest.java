@@ -36,7 +36,7 @@ class SlowPeerDuringAJoinTest {
 
     @Test
     void aSlowPeerIsBypassed() {
-        script.cluster.observe(new SimClusterListener() {});
+        script.cluster.setListener(new SimClusterListener() {});
         Ring next = SimCluster.ring(script.cluster.spec.config(0b1111));
         List<Key> keys = IntStream.range(0, 1_000).mapToObj(SimClusterSpec::key).toList();
         keys.forEach(key -> script.put(1, key, 3, QuorumMode.SLOPPY));

@@ -43,7 +43,7 @@ class StrictReadsDuringAJoinTest {
     @Test
     @DisplayName("The second of two strict reads finds a write that ended between them")
     void aStrictReadFindsAWriteThatBeganOnTheRingBefore() {
-        script.cluster.observe(new SimClusterListener() {});
+        script.cluster.setListener(new SimClusterListener() {});
         Key key = keyThatMoves(script);
         script.put(0, key, 2, QuorumMode.STRICT);
         script.node(3).bootAsNewcomer();

@@ -117,16 +117,16 @@ final class ClockMutants {
 
     private static final class ForgetfulClock extends SimNodeFactory.Production {
 
-        private final NodeEnvironment ports;
+        private final NodeEnvironment environment;
 
-        ForgetfulClock(NodeOptions options, NodeEnvironment ports) {
-            super(options, ports);
-            this.ports = ports;
+        ForgetfulClock(NodeOptions options, NodeEnvironment environment) {
+            super(options, environment);
+            this.environment = environment;
         }
 
         @Override
         protected HybridLogicalClock hybridClock(WalStore store) {
-            return new HybridLogicalClock(ports.clock(), 0);
+            return new HybridLogicalClock(environment.clock(), 0);
         }
     }
 
@@ -142,7 +142,7 @@ final class ClockMutants {
         }
 
         private ReadOutcome judged(ReadOutcome outcome) {
-            long now = parts.ports().clock().wallMillis();
+            long now = parts.environment().clock().wallMillis();
             return switch (outcome) {
                 case ReadOutcome.Value(Cell.Live cell, ReplicaAnswersReport rounds)
                         when cell.isDeadAt(now) ->
@@ -163,8 +163,8 @@ final class ClockMutants {
         }
 
         @Override
-        public NodeAssembly assembly(NodeOptions options, NodeEnvironment ports) {
-            return base.assembly(options, ports);
+        public NodeAssembly assembly(NodeOptions options, NodeEnvironment environment) {
+            return base.assembly(options, environment);
         }
 
         @Override
@@ -177,7 +177,7 @@ final class ClockMutants {
     private static final class GrudgingBlueprint implements SimNodeFactory {
 
         @Override
-        public NodeAssembly assembly(NodeOptions options, NodeEnvironment ports) {
+        public NodeAssembly assembly(NodeOptions options, NodeEnvironment environment) {
             Map<NodeId, Boolean> down = new TreeMap<>();
             return sending((real, to, request, priority, timeout, onReply) ->
                             real.send(
@@ -198,7 +198,7 @@ final class ClockMutants {
                                                                 Reply.Failure.UNREACHABLE, "mutant")
                                                         : reply);
                                     }))
-                    .assembly(options, ports);
+                    .assembly(options, environment);
         }
     }
 }

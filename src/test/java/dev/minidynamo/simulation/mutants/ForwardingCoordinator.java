@@ -20,7 +20,10 @@ class ForwardingCoordinator extends QuorumCoordinator {
 
     /** What it needs to send by itself. */
     record Parts(
-            NodeOptions options, NodeEnvironment ports, Ring ring, VersionSource versionSource) {}
+            NodeOptions options,
+            NodeEnvironment environment,
+            Ring ring,
+            VersionSource versionSource) {}
 
     ForwardingCoordinator(QuorumCoordinator real, Parts parts) {
         super(real);

@@ -140,21 +140,21 @@ final class HintMutants {
         all.add(
                 new Mutant(
                         "hints for a node that was removed from nodes.json are thrown away",
-                        assembly((options, ports) ->
+                        assembly((options, environment) ->
                                 new SimNodeFactory.Production(
                                         options,
                                         withDisk(
-                                                ports,
+                                                environment,
                                                 new WithoutStrangers(
-                                                        ports.disk(),
+                                                        environment.disk(),
                                                         SimCluster.ring(options.cluster())))))));
     }
 
     /** A node that passes on what it holds for others, though it may have been deleted. */
     private static final class CheckingNoHints extends SimNodeFactory.Production {
 
-        CheckingNoHints(NodeOptions options, NodeEnvironment ports) {
-            super(options, ports);
+        CheckingNoHints(NodeOptions options, NodeEnvironment environment) {
+            super(options, environment);
         }
 
         @Override

@@ -43,7 +43,7 @@ final class LeakyCoordinator extends ForwardingCoordinator {
         Cell cell = new Cell.Live(version, value.bytes(), value.contentType(), Cell.NEVER);
         for (NodeId node : parts.ring().preferenceList(key).owners()) {
             if (!node.equals(parts.options().self())) {
-                parts.ports()
+                parts.environment()
                         .remote()
                         .send(
                                 node,

@@ -39,12 +39,14 @@ final class MutantSeams {
 
     /** A node whose ports are tampered with. */
     static SimNodeFactory ports(UnaryOperator<NodeEnvironment> change) {
-        return (options, ports) -> new SimNodeFactory.Production(options, change.apply(ports));
+        return (options, environment) ->
+                new SimNodeFactory.Production(options, change.apply(environment));
     }
 
     /** A node with other options. */
     static SimNodeFactory options(UnaryOperator<NodeOptions> change) {
-        return (options, ports) -> new SimNodeFactory.Production(change.apply(options), ports);
+        return (options, environment) ->
+                new SimNodeFactory.Production(change.apply(options), environment);
     }
 
     /** The same options but for these parts'. */
@@ -141,7 +143,7 @@ final class MutantSeams {
     }
 
     static SimNodeFactory replica(Replicating change) {
-        return (options, ports) -> new TamperedReplica(options, ports, change);
+        return (options, environment) -> new TamperedReplica(options, environment, change);
     }
 
     /** A replica that acknowledges such requests before they are durable. */
@@ -160,8 +162,8 @@ final class MutantSeams {
 
         private final Replicating change;
 
-        TamperedReplica(NodeOptions options, NodeEnvironment ports, Replicating change) {
-            super(options, ports);
+        TamperedReplica(NodeOptions options, NodeEnvironment environment, Replicating change) {
+            super(options, environment);
 
             this.change = change;
         }
@@ -201,8 +203,8 @@ final class MutantSeams {
 
     /** A node whose coordinator does something wrong. */
     static SimNodeFactory coordinatedBy(Coordinating change) {
-        return (options, ports) ->
-                new SimNodeFactory.Production(options, ports) {
+        return (options, environment) ->
+                new SimNodeFactory.Production(options, environment) {
                     @Override
                     public QuorumCoordinator quorumCoordinator(
                             Ring ring,
@@ -214,7 +216,7 @@ final class MutantSeams {
                                         ring, transport, failureDetector, versionSource),
                                 new ForwardingCoordinator.Parts(
                                         options,
-                                        ports,
+                                        environment,
                                         SimCluster.ring(options.cluster()),
                                         versionSource));
                     }
@@ -223,7 +225,7 @@ final class MutantSeams {
 
     /** An assembly whose factory methods a mutant overrides. */
     interface Assembling {
-        NodeAssembly make(NodeOptions options, NodeEnvironment ports);
+        NodeAssembly make(NodeOptions options, NodeEnvironment environment);
     }
 
     static SimNodeFactory assembly(Assembling make) {

@@ -172,8 +172,8 @@ final class RepairMutants {
 
     private static final class ServingWhatItGained extends SimNodeFactory.Production {
 
-        ServingWhatItGained(NodeOptions options, NodeEnvironment ports) {
-            super(options, ports);
+        ServingWhatItGained(NodeOptions options, NodeEnvironment environment) {
+            super(options, environment);
         }
 
         @Override
@@ -201,8 +201,8 @@ final class RepairMutants {
 
     private static final class EveryoneOwnsAll extends SimNodeFactory.Production {
 
-        EveryoneOwnsAll(NodeOptions options, NodeEnvironment ports) {
-            super(options, ports);
+        EveryoneOwnsAll(NodeOptions options, NodeEnvironment environment) {
+            super(options, environment);
         }
 
         @Override
@@ -224,13 +224,14 @@ final class RepairMutants {
     /** Nor do its peers tell it that it once had more. */
     private static final class AlwaysSynchronised extends SimNodeFactory.Production {
 
-        AlwaysSynchronised(NodeOptions options, NodeEnvironment ports) {
+        AlwaysSynchronised(NodeOptions options, NodeEnvironment environment) {
             super(
                     options,
                     SimNodeFactory.withRemote(
-                            ports,
+                            environment,
                             (to, request, priority, timeout, onReply) ->
-                                    ports.remote()
+                                    environment
+                                            .remote()
                                             .send(
                                                     to,
                                                     request,
@@ -262,9 +263,9 @@ final class RepairMutants {
         private static final int HALF = 2;
 
         @Override
-        public NodeAssembly assembly(NodeOptions options, NodeEnvironment ports) {
+        public NodeAssembly assembly(NodeOptions options, NodeEnvironment environment) {
             RequestHandler[] own = {null};
-            Transport real = ports.remote();
+            Transport real = environment.remote();
             Transport wrong =
                     (to, request, priority, timeout, onReply) -> {
                         if (!(request instanceof Request.TreeHashes h) || h.level() != LEAF_LEVEL) {
@@ -281,7 +282,8 @@ final class RepairMutants {
                                 };
                         real.send(to, other, priority, timeout, compare);
                     };
-            return new SimNodeFactory.Production(options, SimNodeFactory.withRemote(ports, wrong)) {
+            return new SimNodeFactory.Production(
+                    options, SimNodeFactory.withRemote(environment, wrong)) {
                 @Override
                 protected RequestHandler handler(
                         RequestHandler answering, Ring ring, WalStore store, HintManager hints) {

@@ -40,7 +40,7 @@ final class ReplicaMutants {
                                 return;
                             }
                             parts.store()
-                                    .giveUp(
+                                    .remove(
                                             ((Request.Write) request).key(),
                                             held,
                                             gone -> parts.real().handle(from, request, onReply));
@@ -114,7 +114,7 @@ final class ReplicaMutants {
     private static final class CachingBlueprint implements SimNodeFactory {
 
         @Override
-        public NodeAssembly assembly(NodeOptions options, NodeEnvironment ports) {
+        public NodeAssembly assembly(NodeOptions options, NodeEnvironment environment) {
             Map<Key, Reply> cache = new TreeMap<>();
             return replica(
                             (parts, from, request, onReply) -> {
@@ -138,7 +138,7 @@ final class ReplicaMutants {
                                     parts.real().handle(from, request, onReply);
                                 }
                             })
-                    .assembly(options, ports);
+                    .assembly(options, environment);
         }
     }
 }

@@ -90,18 +90,18 @@ final class RestartMutants {
     }
 
     /** A node that takes r and w from its file {@code ring}, if it has one. */
-    private static NodeAssembly withOldQuorums(NodeOptions o, NodeEnvironment ports) {
-        Membership known = ring(ports);
+    private static NodeAssembly withOldQuorums(NodeOptions o, NodeEnvironment environment) {
+        Membership known = ring(environment);
         ClusterConfig cluster =
                 known == null ? o.cluster() : o.cluster().withQuorumsOf(known.config());
         return new SimNodeFactory.Production(
                 new NodeOptions(
                         o.self(), cluster, o.store(), o.hints(), o.antiEntropy(), o.coordinator()),
-                ports);
+                environment);
     }
 
-    private static Membership ring(NodeEnvironment ports) {
-        try (DiskFile file = ports.disk().open(RingFile.NAME)) {
+    private static Membership ring(NodeEnvironment environment) {
+        try (DiskFile file = environment.disk().open(RingFile.NAME)) {
             ByteBuffer bytes = ByteBuffer.allocate((int) file.size());
             file.read(0, bytes);
             return RingFile.decode(bytes.array());
@@ -135,8 +135,8 @@ final class RestartMutants {
 
         private boolean counts;
 
-        CountingWhenCutOff(NodeOptions options, NodeEnvironment ports) {
-            super(options, ports);
+        CountingWhenCutOff(NodeOptions options, NodeEnvironment environment) {
+            super(options, environment);
         }
 
         @Override

@@ -68,25 +68,25 @@ public final class SizeMutants {
     }
 
     /** Has no limit for vectors. Pruning gets no answers while a key has been written lately. */
-    private static NodeAssembly neverShortening(NodeOptions options, NodeEnvironment ports) {
+    private static NodeAssembly neverShortening(NodeOptions options, NodeEnvironment environment) {
         UnaryOperator<Reply> unlessBusy =
                 reply -> {
-                    long rested = ports.clock().wallMillis() - SimNodeOptions.GRACE_MILLIS;
+                    long rested = environment.clock().wallMillis() - SimNodeOptions.GRACE_MILLIS;
                     boolean busy =
                             reply instanceof Reply.Found(Cell cell)
                                     && cell.version().wallMillis() > rested;
                     return busy ? new Reply.Refused(Reason.OVERLOADED, "") : reply;
                 };
-        Transport real = ports.remote();
+        Transport real = environment.remote();
         Transport pruningFails =
                 (to, request, priority, timeout, onReply) -> {
-                    Consumer<Reply> heard =
+                    Consumer<Reply> observing =
                             reply ->
                                     onReply.accept(
                                             priority == Priority.CLIENT
                                                     ? reply
                                                     : unlessBusy.apply(reply));
-                    real.send(to, request, priority, timeout, heard);
+                    real.send(to, request, priority, timeout, observing);
                 };
         return limits(l ->
                         new SiblingLimits(
@@ -95,13 +95,13 @@ public final class SizeMutants {
                                 UNLIMITED,
                                 l.maxContextChars(),
                                 l.maxCachedChains()))
-                .assembly(options, ports.withRemote(pruningFails));
+                .assembly(options, environment.withRemote(pruningFails));
     }
 
     private static final class JoiningAtAnyTime extends SimNodeFactory.Production {
 
-        JoiningAtAnyTime(NodeOptions options, NodeEnvironment ports) {
-            super(options, ports);
+        JoiningAtAnyTime(NodeOptions options, NodeEnvironment environment) {
+            super(options, environment);
         }
 
         @Override
@@ -134,8 +134,8 @@ public final class SizeMutants {
         private final CoordinatorOptions unlimited;
         private Transport real;
 
-        HintingAtOnce(NodeOptions options, NodeEnvironment ports) {
-            super(options, ports);
+        HintingAtOnce(NodeOptions options, NodeEnvironment environment) {
+            super(options, environment);
             SiblingLimits none =
                     new SiblingLimits(UNLIMITED, UNLIMITED, UNLIMITED, UNLIMITED, UNLIMITED);
             unlimited = PlanQueries.withLimits(options, none).coordinator();

@@ -202,7 +202,7 @@ final class WriteMutants {
                     outcome -> {
                         boolean superseded =
                                 outcome.replicas().stream()
-                                        .anyMatch(one -> one.answer() == Kind.SUPERSEDED);
+                                        .anyMatch(answer -> answer.answer() == Kind.SUPERSEDED);
                         if (options.mode() == QuorumMode.STRICT && superseded) {
                             real.put(
                                     key,
@@ -239,7 +239,7 @@ final class WriteMutants {
     }
 
     private static SimNodeFactory askingFew() {
-        return (options, ports) -> {
+        return (options, environment) -> {
             int needed = Math.max(options.cluster().r(), options.cluster().w());
             Transport asking =
                     (to, request, priority, timeout, onReply) -> {
@@ -250,12 +250,13 @@ final class WriteMutants {
                                                 .indexOf(to)
                                         >= needed) {
                             Reply none = new Reply.Failed(Reply.Failure.UNREACHABLE, "planted");
-                            onReplySoon(ports.remote(), to, reply -> onReply.accept(none));
+                            onReplySoon(environment.remote(), to, reply -> onReply.accept(none));
                         } else {
-                            ports.remote().send(to, request, priority, timeout, onReply);
+                            environment.remote().send(to, request, priority, timeout, onReply);
                         }
                     };
-            return new SimNodeFactory.Production(options, SimNodeFactory.withRemote(ports, asking));
+            return new SimNodeFactory.Production(
+                    options, SimNodeFactory.withRemote(environment, asking));
         };
     }
 

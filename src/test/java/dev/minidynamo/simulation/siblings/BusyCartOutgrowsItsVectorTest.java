@@ -113,7 +113,7 @@ class BusyCartOutgrowsItsVectorTest {
                                                                 .log()
                                                                 .withSegments(1 << 20, 1 << 18)
                                                                 .withMaxQueueBytes(64 << 20))
-                                                .withUpkeep(
+                                                .withMaintenance(
                                                         new StoreOptions.Maintenance(
                                                                 4 << 20,
                                                                 Long.MAX_VALUE,

@@ -34,7 +34,7 @@ class CartContextOutgrowsItsLimitTest {
     @Test
     void theContextOfAReadCanAlwaysBeSentBack() {
         SimScript script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
-        script.cluster.observe(new SimClusterListener() {});
+        script.cluster.setListener(new SimClusterListener() {});
         script.restartWithLimits(new SiblingLimits(100, 1 << 20, 10_000, 3_000, MAX_CACHED_CHAINS));
         Key cart = Key.utf8(SimClusterSpec.SIBLINGS + "ann");
         List<Request.Update> others =

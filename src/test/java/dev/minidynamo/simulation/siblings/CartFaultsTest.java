@@ -45,7 +45,7 @@ class CartFaultsTest {
         script =
                 new SimScript(
                         nodes, spares, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS);
-        script.cluster.observe(new SimClusterListener() {}); // Watch knows no siblings
+        script.cluster.setListener(new SimClusterListener() {}); // Watch knows no siblings
     }
 
     private void isWritten(int at, String text, Siblings context) {

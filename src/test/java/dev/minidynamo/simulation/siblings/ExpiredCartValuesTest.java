@@ -32,7 +32,7 @@ class ExpiredCartValuesTest {
     @CsvSource({"true, 1", "false, 2"})
     void aNodeThatIsCutOffDoesNotTrustItsOwnClock(boolean knowsMajority, int left) {
         SimScript script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.NEVER);
-        script.cluster.observe(new SimClusterListener() {});
+        script.cluster.setListener(new SimClusterListener() {});
         Node real = script.node(0).node();
         long now = script.cluster.loop.nowMillis();
         Replica ahead =

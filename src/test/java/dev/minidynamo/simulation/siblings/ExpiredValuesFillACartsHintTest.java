@@ -33,7 +33,7 @@ class ExpiredValuesFillACartsHintTest {
     @Test
     void aNearlyEmptyCartTakesWrites() {
         SimScript script = new SimScript(4, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
-        script.cluster.observe(new SimClusterListener() {});
+        script.cluster.setListener(new SimClusterListener() {});
         Key cart = Key.utf8(SimClusterSpec.SIBLINGS + "ann");
         List<Integer> order =
                 SimClusterSpec.order(SimCluster.ring(script.cluster.spec.config()), cart);

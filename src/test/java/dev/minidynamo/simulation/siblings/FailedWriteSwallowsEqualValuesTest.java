@@ -30,7 +30,7 @@ class FailedWriteSwallowsEqualValuesTest {
     @CsvSource({"99, milk tea", "100, tea"})
     void equalValuesAreReplacedOnlyInAFullCart(int times, String left) {
         SimScript script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
-        script.cluster.observe(new SimClusterListener() {});
+        script.cluster.setListener(new SimClusterListener() {});
         Key cart = Key.utf8(SimClusterSpec.SIBLINGS + "ann");
         for (int i = 0; i < times; i++) {
             assertThat(script.write(1, cart, "milk", null))

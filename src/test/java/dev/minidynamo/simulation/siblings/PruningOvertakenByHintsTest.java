@@ -38,7 +38,7 @@ class PruningOvertakenByHintsTest {
         List<Integer> fallbacks = order.subList(3, 5);
         int first = owners.getFirst();
         List<Long> passes = new ArrayList<>();
-        script.cluster.observe(
+        script.cluster.setListener(
                 new SimClusterListener() {
                     @Override
                     public void asked(SimNode from, SimNode to, Request request) {

@@ -32,7 +32,7 @@ class SiblingFaultsTest {
 
     private void cluster(int nodes, SyncMode sync) {
         script = new SimScript(nodes, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS, sync);
-        script.cluster.observe(new SimClusterListener() {}); // Watch knows no siblings
+        script.cluster.setListener(new SimClusterListener() {}); // Watch knows no siblings
     }
 
     private void isWritten(int at, String text, Siblings context) {
@@ -194,7 +194,7 @@ class SiblingFaultsTest {
     @Test
     void aKeyIsNotSimplifiedWhileAValueOfItIsOnOneOwnerAlone() {
         script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.NEVER);
-        script.cluster.observe(new SimClusterListener() {});
+        script.cluster.setListener(new SimClusterListener() {});
         script.cluster.nodes.forEach(node -> node.node().hints().setPaused(true));
         List.of(0, 1).forEach(other -> script.cut(2, other));
         assertThat(script.put(2, cart, 1, QuorumMode.SLOPPY))

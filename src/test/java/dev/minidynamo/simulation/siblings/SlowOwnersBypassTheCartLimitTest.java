@@ -34,7 +34,7 @@ class SlowOwnersBypassTheCartLimitTest {
     private final int coordinator = order.get(3);
 
     SlowOwnersBypassTheCartLimitTest() {
-        script.cluster.observe(new SimClusterListener() {});
+        script.cluster.setListener(new SimClusterListener() {});
     }
 
     private List<WriteOutcome> write(int times, IntFunction<String> text) {

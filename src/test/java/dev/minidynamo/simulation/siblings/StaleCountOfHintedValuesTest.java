@@ -28,7 +28,7 @@ class StaleCountOfHintedValuesTest {
     @Test
     void aCartWithOneValueTakesAWrite() {
         SimScript script = new SimScript(5, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
-        script.cluster.observe(new SimClusterListener() {});
+        script.cluster.setListener(new SimClusterListener() {});
         Key cart = Key.utf8(SimClusterSpec.SIBLINGS + "ann");
         List<Integer> order =
                 SimClusterSpec.order(SimCluster.ring(script.cluster.spec.config()), cart);

@@ -24,7 +24,7 @@ class UnstoredCartWriteTest {
     private final SimScript script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.ALWAYS);
 
     UnstoredCartWriteTest() {
-        script.cluster.observe(new SimClusterListener() {});
+        script.cluster.setListener(new SimClusterListener() {});
     }
 
     private void isWritten(int at, Key key, String text, Siblings context) {

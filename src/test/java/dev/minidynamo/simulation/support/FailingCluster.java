@@ -49,7 +49,8 @@ public abstract class FailingCluster {
     /** Reads through one node; returns the value, "nothing" or {@link #REFUSED}. */
     public String read(int place, int r, QuorumMode mode) {
         return switch (cluster.get(nodes.get(place), key, r, mode)) {
-            case ReadOutcome.Value one -> new String(one.cell().value(), StandardCharsets.UTF_8);
+            case ReadOutcome.Value value ->
+                    new String(value.cell().value(), StandardCharsets.UTF_8);
             case ReadOutcome.Unavailable _ -> REFUSED;
             default -> "nothing";
         };

@@ -59,7 +59,7 @@ public final class SiblingSimulation {
         cluster.trace = trace;
         this.history = new SiblingHistoryChecker(cluster);
         this.bounds = new SiblingBoundsChecker(cluster, keys());
-        cluster.observe(bounds);
+        cluster.setListener(bounds);
         this.injector = new FaultInjector(cluster);
         this.upkeep = new ResourceBoundsChecker(cluster);
     }
@@ -121,7 +121,7 @@ public final class SiblingSimulation {
             case PlanStep.Request request -> history.invoke(request);
             case PlanStep.Fault fault -> injector.inject(fault);
             case PlanStep.NewRing change -> cluster.restartWith(change);
-            case PlanStep.Members wish -> cluster.operator.wish(wish.members());
+            case PlanStep.Members target -> cluster.operator.setDesiredMembers(target.members());
         }
     }
 
@@ -137,7 +137,7 @@ public final class SiblingSimulation {
 
     /** What still keeps the owners from holding the same; empty if nothing does. */
     private String pending() {
-        if (!cluster.hasWishedRing()) {
+        if (!cluster.hasDesiredRing()) {
             return "the ring is not yet as wished";
         }
         for (SimNode member : cluster.members()) {

@@ -122,7 +122,7 @@ public final class SimScript {
 
     private SimScript(SimClusterSpec spec, List<PlanStep> faults) {
         cluster = new SimCluster(new SimulationPlan(1, spec, faults), rings);
-        cluster.observe(new InvariantMonitor(cluster));
+        cluster.setListener(new InvariantMonitor(cluster));
     }
 
     private static SimClusterSpec shape(

@@ -72,7 +72,7 @@ public final class Simulation {
         this.trace = new TraceHash(cluster.loop, verbose);
         cluster.trace = trace;
         this.monitor = new InvariantMonitor(cluster);
-        cluster.observe(monitor);
+        cluster.setListener(monitor);
         this.injector = new FaultInjector(cluster);
         this.finalCheck = new ConvergenceChecker(cluster, monitor);
     }
@@ -88,7 +88,7 @@ public final class Simulation {
     private Verdict run() {
         InvariantViolation violation = null;
         try {
-            live();
+            runPhases();
         } catch (InvariantViolation found) {
             violation = found;
         } catch (RuntimeException | SimCrashError thrown) {
@@ -116,11 +116,11 @@ public final class Simulation {
         return out.toString();
     }
 
-    private void live() {
+    private void runPhases() {
         cluster.nodes.forEach(SimNode::boot);
         runFor(200);
         for (PlanStep step : plan.steps()) {
-            cluster.after(step.atMillis(), () -> take(step));
+            cluster.after(step.atMillis(), () -> perform(step));
         }
         long over = cluster.loop.nowMillis() + plan.activeMillis() + 1;
         while (cluster.loop.nowMillis() < over) {
@@ -128,14 +128,14 @@ public final class Simulation {
             finalCheck.checkBounds();
             monitor.lostWrites().checkHints();
         }
-        monitor.clients().giveUp();
+        monitor.clients().abandonAll();
         monitor.history().checkServed();
         monitor.history().strict().check();
         injector.heal();
         runFor(ClientHistoryChecker.MAX_MILLIS);
         converge();
         outlastHeldMessages();
-        outlastTheDead();
+        awaitTombstoneRemoval();
         converge(); // a value that has expired since may be gone at some of its owners only
         finalCheck.check();
         serveAgain();
@@ -167,12 +167,12 @@ public final class Simulation {
         return new PlanStep.Request(0, id, verb, node, key, true, 0, 20, 0, 0);
     }
 
-    private void take(PlanStep step) {
+    private void perform(PlanStep step) {
         switch (step) {
-            case PlanStep.Request request -> monitor.clients().take(request);
+            case PlanStep.Request request -> monitor.clients().submit(request);
             case PlanStep.Fault fault -> injector.inject(fault);
             case PlanStep.NewRing change -> cluster.restartWith(change);
-            case PlanStep.Members wish -> cluster.operator.wish(wish.members());
+            case PlanStep.Members target -> cluster.operator.setDesiredMembers(target.members());
         }
     }
 
@@ -180,14 +180,14 @@ public final class Simulation {
         long end = cluster.loop.nowMillis() + QUIET_MILLIS * PlanQueries.slowness(plan);
         String pending = "not looked yet";
         while (!pending.isEmpty()) {
-            mayStillBe(pending, end);
+            checkDeadline(pending, end);
             runFor(STEP_MILLIS);
             monitor.lostWrites().checkHints();
             pending = finalCheck.pending();
         }
     }
 
-    private void mayStillBe(String pending, long endMillis) {
+    private void checkDeadline(String pending, long endMillis) {
         InvariantViolation.check(
                 cluster.loop.nowMillis() < endMillis,
                 invariantOf(pending),
@@ -207,7 +207,7 @@ public final class Simulation {
     }
 
     /** P7: nothing keeps a tombstone any more once its grace is over, nor an expired cell. */
-    private void outlastTheDead() {
+    private void awaitTombstoneRemoval() {
         long dead = SimClock.START_MILLIS + cluster.loop.nowMillis();
         long end =
                 cluster.loop.nowMillis()

@@ -47,7 +47,7 @@ public final class ReplicaClusterFixture {
     /** Cells that anti-entropy wrote on a peer, by the node that pushed them. */
     public final Map<NodeId, Long> pushesFrom = new TreeMap<>();
 
-    private long stamps;
+    private long versionCounter;
 
     public ReplicaClusterFixture(long seed, int size, int n, int w) {
         this.n = n;
@@ -160,7 +160,7 @@ public final class ReplicaClusterFixture {
     }
 
     public Version version(long ageMillis) {
-        long timestamp = Version.timestampOf(now() - ageMillis) + (stamps++ & 0xfff);
+        long timestamp = Version.timestampOf(now() - ageMillis) + (versionCounter++ & 0xfff);
         return new Version(timestamp, ids.getFirst(), 1);
     }
 

@@ -33,7 +33,7 @@ class LostDiskTest {
     }
 
     @Test
-    void whoIsComparedWithCanBeTakenOutOfTheRing() {
+    void aPeerCanBeRemovedDuringAComparison() {
         ReplicaClusterFixture net = ReplicaClusterFixture.filled(4, 3, 2, 50);
         net.node(1).loseDisk();
         net.loop.runFor(3_000);

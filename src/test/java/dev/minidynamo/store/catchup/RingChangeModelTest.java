@@ -293,8 +293,8 @@ class RingChangeModelTest {
             }
             if (read.value < read.floor) {
                 StringBuilder path = new StringBuilder();
-                for (State one = s; one != null; one = before.get(one)) {
-                    path.insert(0, one + "\n");
+                for (State state = s; state != null; state = before.get(state)) {
+                    path.insert(0, state + "\n");
                 }
                 failure = path.toString();
             }

@@ -259,7 +259,8 @@ final class CartModel {
             if ((which >> k & 1) == 1) {
                 Sent sent = writes.get(k);
                 int waiting = k;
-                boolean awaited = state.clients().stream().anyMatch(one -> one.waits() == waiting);
+                boolean awaited =
+                        state.clients().stream().anyMatch(client -> client.waits() == waiting);
                 int stored = awaited ? sent.stored() | 1 << owner : sent.stored();
                 copy = join(copy, sent.write().sent());
                 writes.set(k, new Sent(sent.write(), sent.underWay() & ~(1 << owner), stored));

@@ -39,7 +39,7 @@ record CartSetting(
     Siblings contextOf(Siblings held) {
         List<Version> seen =
                 held.seen().stream()
-                        .filter(one -> !shortContexts || held.isEntryOfAValue(one))
+                        .filter(version -> !shortContexts || held.isEntryOfAValue(version))
                         .toList();
         return new Siblings(held.floor(), seen, List.of());
     }

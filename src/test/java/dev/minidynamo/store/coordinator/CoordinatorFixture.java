@@ -70,7 +70,7 @@ final class CoordinatorFixture implements Transport {
                         ring,
                         this,
                         failureDetector(clock),
-                        stamps(new ExactVersionSource(order.getLast(), clock)),
+                        versionSource(new ExactVersionSource(order.getLast(), clock)),
                         clock,
                         scheduler(),
                         new SplittableRandom(1),
@@ -112,7 +112,7 @@ final class CoordinatorFixture implements Transport {
                                 List.of("k"))));
     }
 
-    private VersionSource stamps(ExactVersionSource free) {
+    private VersionSource versionSource(ExactVersionSource free) {
         return new VersionSource() {
             @Override
             public Version next() {

@@ -190,7 +190,7 @@ class PutAndGetTest {
 
     @Test
     @DisplayName("P7: an old hint answers nothing while an owner may know of a delete")
-    void anOwnersWordCountsBeforeAHint() {
+    void theReplyOfAnOwnerTakesPrecedenceOverAHint() {
         CoordinatorFixture fixture = new CoordinatorFixture(5, 3, 2, 2);
         fixture.down(0);
         fixture.down(1);

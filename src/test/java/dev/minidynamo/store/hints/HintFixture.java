@@ -60,7 +60,7 @@ final class HintFixture implements Clock, Transport {
     long counter;
     long syncs;
     SimProcess process = new SimProcess();
-    NodeEnvironment ports;
+    NodeEnvironment environment;
     IndexMemoryBudget memory;
     DiskSpaceReserve space;
     @Nullable FailureDetector failureDetector;
@@ -129,8 +129,9 @@ final class HintFixture implements Clock, Transport {
         int takes;
 
         @Override
-        public CellLogFactory logPorts() {
-            return new CellLogFactory(ports, ports.hintWorker(), ports.hintWorker(), memory, space);
+        public CellLogFactory logFactory() {
+            return new CellLogFactory(
+                    environment, environment.hintWorker(), environment.hintWorker(), memory, space);
         }
 
         @Override
@@ -207,16 +208,18 @@ final class HintFixture implements Clock, Transport {
         refusedToStart = null;
         failureDetector =
                 new FailureDetector(SELF, ring.nodes(), this, loop.scheduler(process), this);
-        ports =
+        environment =
                 SimPorts.of(
                         loop, process, disk, this, new SimRandom(1), fatal::add, progress -> {});
         memory = new IndexMemoryBudget(memoryBytes);
-        space = new DiskSpaceReserve(ports, LogOptions.defaults("", 1).withReserve(reserveBytes));
+        space =
+                new DiskSpaceReserve(
+                        environment, LogOptions.defaults("", 1).withReserve(reserveBytes));
         loop.at(
                 loop.nowNanos(),
                 process,
                 () -> {
-                    space.begin();
+                    space.start();
                     failureDetector.start();
                     HintManager hints =
                             new HintManager(
@@ -224,7 +227,7 @@ final class HintFixture implements Clock, Transport {
                                     own,
                                     this,
                                     failureDetector,
-                                    ports,
+                                    environment,
                                     options,
                                     SiblingLimits.DEFAULT);
                     hints.open(() -> opened(hints), failure -> refusedToStart = failure);

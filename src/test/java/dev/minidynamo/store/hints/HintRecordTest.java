@@ -41,7 +41,7 @@ class HintRecordTest {
                                 + "18bcfe593040561000000090363617400"
                                 + "03612f620000000000000006"
                                 + "0102");
-        assertThat(HEX.formatHex(record.wrap(CellRecord.encodeGivenUp(CAT, VERSION))))
+        assertThat(HEX.formatHex(record.wrap(CellRecord.encodeRemoval(CAT, VERSION))))
                 .isEqualTo("03050" + "18bcfe5930405610000000903636174");
     }
 
@@ -103,7 +103,7 @@ class HintRecordTest {
     }
 
     @Test
-    void whatIsCutOffOrGoesOnIsNoRecordOfVersion1() {
+    void aTruncatedOrOverlongRecordOfVersion1IsRefused() {
         byte[] whole =
                 HEX.parseHex(
                         "01000000000000000500036361740101020304050607080000000"

@@ -186,7 +186,7 @@ class HintSpaceTest {
 
     @Test
     @DisplayName("P12: hints that wait for a log to be opened are bounded")
-    void whatWaitsForALogToBeOpenedIsBounded() {
+    void theQueueOfALogThatIsBeingOpenedIsBounded() {
         HintFixture fixture = HintFixture.started();
         List<Reply> atOnce = new ArrayList<>();
         fixture.loop.at(

@@ -38,7 +38,7 @@ class CompletePartitionsFileTest {
     }
 
     @Test
-    void whatWasSaidToBeDurableOutlivesAPowerLoss() {
+    void contentReportedAsDurableSurvivesAPowerLoss() {
         boolean[] durable = {false};
         fixture.store().completePartitions().replace(of(1, 500), () -> durable[0] = true);
         assertThat(fixture.loop.runUntil(() -> durable[0], 1_000)).isTrue();
@@ -66,7 +66,7 @@ class CompletePartitionsFileTest {
 
     @Test
     @DisplayName("P11: of a damaged file nothing is believed, and the bytes are kept aside")
-    void ofADamagedFileNothingIsBelieved() {
+    void aDamagedFileIsIgnored() {
         fixture.store().completePartitions().replace(of(1, 500), () -> {});
         fixture.loop.runFor(100);
         byte[] whole = fixture.disk.file("kv/complete").bytes();

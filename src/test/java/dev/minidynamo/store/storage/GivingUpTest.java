@@ -25,8 +25,8 @@ class GivingUpTest {
             own.apply("a", live(1, "given up"));
             own.apply("b", live(1, "kept"));
             List<Boolean> outcomes = new ArrayList<>();
-            own.store().giveUp(key("a"), version(2), outcomes::add);
-            own.store().giveUp(key("a"), version(1), outcomes::add);
+            own.store().remove(key("a"), version(2), outcomes::add);
+            own.store().remove(key("a"), version(1), outcomes::add);
             own.loop.runUntil(() -> outcomes.size() == 2, StoreFixture.MINUTE);
             assertThat(outcomes).containsExactly(false, true);
             own.snapshot();
@@ -57,7 +57,7 @@ class GivingUpTest {
                 own.loop.runOne();
             }
             List<Boolean> outcomes = new ArrayList<>();
-            own.store().giveUp(key("a"), version(1), outcomes::add);
+            own.store().remove(key("a"), version(1), outcomes::add);
             own.loop.runUntil(
                     () -> !outcomes.isEmpty() && !compacted.isEmpty(), StoreFixture.MINUTE);
             assertThat(outcomes).containsExactly(true);
@@ -76,7 +76,7 @@ class GivingUpTest {
             own.apply("a", live(1, "given up"));
             own.loop.runFor(2_000);
             List<Boolean> outcomes = new ArrayList<>();
-            own.store().giveUp(key("a"), version(1), outcomes::add);
+            own.store().remove(key("a"), version(1), outcomes::add);
             own.loop.runUntil(() -> !outcomes.isEmpty(), StoreFixture.MINUTE);
             assertThat(outcomes).containsExactly(true);
             own.losePower();
@@ -98,7 +98,7 @@ class GivingUpTest {
             StoreFixture own = withInterval(1);
             own.apply("a", live(1, "given up"));
             List<Boolean> outcomes = new ArrayList<>();
-            own.store().giveUp(key("a"), version(1), outcomes::add);
+            own.store().remove(key("a"), version(1), outcomes::add);
             for (int i = 0; i < step; i++) {
                 own.loop.runOne();
             }

@@ -60,7 +60,7 @@ class GoldenDirectoryTest {
         fixture.store().setSynchronised(true, () -> {});
         fixture.store().completePartitions().replace(COMPLETE, () -> {});
         fixture.store().horizon().consentTo(8);
-        fixture.store().horizon().noteRemoval(7);
+        fixture.store().horizon().recordRemoval(7);
         fixture.loop.runFor(100);
         fixture.killProcess();
         return fixture;

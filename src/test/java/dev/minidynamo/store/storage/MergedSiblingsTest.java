@@ -54,7 +54,7 @@ class MergedSiblingsTest {
                 new Siblings(Siblings.NOTHING, List.of(StoreFixture.version(9)), List.of());
         fixture.apply("cart", deleted);
         List<Boolean> gone = new ArrayList<>();
-        fixture.store().giveUp(StoreFixture.key("cart"), deleted.version(), gone::add);
+        fixture.store().remove(StoreFixture.key("cart"), deleted.version(), gone::add);
         assertThat(fixture.apply("cart", added(3, 5))).isEqualTo(new Reply.Written());
         fixture.loop.runUntil(() -> !gone.isEmpty(), StoreFixture.MINUTE);
         assertThat(held().values()).hasSize(1);

@@ -46,7 +46,7 @@ class StalledDiskReadGuardTest {
                 store.persistClock(NOW, 0, () -> {}); // as a node does twice a second
                 return true;
             });
-            await().until(() -> fixture.ask(store -> store.patientReads.isDiskSlow()));
+            await().until(() -> fixture.ask(store -> store.readGuard.isDiskSlow()));
             assertThat(read(fixture, 1)).isEqualTo("given up");
             assertThat(read(fixture, 2)).isEqualTo("given up");
             assertThat(read(fixture, 99)).startsWith("Missing");

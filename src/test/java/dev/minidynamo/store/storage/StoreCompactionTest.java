@@ -24,7 +24,7 @@ class StoreCompactionTest {
         fixture.options =
                 fixture.options
                         .withLog(fixture.options.log().withSegments(32 << 10, 1024))
-                        .withUpkeep(new Maintenance(1 << 30, Long.MAX_VALUE, COMPACT_FROM, 5));
+                        .withMaintenance(new Maintenance(1 << 30, Long.MAX_VALUE, COMPACT_FROM, 5));
         fixture.open();
     }
 

@@ -74,7 +74,7 @@ class StoreDamageTest {
 
     @Test
     @DisplayName("P11: what nobody else has is missing once the leaf has been compared")
-    void whatNobodyElseHasIsMissingAfterTheComparison() {
+    void aKeyThatNoOtherNodeHasIsMissingAfterTheComparison() {
         fixture.apply("a", live(5, "precious"));
         harm("precious");
         assertThat(fixture.read("a")).isEqualTo("damaged");
@@ -176,7 +176,7 @@ class StoreDamageTest {
         fixture.options =
                 fixture.options
                         .withLog(fixture.options.log().withSegments(2048, 512))
-                        .withUpkeep(new Maintenance(16 << 10, Long.MAX_VALUE, 8192, 5));
+                        .withMaintenance(new Maintenance(16 << 10, Long.MAX_VALUE, 8192, 5));
         fixture.open();
         double most = 0;
         for (long round = 0; round < 100; round++) {
@@ -240,7 +240,7 @@ class StoreDamageTest {
 
     @Test
     @DisplayName("P11: what a lost segment held stays in doubt until it has been fetched again")
-    void whatALostSegmentHeldStaysInDoubtOverTwoStarts() {
+    void theKeysOfALostSegmentStayUnreliableOverTwoStarts() {
         fixture.fill(300, 1);
         fixture.snapshot();
         fixture.killProcess();
@@ -256,7 +256,7 @@ class StoreDamageTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 100})
     @DisplayName("P11: what was written since the snapshot stays in doubt if its segment is gone")
-    void whatWasWrittenSinceTheSnapshotStaysInDoubt(int bytesLeft) {
+    void writesSinceTheSnapshotStayUnreliable(int bytesLeft) {
         String segment = "kv/0000000001.seg";
         fixture.fill(20, 10);
         fixture.snapshot();
@@ -294,7 +294,7 @@ class StoreDamageTest {
         assertThat(paths).contains("kv/0000000001.seg", "kv/manifest", "kv/snapshot", "node.json");
         for (String path : paths) {
             fixture.killProcess();
-            fixture.disk.file(path).spoilSector(0);
+            fixture.disk.file(path).makeSectorUnreadable(0);
             fixture.open();
             assertThat(fixture.refused).as(path).isNull();
             assertThat(fixture.read("a")).as(path).isIn("precious", "damaged");
@@ -322,7 +322,7 @@ class StoreDamageTest {
         fixture.killProcess();
         String segment = "kv/0000000001.seg";
         String text = new String(fixture.disk.file(segment).bytes(), StandardCharsets.ISO_8859_1);
-        fixture.disk.file(segment).spoilSector(text.indexOf("new value"));
+        fixture.disk.file(segment).makeSectorUnreadable(text.indexOf("new value"));
         fixture.open();
         assertThat(fixture.refused).isNull();
         assertThat(fixture.read("a")).isEqualTo("damaged");

@@ -59,8 +59,8 @@ class StoreDecoderFuzzTest {
     }
 
     private static KeyCell decode(byte[] bytes) {
-        List<CellRecord> records = new CellRecord.Form() {}.readKnown(ByteBuffer.wrap(bytes));
-        return records.isEmpty() || records.getFirst().givenUp()
+        List<CellRecord> records = new CellRecord.Format() {}.readKnown(ByteBuffer.wrap(bytes));
+        return records.isEmpty() || records.getFirst().removed()
                 ? null
                 : new KeyCell(records.getFirst().key(), records.getFirst().cell());
     }

@@ -42,7 +42,7 @@ class StoreFiguresTest {
         StoreOptions defaults = StoreOptions.defaults("figures", RealStoreFixture.NODE);
         LogOptions log = defaults.log().withSync(sync);
         return defaults.withLog(log)
-                .withUpkeep(new Maintenance(1L << 40, Long.MAX_VALUE, 1L << 40, 5000));
+                .withMaintenance(new Maintenance(1L << 40, Long.MAX_VALUE, 1L << 40, 5000));
     }
 
     @Test

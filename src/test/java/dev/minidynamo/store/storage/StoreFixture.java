@@ -40,7 +40,7 @@ final class StoreFixture {
                             LogOptions.defaults("kv", 1)
                                     .withSegments(8192, 1024)
                                     .withReserve(16 << 10))
-                    .withUpkeep(new Maintenance(1 << 30, Long.MAX_VALUE, 1 << 30, 1000));
+                    .withMaintenance(new Maintenance(1 << 30, Long.MAX_VALUE, 1 << 30, 1000));
     SimProcess process = new SimProcess();
     @Nullable WalStore store;
     @Nullable IOException refused;
@@ -126,7 +126,7 @@ final class StoreFixture {
     /** Gives up what is held for a key; whether it was this version. */
     boolean giveUp(String key, Version version) {
         List<Boolean> gone = new ArrayList<>();
-        store().giveUp(key(key), version, gone::add);
+        store().remove(key(key), version, gone::add);
         loop.runUntil(() -> !gone.isEmpty() || process.ended(), MINUTE);
         return gone.contains(true);
     }

@@ -78,7 +78,7 @@ class StoreFuzzTest {
         fixture.options =
                 fixture.options
                         .withLog(fixture.options.log().withSegments(1024, 256).withReserve(0))
-                        .withUpkeep(new Maintenance(1 << 30, Long.MAX_VALUE, 1 << 30, 1000));
+                        .withMaintenance(new Maintenance(1 << 30, Long.MAX_VALUE, 1 << 30, 1000));
         return fixture;
     }
 
@@ -129,7 +129,7 @@ class StoreFuzzTest {
 
     private static void reap(StoreFixture fixture, Model model) {
         for (int i = 0; i < KEYS; i++) {
-            IndexEntry meta = fixture.store().meta(key("k" + i));
+            IndexEntry meta = fixture.store().entry(key("k" + i));
             if (meta != null && meta.tombstone()) {
                 long counter = meta.version().timestamp() - StoreFixture.version(0).timestamp();
                 model.reaped.put("k" + i, counter);

@@ -62,7 +62,7 @@ class WalStoreTest {
     }
 
     @Test
-    void whatLosesAgainstACellOnItsWayIsToldSoOnceThatOneIsDurable() {
+    void aWriteIsSupersededOnlyOnceTheNewerQueuedCellIsDurable() {
         List<Reply> results = new ArrayList<>();
         fixture.store().apply(key("a"), live(5, "five"), results::add);
         fixture.store().apply(key("a"), live(4, "four"), results::add);

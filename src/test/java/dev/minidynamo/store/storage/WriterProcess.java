@@ -34,7 +34,7 @@ final class WriterProcess {
                         LogOptions.defaults("kv", 1)
                                 .withSegments(256 << 10, 64 << 10)
                                 .withReserve(256 << 10))
-                .withUpkeep(new Maintenance(400 << 10, Long.MAX_VALUE, 300 << 10, 20));
+                .withMaintenance(new Maintenance(400 << 10, Long.MAX_VALUE, 300 << 10, 20));
     }
 
     /** The cell of a write. */

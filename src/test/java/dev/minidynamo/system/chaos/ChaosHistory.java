@@ -290,7 +290,7 @@ public final class ChaosHistory {
 
     public synchronized List<String> violations() {
         List<String> all = new ArrayList<>(violations);
-        oneCopy.contradictions().forEach(one -> all.add("I6: " + one));
+        oneCopy.contradictions().forEach(contradiction -> all.add("I6: " + contradiction));
         return all;
     }
 

@@ -117,7 +117,7 @@ class ContractIT {
     }
 
     @Test
-    void everyAnswerIsOneThatTheDescriptionTellsOf() {
+    void everyAnswerMatchesTheApiDescription() {
         Set<String> seen = new TreeSet<>();
         description
                 .map(description.root(), "paths")

@@ -139,7 +139,8 @@ class ObservedIT {
     /** Fields are a released interface, and {@code /debug} is JSON whatever a client accepts. */
     @ParameterizedTest
     @MethodSource("objectsOfTheFirstRelease")
-    void whatTheFirstReleaseToldIsStillTold(String path, String object, List<String> fields) {
+    void everythingThatTheFirstReleaseReportedIsStillReported(
+            String path, String object, List<String> fields) {
         String token = path.startsWith("/kv") ? TOKEN : SECRET;
         var answer =
                 cluster.send(
@@ -168,7 +169,7 @@ class ObservedIT {
     }
 
     @Test
-    void whatIsGuardedNeedsItsToken() {
+    void aProtectedRouteNeedsItsToken() {
         String kv = cluster.url("n1") + "/kv/k";
         assertThat(status("PUT", kv, "v", "Bearer wrong")).isEqualTo(401);
         assertThat(status("PUT", kv, "v", "Bearer " + SECRET)).isEqualTo(401);

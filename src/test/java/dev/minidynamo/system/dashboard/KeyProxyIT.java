@@ -146,11 +146,11 @@ class KeyProxyIT {
 
     @ParameterizedTest
     @MethodSource("requests")
-    void aNodeAndTheDashboardGiveTheSameAnswer(Case one) {
-        RawHttp.Answer expected = send(node, one.method, one.target, one.headers, one.body);
-        RawHttp.Answer actual = send(dashboard, one.method, one.target, one.headers, one.body);
+    void aNodeAndTheDashboardGiveTheSameAnswer(Case row) {
+        RawHttp.Answer expected = send(node, row.method, row.target, row.headers, row.body);
+        RawHttp.Answer actual = send(dashboard, row.method, row.target, row.headers, row.body);
 
-        assertThat(List.of(expected.status(), actual.status())).containsOnly(one.status);
+        assertThat(List.of(expected.status(), actual.status())).containsOnly(row.status);
         assertThat(actual.text()).isEqualTo(expected.text());
         for (String name :
                 List.of(
@@ -163,7 +163,7 @@ class KeyProxyIT {
                         "WWW-Authenticate")) {
             assertThat(actual.header(name)).as(name).isEqualTo(expected.header(name));
         }
-        if (one.status >= 400) {
+        if (row.status >= 400) {
             assertThat(actual.header("Content-Type")).isEqualTo("application/problem+json");
         }
     }

@@ -120,7 +120,7 @@ class LessonsFolderIT {
     @Tag("thorough")
     @ParameterizedTest
     @CsvSource({CHROMIUM + ", 60", FIREFOX + ", 20"})
-    void aBrowserRecordsMoreLivesAsTheJvmDoes(String command, int most, @TempDir Path profile)
+    void aBrowserRecordsMoreRunsAsTheJvmDoes(String command, int most, @TempDir Path profile)
             throws Exception {
         aBrowserRecordsWhatTheJvmRecords(command, most, profile);
     }

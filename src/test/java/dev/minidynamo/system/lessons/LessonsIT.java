@@ -94,7 +94,7 @@ class LessonsIT {
     }
 
     @AfterEach
-    void thePageAskedNobodyElseAndMadeNoMistake() {
+    void thePageContactedNoOtherHostAndLoggedNoError() {
         chromium.closePages();
         assertThat(chromium.foreignRequests()).isEmpty();
         assertThat(chromium.scriptErrors()).isEmpty();
@@ -239,7 +239,7 @@ class LessonsIT {
     }
 
     @Test
-    void whoAsksTooFewNodesIsToldHowOftenAReadIsOld() {
+    void smallQuorumsShowHowOftenAReadIsStale() {
         Page page = open("?lesson=quorums&r=1&w=1");
         page.locator("#often").click();
         Locator result = page.locator("#odds [role=status]");

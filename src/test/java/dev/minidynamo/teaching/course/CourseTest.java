@@ -217,7 +217,9 @@ class CourseTest {
                 .map(state -> recording.states().get(state).copies().getFirst())
                 .map(version -> version < 0 ? "" : recording.versions().get(version).value())
                 .containsExactlyInAnyOrder("pizza", "", "");
-        assertThat(recording.messages()).as("none was lost").allMatch(one -> one.arrived() >= 0);
+        assertThat(recording.messages())
+                .as("none was lost")
+                .allMatch(message -> message.arrived() >= 0);
 
         grade(SecondSolution::new, 0, "--step=1");
         assertThat(replayFile()).doesNotExist();

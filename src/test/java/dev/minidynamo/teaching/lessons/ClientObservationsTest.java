@@ -74,7 +74,7 @@ public class ClientObservationsTest {
     /** The tests hold the nodes to it, so a page that says otherwise is wrong. */
     @Test
     @Tag("thorough")
-    void noLifeBreaksThePromiseOfStrictRequests() {
+    void noRunBreaksThePromiseOfStrictRequests() {
         assertThat(
                         Stream.iterate(0, seed -> seed + 1)
                                 .limit(15)

@@ -124,7 +124,7 @@ class LessonCatalogTest {
     }
 
     @Test
-    void aSeedLivesTheSameLifeTwice() {
+    void aSeedGivesTheSameRunTwice() {
         Recording recording = SimulationRecordingFactory.recording(Map.of("seed", List.of("7")));
         assertThat(recording.events()).hasSizeGreaterThan(100);
         assertThat(recording.steps().getLast().text()).isEqualTo("All copies are the same again.");

@@ -118,7 +118,7 @@ class VisitorActionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"3ms:kill:n2", "130ms:join"}) // n2 is no owner
-    void whatAnActDoesNotTouchIsToldAsBefore(String act) {
+    void stepsThatAnActionDoesNotAffectKeepTheirText(String act) {
         Recording other = life("lesson", "quorums", act);
         assertThat(other.steps()).allSatisfy(step -> assertThat(step.usually()).isEmpty());
     }

@@ -28,7 +28,7 @@ class AudienceTest {
         for (int i = 0; i < seconds * 5 / 4; i++, turn++) {
             String key = "traffic/" + TRAFFIC.get(turn % TRAFFIC.size());
             List<SimNode> up =
-                    nodes.cluster.nodes.stream().filter(one -> one.node() != null).toList();
+                    nodes.cluster.nodes.stream().filter(node -> node.node() != null).toList();
             nodes.put(up.get(turn % up.size()).index + 1, key, "v" + turn);
             nodes.get(up.get((turn + 1) % up.size()).index + 1, key);
         }

@@ -102,7 +102,7 @@ final class ClusterTruth {
 
     static String text(List<Cell.Live> values) {
         return values.stream()
-                .map(one -> new String(one.value(), StandardCharsets.UTF_8))
+                .map(value -> new String(value.value(), StandardCharsets.UTF_8))
                 .collect(Collectors.joining(" + "));
     }
 

@@ -76,11 +76,11 @@ final class NotedCluster {
         return new NotedCluster(nodes, 0, SimClusterSpec.Comparison.NEVER);
     }
 
-    private NodeAssembly assembly(NodeOptions options, NodeEnvironment ports) {
-        ReplayNoteBuffer buffer = new ReplayNoteBuffer(ports.clock(), ++processes);
+    private NodeAssembly assembly(NodeOptions options, NodeEnvironment environment) {
+        ReplayNoteBuffer buffer = new ReplayNoteBuffer(environment.clock(), ++processes);
         notebooks.put(options.self(), buffer);
         return new NoteTakingAssembly(
-                options, ports, buffer, () -> List.copyOf(faults(options.self()).values()));
+                options, environment, buffer, () -> List.copyOf(faults(options.self()).values()));
     }
 
     /** Returns the faults that a node injects. As in a real node, they end with its process. */
@@ -126,7 +126,7 @@ final class NotedCluster {
         read();
         long now = nowMicros();
         return ReplayBuilder.of(
-                archive.past(),
+                archive.collected(),
                 new ReplayBuilder.Choice(
                         key == null ? null : Key.utf8(key), now - SHOWN_MICROS, now, requestMicros),
                 Membership.of(cluster.spec.config()));
@@ -224,15 +224,15 @@ final class NotedCluster {
     /** Ends the faults of all nodes that are not paused. */
     void unite() {
         cluster.nodes.stream()
-                .filter(one -> !one.process().paused())
-                .forEach(one -> faults(one.id).clear());
+                .filter(node -> !node.process().paused())
+                .forEach(node -> faults(node.id).clear());
         applyFaults();
     }
 
     private void applyFaults() {
         SimNetwork.Links links = cluster.network.links();
         cluster.nodes.forEach(
-                one -> cluster.nodes.forEach(other -> links.mend(one.index, other.index)));
+                one -> cluster.nodes.forEach(other -> links.reconnect(one.index, other.index)));
         faults.forEach((node, all) ->
                 all.values()
                         .forEach(fault -> {
@@ -263,11 +263,11 @@ final class NotedCluster {
 
     NotedCluster get(int node, String key) {
         OperationOptions options = new OperationOptions(2, QuorumMode.SLOPPY, 2_000);
-        node(node).node().coordinator().get(Key.utf8(key), options, this::heard);
+        node(node).node().coordinator().get(Key.utf8(key), options, this::onRead);
         return run(400);
     }
 
-    private void heard(ReadOutcome outcome) {
+    private void onRead(ReadOutcome outcome) {
         if (outcome instanceof ReadOutcome.Several several) {
             seen = several.held().context();
         }

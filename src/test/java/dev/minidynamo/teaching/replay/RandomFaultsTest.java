@@ -159,7 +159,7 @@ class RandomFaultsTest {
 
     private String result(ReadOutcome read) {
         return switch (read) {
-            case ReadOutcome.Value one -> ClusterTruth.text(List.of(one.cell()));
+            case ReadOutcome.Value value -> ClusterTruth.text(List.of(value.cell()));
             case ReadOutcome.Several several -> {
                 context = several.held().context();
                 yield ClusterTruth.text(several.alive());

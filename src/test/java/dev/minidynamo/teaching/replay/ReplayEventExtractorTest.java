@@ -83,7 +83,7 @@ class ReplayEventExtractorTest {
         MergedReplayNotes history =
                 new MergedReplayNotes(List.of(exchange), List.of(held), List.of(), List.of());
         assertThat(story(history))
-                .extracting(ReplayChapter::what)
+                .extracting(ReplayChapter::event)
                 .containsExactlyElementsOf(expected);
     }
 
@@ -98,7 +98,7 @@ class ReplayEventExtractorTest {
                         new TimedNote(390, N2, 0, new Note.Holds(LUNCH, SOUP, List.of())),
                         new TimedNote(405, N2, 0, new Note.Holds(LUNCH, PIZZA, List.of())));
         assertThat(story(new MergedReplayNotes(hints, notes, List.of(), List.of())))
-                .extracting(chapter -> ReplayNarrator.of(chapter.what()))
+                .extracting(chapter -> ReplayNarrator.of(chapter.event()))
                 .containsExactly(
                         "n2 compares its copies with those of n1, and gets lunch = pizza. This is"
                                 + " called anti-entropy.",
@@ -124,7 +124,7 @@ class ReplayEventExtractorTest {
         List<TimedNote> notes =
                 List.of(new TimedNote(6_000_100, N2, 0, new Note.Holds(LUNCH, PIZZA, List.of())));
         assertThat(story(new MergedReplayNotes(both, notes, List.of(), List.of())))
-                .extracting(chapter -> ReplayNarrator.of(chapter.what()))
+                .extracting(chapter -> ReplayNarrator.of(chapter.event()))
                 .containsExactly(
                         "The message of n1 reaches n2 late. Now it has lunch = pizza.",
                         "n1 delivers its hint to n2, which already has lunch = pizza.");
@@ -152,7 +152,7 @@ class ReplayEventExtractorTest {
         assertThat(new NodeCopyHistory(history).earlierHints(first)).containsExactly(old);
         assertThat(new NodeCopyHistory(history).at(N1, LUNCH, 149)).isNull();
         assertThat(story(history))
-                .extracting(ReplayChapter::what)
+                .extracting(ReplayChapter::event)
                 .containsExactly(new ReplayEvent.HintKept("n1", "n3", "lunch = pizza", false));
     }
 
@@ -169,7 +169,7 @@ class ReplayEventExtractorTest {
     void aFaultThatBothEndsOfALinkReportIsOneStep(List<Note.Fault> faults, String sentence) {
         List<Note.Fault> same =
                 faults.stream()
-                        .map(one -> new Note.Fault(N1, one.cut(), one.delayMillis(), 0))
+                        .map(fault -> new Note.Fault(N1, fault.cut(), fault.delayMillis(), 0))
                         .toList();
         List<TimedNote> notes =
                 Stream.of(
@@ -179,7 +179,7 @@ class ReplayEventExtractorTest {
                                 new TimedNote(9_040_000, N2, 1, new Note.Links(List.of())))
                         .toList();
         assertThat(ReplayLinkChangeFinder.chapters(ReplayLinkChangeFinder.of(notes, List.of())))
-                .extracting(chapter -> ReplayNarrator.of(chapter.what()))
+                .extracting(chapter -> ReplayNarrator.of(chapter.event()))
                 .containsExactly(sentence, "All links work again.");
     }
 }

@@ -7,7 +7,7 @@ import dev.minidynamo.teaching.replay.ReplayEvent.Change;
 import dev.minidynamo.teaching.replay.ReplayEvent.DeliveryPath;
 import dev.minidynamo.teaching.replay.ReplayEvent.Link;
 import dev.minidynamo.teaching.replay.ReplayEvent.Storage;
-import dev.minidynamo.teaching.replay.capture.Note.Wish;
+import dev.minidynamo.teaching.replay.capture.Note.Operation;
 import dev.minidynamo.teaching.replay.merge.CollectedReplayNotes.State;
 
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,19 +42,22 @@ class ReplayNarratorTest {
                 says(
                         new ReplayEvent.Request(
                                 "n1",
-                                Wish.WRITE,
+                                Operation.WRITE,
                                 "lunch = pizza",
                                 DONE,
                                 new Storage(List.of("n1", "n3"), List.of(), List.of())),
                         "A client writes lunch = pizza through n1. This is stored on n1 and n3."),
                 says(
-                        new ReplayEvent.Request("n1", Wish.DELETE, "lunch", NO, Storage.NOWHERE),
+                        new ReplayEvent.Request(
+                                "n1", Operation.DELETE, "lunch", NO, Storage.NOWHERE),
                         "A client deletes lunch through n1. n1 answers: too few replicas answer."),
                 says(
-                        new ReplayEvent.Request("n1", Wish.READ, "lunch", FOUND, Storage.NOWHERE),
+                        new ReplayEvent.Request(
+                                "n1", Operation.READ, "lunch", FOUND, Storage.NOWHERE),
                         "A client reads lunch through n1. n1 answers: lunch is pizza."),
                 says(
-                        new ReplayEvent.Request("n1", Wish.READ, "lunch", null, Storage.NOWHERE),
+                        new ReplayEvent.Request(
+                                "n1", Operation.READ, "lunch", null, Storage.NOWHERE),
                         "A client reads lunch through n1. No answer has been noted."),
                 says(
                         hint("lunch = pizza", false, "lunch = pizza"),

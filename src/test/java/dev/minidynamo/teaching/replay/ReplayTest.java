@@ -228,7 +228,7 @@ class ReplayTest {
     @Test
     void aNodeThatDiedAtAnUnknownTimeIsAlreadyDownAtTheBeginning() {
         NodeId n1 = new NodeId("n1");
-        Note asked = new Note.Asked(1, Key.utf8("lunch"), Note.Wish.WRITE, "pizza");
+        Note asked = new Note.Asked(1, Key.utf8("lunch"), Note.Operation.WRITE, "pizza");
         CollectedReplayNotes.Notes notes =
                 new CollectedReplayNotes.Notes(
                         n1, 1, List.of(new ReplayNotePage.Entry(1, 2_000_000, asked)), List.of());
@@ -320,9 +320,9 @@ class ReplayTest {
     void aNodeThatJoinsAndOneThatLeaves() {
         NotedCluster nodes = new NotedCluster(5, 1, SimClusterSpec.Comparison.ALWAYS);
         nodes.put(1, "lunch", "soup").run(1_000);
-        nodes.cluster.operator.wishOther(nodes.node(5));
+        nodes.cluster.operator.toggleDesiredMember(nodes.node(5));
         nodes.run(6_000).get(5, "lunch");
-        nodes.cluster.operator.wishOther(nodes.node(1));
+        nodes.cluster.operator.toggleDesiredMember(nodes.node(1));
         nodes.run(9_000);
         assertThat(nodes.steps(null))
                 .containsSubsequence(

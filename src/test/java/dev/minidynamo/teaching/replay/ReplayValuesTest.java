@@ -48,7 +48,7 @@ class ReplayValuesTest {
         NotedCluster nodes = NotedCluster.of(3).put(1, "cart/bob", "tea");
         nodes.put(1, "cart/ann", "milk").put(1, "cart/ann", "bread");
         assertThat(nodes.replay(null).recording().versions())
-                .extracting(one -> one.value() + ": " + one.clock())
+                .extracting(version -> version.value() + ": " + version.clock())
                 .containsExactly("tea: n1 1", "milk: n1 1", "milk + bread: n1 1, n1′ 1");
     }
 

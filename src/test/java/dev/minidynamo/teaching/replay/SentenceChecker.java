@@ -257,10 +257,10 @@ final class SentenceChecker {
                     countedKey = m.group(1);
                     counted =
                             truth.requests.stream()
-                                    .filter(one ->
-                                            one.key.equals(countedKey)
-                                                    && one.micros >= begin
-                                                    && one.micros < end)
+                                    .filter(request ->
+                                            request.key.equals(countedKey)
+                                                    && request.micros >= begin
+                                                    && request.micros < end)
                                     .toList();
                     Map<String, Long> told =
                             Pattern.compile("(write|delete|read) \\S+ " + TIMES)
@@ -275,22 +275,22 @@ final class SentenceChecker {
                                     counted.stream()
                                             .collect(
                                                     Collectors.groupingBy(
-                                                            one -> one.verb,
+                                                            request -> request.verb,
                                                             Collectors.counting())));
                 });
         forms.put(
                 "This fails, or has no answer, " + TIMES,
                 m ->
                         assertThat(counted)
-                                .filteredOn(
-                                        one -> one.result == null || one.result.equals("failed"))
+                                .filteredOn(request ->
+                                        request.result == null || request.result.equals("failed"))
                                 .hasSize((int) number(m.group(1))));
         forms.put(
                 "The last (?:successful )?write is " + WHAT,
                 m -> {
                     ClientRequest last =
                             counted.stream()
-                                    .filter(one -> "written".equals(one.result))
+                                    .filter(request -> "written".equals(request.result))
                                     .toList()
                                     .getLast();
                     assertThat(value(m.group(1)))
@@ -314,7 +314,7 @@ final class SentenceChecker {
     private void keptAHint(String keeper, String target, long from) {
         assertThat(
                         truth.requests.stream()
-                                .map(one -> one.key)
+                                .map(request -> request.key)
                                 .distinct()
                                 .flatMap(key ->
                                         truth

@@ -37,7 +37,7 @@ class LinearizabilityCheckerTest {
     }
 
     @Test
-    void whoAsksWhileAWriteIsUnderWayMayGetEither() {
+    void aReadDuringAWriteMayGetEitherValue() {
         copy.ended("lunch", soup, "soup", soup);
         read(3, 5, "fish");
         read(4, 6, "soup");

@@ -106,7 +106,7 @@ public final class PlanQueries {
                 .mapToInt(step ->
                         switch (step) {
                             case PlanStep.NewRing change -> Long.bitCount(change.members());
-                            case PlanStep.Members wish -> Long.bitCount(wish.members());
+                            case PlanStep.Members target -> Long.bitCount(target.members());
                             default -> Integer.MAX_VALUE;
                         })
                 .reduce(plan.spec().nodes() - plan.spec().spares(), Math::min);

@@ -16,7 +16,7 @@ public record DamageQuarantine(Disk disk) {
      * Copies a range of a file into the quarantine. Returns the path of the copy, or an empty
      * string if the disk is full.
      */
-    public String keep(DiskFile file, long from, long to, String name) throws IOException {
+    public String copyRange(DiskFile file, long from, long to, String name) throws IOException {
         String path = DIRECTORY + "/" + name;
         try {
             ChecksummedFile.makeDirectory(disk, DIRECTORY);
@@ -40,7 +40,7 @@ public record DamageQuarantine(Disk disk) {
      * Moves a whole file into the quarantine. Returns its new path, or an empty string if the file
      * does not exist.
      */
-    public String take(String path, String name) throws IOException {
+    public String moveFile(String path, String name) throws IOException {
         if (!disk.exists(path)) {
             return "";
         }

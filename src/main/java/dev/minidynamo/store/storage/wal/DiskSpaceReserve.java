@@ -37,7 +37,7 @@ public final class DiskSpaceReserve {
      */
     private static final int STEP_BYTES = 1_000_003;
 
-    private final NodeEnvironment ports;
+    private final NodeEnvironment environment;
     private final LogOptions options;
     private final Disk disk;
     private final String path;
@@ -48,18 +48,18 @@ public final class DiskSpaceReserve {
 
     /**
      * Prepares a reserve of {@code options.reserveBytes()} bytes in the log's directory. The file
-     * is created after {@link #begin}.
+     * is created after {@link #start}.
      */
-    public DiskSpaceReserve(NodeEnvironment ports, LogOptions options) {
-        this.ports = ports;
+    public DiskSpaceReserve(NodeEnvironment environment, LogOptions options) {
+        this.environment = environment;
         this.options = options;
-        this.disk = ports.disk();
+        this.disk = environment.disk();
         this.path = options.directory() + "/reserve";
     }
 
     // ---- on the event loop
 
-    public void begin() {
+    public void start() {
         if (options.reserveBytes() > 0) {
             probing = true;
             probe();
@@ -95,7 +95,7 @@ public final class DiskSpaceReserve {
      * @param worker the worker that tried the write
      * @return whether the reserve is deleted now, so that the write can be tried again
      */
-    boolean foundFull(boolean urgent, DiskWorker worker) {
+    boolean onDiskFull(boolean urgent, DiskWorker worker) {
         spaceShort = true;
         probeLater();
         if (!urgent || released || options.reserveBytes() == 0) {
@@ -116,7 +116,7 @@ public final class DiskSpaceReserve {
                 job,
                 written,
                 failure -> {
-                    if (failure instanceof DiskFullException && foundFull(true, worker)) {
+                    if (failure instanceof DiskFullException && onDiskFull(true, worker)) {
                         worker.submit(job, written, failed);
                     } else {
                         failed.accept(failure);
@@ -127,23 +127,24 @@ public final class DiskSpaceReserve {
     private void probeLater() {
         if (!probing) {
             probing = true;
-            ports.scheduler().after(PROBE_MILLIS, this::probe);
+            environment.scheduler().after(PROBE_MILLIS, this::probe);
         }
     }
 
     private void probe() {
         if (!stopped) {
             boolean wasFull = spaceShort;
-            ports.logWorker()
-                    .submit(() -> restore(wasFull), this::probed, failure -> probed(false));
+            environment
+                    .logWorker()
+                    .submit(() -> restore(wasFull), this::onProbed, failure -> onProbed(false));
         }
     }
 
-    private void probed(boolean roomy) {
+    private void onProbed(boolean hasRoom) {
         probing = false;
-        spaceShort = !roomy;
-        released &= !roomy;
-        if (!roomy) {
+        spaceShort = !hasRoom;
+        released &= !hasRoom;
+        if (!hasRoom) {
             probeLater();
         }
     }
@@ -169,27 +170,27 @@ public final class DiskSpaceReserve {
      */
     private boolean restore(boolean wasFull) throws IOException {
         long room = options.segmentBytes() / 16;
-        long missing = isWhole() ? 0 : options.reserveBytes();
-        if (disk.usableBytes() < missing + room || (missing > 0 && !isFilled(path, missing))) {
+        long missing = isComplete() ? 0 : options.reserveBytes();
+        if (disk.usableBytes() < missing + room || (missing > 0 && !tryFill(path, missing))) {
             return false;
         }
-        boolean roomy = !wasFull || isFilled(path + ".tmp", room);
+        boolean hasRoom = !wasFull || tryFill(path + ".tmp", room);
         disk.delete(path + ".tmp");
-        if (!roomy && missing > 0) { // It counts as released, so no urgent write would delete it.
+        if (!hasRoom && missing > 0) { // It counts as released, so no urgent write would delete it.
             disk.delete(path);
         }
         disk.syncDirectory(options.directory());
-        return roomy;
+        return hasRoom;
     }
 
     /**
      * Creates a file of {@code bytes} random bytes. If the disk is full, deletes the file and
      * returns false.
      */
-    private boolean isFilled(String file, long bytes) throws IOException {
+    private boolean tryFill(String file, long bytes) throws IOException {
         try (DiskFile filled = disk.open(file)) {
             byte[] random = new byte[(int) Math.min(STEP_BYTES, bytes)];
-            ports.random().nextBytes(random);
+            environment.random().nextBytes(random);
             for (long at = 0; at < bytes; at += random.length) {
                 int length = (int) Math.min(random.length, bytes - at);
                 filled.write(at, ByteBuffer.wrap(random, 0, length));
@@ -206,7 +207,7 @@ public final class DiskSpaceReserve {
      * Whether the reserve exists in its full size. A reserve of zeros, which older versions
      * created, does not count.
      */
-    private boolean isWhole() throws IOException {
+    private boolean isComplete() throws IOException {
         if (!disk.exists(path)) {
             return false;
         }
@@ -219,9 +220,9 @@ public final class DiskSpaceReserve {
 
     /** Deletes the reserve; returns false if there was none. */
     boolean release() throws IOException {
-        boolean there = disk.exists(path);
+        boolean exists = disk.exists(path);
         disk.delete(path);
         disk.syncDirectory(options.directory());
-        return there;
+        return exists;
     }
 }

@@ -8,16 +8,16 @@ import java.util.List;
 final class GroupCommitQueue {
 
     private final LogOptions options;
-    private final ArrayDeque<Waiting> queue = new ArrayDeque<>();
+    private final ArrayDeque<QueuedRecord> queue = new ArrayDeque<>();
     private long bytes;
 
-    record Waiting(
+    record QueuedRecord(
             byte[] payload,
             boolean urgent,
             SegmentedLog.Durable durable,
             SegmentedLog.Refused refused) {
 
-        int upperBytes() {
+        int maxFrameBytes() {
             return payload.length + RecordFrame.MAX_OVERHEAD;
         }
     }
@@ -30,19 +30,19 @@ final class GroupCommitQueue {
      * Adds a record, unless too many bytes are waiting. Urgent records, such as deletes, may exceed
      * that limit by one batch, but not more than double it.
      */
-    boolean offer(Waiting record) {
+    boolean offer(QueuedRecord record) {
         long limit = options.maxQueueBytes();
         long max = record.urgent() ? limit + Math.min(limit, LogOptions.MAX_BATCH_BYTES) : limit;
-        boolean room = queue.isEmpty() || bytes + record.upperBytes() <= max;
+        boolean room = queue.isEmpty() || bytes + record.maxFrameBytes() <= max;
         if (room) {
             add(record);
         }
         return room;
     }
 
-    void add(Waiting record) {
+    void add(QueuedRecord record) {
         queue.add(record);
-        bytes += record.upperBytes();
+        bytes += record.maxFrameBytes();
     }
 
     long bytes() {
@@ -54,8 +54,8 @@ final class GroupCommitQueue {
     }
 
     /** Removes all waiting records, and returns them after {@code first}. */
-    List<Waiting> drainWith(List<Waiting> first) {
-        List<Waiting> all = new ArrayList<>(first);
+    List<QueuedRecord> drainWith(List<QueuedRecord> first) {
+        List<QueuedRecord> all = new ArrayList<>(first);
         all.addAll(queue);
         queue.clear();
         bytes = 0;
@@ -66,13 +66,13 @@ final class GroupCommitQueue {
      * Removes and returns as many records as fit into one batch and into the current segment, which
      * ends at {@code offset} so far. An empty segment takes a record of any size.
      */
-    List<Waiting> take(long offset) {
-        List<Waiting> batch = new ArrayList<>();
+    List<QueuedRecord> take(long offset) {
+        List<QueuedRecord> batch = new ArrayList<>();
         long room = options.segmentBytes() - offset;
         long max = Math.min(room, LogOptions.MAX_BATCH_BYTES);
         long taken = 0;
         while (!queue.isEmpty()) {
-            long next = queue.getFirst().upperBytes();
+            long next = queue.getFirst().maxFrameBytes();
             taken += next;
             boolean fits =
                     batch.isEmpty() ? taken <= room || offset == SegmentHeader.BYTES : taken <= max;

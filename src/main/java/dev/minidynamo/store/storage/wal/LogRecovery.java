@@ -20,8 +20,8 @@ import java.util.TreeMap;
 /** Reads a log: finds its segments, replays them, cuts a torn tail and reports damage. */
 final class LogRecovery {
 
-    private final NodeEnvironment ports;
-    private final DiskSpaceReserve space;
+    private final NodeEnvironment environment;
+    private final DiskSpaceReserve reserve;
     private final LogOptions options;
     private final LogOpenRequest request;
     private final LogOpenRequest.Replay replay;
@@ -37,7 +37,7 @@ final class LogRecovery {
     private LogPosition end = LogPosition.START;
     private LogPosition from;
 
-    record Ready(
+    record RecoveredLog(
             SegmentManifest manifest,
             Map<Long, SegmentReader> readers,
             DiskFile active,
@@ -46,28 +46,28 @@ final class LogRecovery {
             RecoveryResult recovery) {}
 
     LogRecovery(
-            NodeEnvironment ports,
-            DiskSpaceReserve space,
+            NodeEnvironment environment,
+            DiskSpaceReserve reserve,
             LogOptions options,
             LogOpenRequest request,
             LogOpenRequest.Replay replay)
             throws IOException {
-        this.ports = ports;
-        this.space = space;
+        this.environment = environment;
+        this.reserve = reserve;
         this.options = options;
         this.request = request;
         this.replay = replay;
         this.from = request.from();
-        this.files = new SegmentFiles(ports.disk(), options.directory());
-        this.quarantine = new DamageQuarantine(ports.disk());
-        this.manifest = new LogSegmentFinder(ports, options, damage, notes).find();
+        this.files = new SegmentFiles(environment.disk(), options.directory());
+        this.quarantine = new DamageQuarantine(environment.disk());
+        this.manifest = new LogSegmentFinder(environment, options, damage, notes).find();
     }
 
     /**
      * Checks all segments, replays the records from the requested point on, and cuts off a torn
      * tail.
      */
-    Ready recover() throws IOException {
+    RecoveredLog recover() throws IOException {
         Segment last = manifest.last();
         if (from.segment() > last.id()) {
             String why = "the log ends before the point from which it should be replayed";
@@ -105,7 +105,8 @@ final class LogRecovery {
      *     segment, whose end is not known yet
      */
     private void scan(Segment segment, @Nullable LogPosition sealedEnd) throws IOException {
-        if (!ports.disk().exists(files.path(segment.id())) && !replaceLost(segment, sealedEnd)) {
+        if (!environment.disk().exists(files.path(segment.id()))
+                && !replaceLost(segment, sealedEnd)) {
             return;
         }
         SegmentHeader header = manifest.header(segment);
@@ -134,7 +135,7 @@ final class LogRecovery {
         end = result.end();
         for (Damage found : result.damage()) {
             long to = Math.min(found.toOffset(), file.size());
-            damage.add(found.keptAs(keep(file, found.fromOffset(), to, "damaged")));
+            damage.add(found.keptAs(quarantineRange(file, found.fromOffset(), to, "damaged")));
         }
         if (!result.whole() && sealedEnd == null) {
             // Bytes that cannot be read are treated as zeros. At the end of the log, they look like
@@ -149,10 +150,12 @@ final class LogRecovery {
      * Copies a range of a file into the quarantine. The file must be the segment that was replayed
      * last, because the copy is named after this segment.
      */
-    private String keep(DiskFile file, long from, long to, String kind) throws IOException {
+    private String quarantineRange(DiskFile file, long from, long to, String kind)
+            throws IOException {
         String log = options.directory().replace('/', '-');
-        String name = log + "-" + end.segment() + "-" + from + "-" + ports.clock().wallMillis();
-        return quarantine.keep(file, from, to, name + "." + kind);
+        String name =
+                log + "-" + end.segment() + "-" + from + "-" + environment.clock().wallMillis();
+        return quarantine.copyRange(file, from, to, name + "." + kind);
     }
 
     /**
@@ -206,7 +209,7 @@ final class LogRecovery {
         damage.add(new Damage(segment.id(), from, to, base, base, why, ""));
     }
 
-    private Ready finish() throws IOException {
+    private RecoveredLog finish() throws IOException {
         SegmentReader last = readers.get(manifest.last().id());
         DiskFile active = Objects.requireNonNull(last, "the last segment is open").file();
         long allocated = cutTail(active);
@@ -214,7 +217,7 @@ final class LogRecovery {
         long known = durable.segment() == end.segment() ? durable.offset() : 0;
         syncAgain(active, Math.max(SegmentHeader.BYTES, known));
         RecoveryResult recovery = new RecoveryResult(records, bytes, torn, damage, notes);
-        return new Ready(manifest, readers, active, end, allocated, recovery);
+        return new RecoveredLog(manifest, readers, active, end, allocated, recovery);
     }
 
     /**
@@ -227,7 +230,7 @@ final class LogRecovery {
             writeAgain(active, from, end.offset(), 1 << 20);
             active.sync();
         } catch (DiskFullException full) {
-            if (space.release()) {
+            if (reserve.release()) {
                 syncAgain(active, from);
             }
         }
@@ -265,7 +268,7 @@ final class LogRecovery {
         if (dirtyEnd <= end.offset()) {
             return Math.max(file.size(), end.offset());
         }
-        String copy = keep(file, end.offset(), dirtyEnd, "torn");
+        String copy = quarantineRange(file, end.offset(), dirtyEnd, "torn");
         torn.add(new Torn(end.segment(), end.offset(), dirtyEnd - end.offset(), copy));
         file.truncate(end.offset());
         return end.offset();

@@ -18,7 +18,7 @@ import java.util.List;
  */
 final class LogSegmentFinder {
 
-    private final NodeEnvironment ports;
+    private final NodeEnvironment environment;
     private final LogOptions options;
     private final List<Damage> damage;
     private final List<String> notes;
@@ -26,25 +26,28 @@ final class LogSegmentFinder {
     private final ChecksummedFile file;
 
     LogSegmentFinder(
-            NodeEnvironment ports, LogOptions options, List<Damage> damage, List<String> notes) {
-        this.ports = ports;
+            NodeEnvironment environment,
+            LogOptions options,
+            List<Damage> damage,
+            List<String> notes) {
+        this.environment = environment;
         this.options = options;
         this.damage = damage;
         this.notes = notes;
-        this.files = new SegmentFiles(ports.disk(), options.directory());
-        this.file = file(ports, options);
+        this.files = new SegmentFiles(environment.disk(), options.directory());
+        this.file = file(environment, options);
     }
 
-    static ChecksummedFile file(NodeEnvironment ports, LogOptions options) {
+    static ChecksummedFile file(NodeEnvironment environment, LogOptions options) {
         return new ChecksummedFile(
-                ports.disk(), options.directory(), "manifest", SegmentManifest.MAGIC);
+                environment.disk(), options.directory(), "manifest", SegmentManifest.MAGIC);
     }
 
     SegmentManifest find() throws IOException {
-        ChecksummedFile.makeDirectory(ports.disk(), options.directory());
+        ChecksummedFile.makeDirectory(environment.disk(), options.directory());
         SegmentManifest found = read();
         if (found != null && !clearUnlisted(found)) {
-            found = setAside("it does not name the latest segment");
+            found = quarantine("it does not name the latest segment");
         }
         return found == null ? rebuild(present()) : found;
     }
@@ -65,14 +68,14 @@ final class LogSegmentFinder {
             }
             SegmentManifest manifest = SegmentManifest.decode(contents.body());
             if (manifest == null) {
-                return setAside("its lists do not fit");
+                return quarantine("its lists do not fit");
             }
             if (contents.version() < options.version()) {
                 upgrade(manifest);
             }
             return manifest;
         } catch (ChecksummedFile.DamagedException damaged) {
-            return setAside(damaged.getMessage());
+            return quarantine(damaged.getMessage());
         }
     }
 
@@ -88,8 +91,8 @@ final class LogSegmentFinder {
         }
     }
 
-    private @Nullable SegmentManifest setAside(@Nullable String why) throws IOException {
-        String copy = take(file.path(), "manifest-" + ports.clock().wallMillis());
+    private @Nullable SegmentManifest quarantine(@Nullable String why) throws IOException {
+        String copy = take(file.path(), "manifest-" + environment.clock().wallMillis());
         notes.add("The manifest was damaged (" + why + ") and is now " + copy + ".");
         return null;
     }
@@ -97,11 +100,12 @@ final class LogSegmentFinder {
     /** Moves a file of the log into the quarantine; returns its new path. */
     private String take(String path, String name) throws IOException {
         String log = options.directory().replace('/', '-');
-        return new DamageQuarantine(ports.disk()).take(path, log + "-" + name + ".damaged");
+        return new DamageQuarantine(environment.disk())
+                .moveFile(path, log + "-" + name + ".damaged");
     }
 
     private List<Long> present() throws IOException {
-        return ports.disk().list(options.directory()).stream()
+        return environment.disk().list(options.directory()).stream()
                 .map(SegmentFiles::segmentOf)
                 .filter(id -> id > 0)
                 .toList();
@@ -125,7 +129,7 @@ final class LogSegmentFinder {
                     continue;
                 }
             }
-            setAside(id, "has no readable header");
+            quarantine(id, "has no readable header");
         }
         long last = present.isEmpty() ? 1 : present.getLast();
         boolean lastIsWhole = !whole.isEmpty() && whole.getLast().id() == last;
@@ -145,15 +149,15 @@ final class LogSegmentFinder {
         try {
             return write(fresh(1));
         } catch (DiskFullException full) {
-            ports.disk().delete(files.path(1));
+            environment.disk().delete(files.path(1));
             throw full;
         }
     }
 
     private SegmentManifest fresh(long segment) throws IOException {
         long identity =
-                ports.clock().wallMillis() * 0x9e3779b97f4a7c15L
-                        ^ ports.clock().monotonicNanos()
+                environment.clock().wallMillis() * 0x9e3779b97f4a7c15L
+                        ^ environment.clock().monotonicNanos()
                         ^ (long) options.directory().hashCode() << 32;
         files.create(new SegmentHeader(identity, segment, 0)).close();
         Segment growing = new Segment(segment, 0, SegmentManifest.GROWING);
@@ -185,12 +189,12 @@ final class LogSegmentFinder {
                 return false;
             }
             if (own || !used) {
-                ports.disk().delete(files.path(id));
+                environment.disk().delete(files.path(id));
             } else {
-                setAside(id, "belongs to another log");
+                quarantine(id, "belongs to another log");
             }
         }
-        ports.disk().syncDirectory(options.directory());
+        environment.disk().syncDirectory(options.directory());
         return true;
     }
 
@@ -208,7 +212,7 @@ final class LogSegmentFinder {
         }
     }
 
-    private void setAside(long id, String why) throws IOException {
+    private void quarantine(long id, String why) throws IOException {
         String copy = take(files.path(id), String.valueOf(id));
         notes.add("Segment " + id + " " + why + " and is now " + copy + ".");
     }

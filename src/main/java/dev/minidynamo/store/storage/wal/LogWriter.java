@@ -3,7 +3,7 @@ package dev.minidynamo.store.storage.wal;
 import dev.minidynamo.store.ports.DiskFile;
 import dev.minidynamo.store.ports.DiskFullException;
 import dev.minidynamo.store.ports.NodeEnvironment;
-import dev.minidynamo.store.storage.wal.GroupCommitQueue.Waiting;
+import dev.minidynamo.store.storage.wal.GroupCommitQueue.QueuedRecord;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +27,7 @@ final class LogWriter {
      */
     private static final long MAX_UNSYNCED_BYTES = 16 << 20;
 
-    private final NodeEnvironment ports;
+    private final NodeEnvironment environment;
     private final LogOptions options;
     private final SegmentFiles files;
     private final ChecksummedFile manifestFile;
@@ -43,40 +43,40 @@ final class LogWriter {
      * Whether a part of a refused batch is still in the file, because the full disk also refused to
      * cut it off.
      */
-    private boolean hasRest;
+    private boolean hasPartialBatch;
 
     private final UnsyncedTail unsynced = new UnsyncedTail();
 
     /**
      * The result of a batch.
      *
-     * @param full the reason why the whole batch was refused; null if it was written
+     * @param refusal the reason why the whole batch was refused; null if it was written
      * @param written tasks that report the position of each record to its caller
-     * @param begun the segment that was begun for this batch, or null
+     * @param newSegment the segment that was begun for this batch, or null
      */
     record Outcome(
-            @Nullable String full,
+            @Nullable String refusal,
             List<Runnable> written,
             LogPosition end,
             long syncNanos,
-            @Nullable SegmentReader begun) {}
+            @Nullable SegmentReader newSegment) {}
 
     LogWriter(
-            NodeEnvironment ports,
+            NodeEnvironment environment,
             LogOptions options,
             DiskSpaceReserve reserve,
-            LogRecovery.Ready ready) {
-        this.ports = ports;
+            LogRecovery.RecoveredLog recovered) {
+        this.environment = environment;
         this.options = options;
-        this.files = new SegmentFiles(ports.disk(), options.directory());
-        this.manifestFile = LogSegmentFinder.file(ports, options);
+        this.files = new SegmentFiles(environment.disk(), options.directory());
+        this.manifestFile = LogSegmentFinder.file(environment, options);
         this.reserve = reserve;
-        this.manifest = ready.manifest();
-        this.active = ready.active();
+        this.manifest = recovered.manifest();
+        this.active = recovered.active();
         this.frame = new RecordFrame(manifest.header(manifest.last()));
-        this.offset = ready.end().offset();
-        this.allocated = ready.allocated();
-        this.sequence = ready.end().sequence();
+        this.offset = recovered.end().offset();
+        this.allocated = recovered.allocated();
+        this.sequence = recovered.end().sequence();
     }
 
     private LogPosition end() {
@@ -89,16 +89,16 @@ final class LogWriter {
      *
      * @param spaceShort whether the batch lives on the space of the {@link DiskSpaceReserve}
      */
-    Outcome write(List<Waiting> batch, long watermark, boolean rotate, boolean spaceShort)
+    Outcome write(List<QueuedRecord> batch, long watermark, boolean rotate, boolean spaceShort)
             throws IOException {
-        SegmentReader begun = null;
+        SegmentReader newSegment = null;
         List<Runnable> written = new ArrayList<>();
         ByteBuffer records;
         long syncNanos;
         try {
-            makeReady();
+            prepareWrite();
             if (rotate) {
-                begun = rotate();
+                newSegment = rotate();
             }
             records = encode(batch, watermark, written);
             if (spaceShort) {
@@ -109,9 +109,9 @@ final class LogWriter {
             active.write(offset, records);
             syncNanos = options.sync() instanceof SyncMode.Always ? sync() : 0;
         } catch (DiskFullException full) {
-            cutRest();
+            cutPartialBatch();
             String why = full.getMessage() == null ? "the disk is full" : full.getMessage();
-            return new Outcome(why, List.of(), end(), 0, begun);
+            return new Outcome(why, List.of(), end(), 0, newSegment);
         }
         if (options.sync() instanceof SyncMode.Interval) {
             unsynced.add(offset, records);
@@ -119,13 +119,13 @@ final class LogWriter {
         offset += records.limit();
         allocated = Math.max(allocated, offset);
         sequence += batch.size();
-        return new Outcome(null, written, end(), syncNanos, begun);
+        return new Outcome(null, written, end(), syncNanos, newSegment);
     }
 
-    private void makeReady() throws IOException {
-        if (hasRest) {
+    private void prepareWrite() throws IOException {
+        if (hasPartialBatch) {
             cutTail();
-            hasRest = false;
+            hasPartialBatch = false;
         }
         if (unsynced.bytes() > MAX_UNSYNCED_BYTES) {
             sync();
@@ -136,19 +136,20 @@ final class LogWriter {
      * Cuts off the part of a refused batch that is already in the file. If the full disk refuses
      * this too, the next write tries it again first.
      */
-    private void cutRest() throws IOException {
-        hasRest = true;
+    private void cutPartialBatch() throws IOException {
+        hasPartialBatch = true;
         try {
             cutTail();
         } catch (DiskFullException stillFull) {
             return;
         }
-        hasRest = false;
+        hasPartialBatch = false;
     }
 
-    private ByteBuffer encode(List<Waiting> batch, long watermark, List<Runnable> written) {
-        ByteBuffer out = ByteBuffer.allocate(batch.stream().mapToInt(Waiting::upperBytes).sum());
-        for (Waiting record : batch) {
+    private ByteBuffer encode(List<QueuedRecord> batch, long watermark, List<Runnable> written) {
+        ByteBuffer out =
+                ByteBuffer.allocate(batch.stream().mapToInt(QueuedRecord::maxFrameBytes).sum());
+        for (QueuedRecord record : batch) {
             long at = offset + out.position();
             long position = LogPosition.position(manifest.last().id(), at);
             long number = sequence + written.size();
@@ -184,7 +185,7 @@ final class LogWriter {
 
     /** Syncs what has been written; returns how long it took, in nanoseconds. */
     long sync() throws IOException {
-        long start = ports.clock().monotonicNanos();
+        long start = environment.clock().monotonicNanos();
         try {
             unsynced.sync(active);
         } catch (DiskFullException full) {
@@ -194,7 +195,7 @@ final class LogWriter {
             }
             throw full;
         }
-        return ports.clock().monotonicNanos() - start;
+        return environment.clock().monotonicNanos() - start;
     }
 
     private SegmentReader rotate() throws IOException {
@@ -239,10 +240,10 @@ final class LogWriter {
         if (replaceManifest(before.without(first))) {
             for (SegmentManifest.Segment each : before.segments()) {
                 if (each.id() < first) {
-                    ports.disk().delete(files.path(each.id()));
+                    environment.disk().delete(files.path(each.id()));
                 }
             }
-            ports.disk().syncDirectory(options.directory());
+            environment.disk().syncDirectory(options.directory());
         }
         return manifest;
     }

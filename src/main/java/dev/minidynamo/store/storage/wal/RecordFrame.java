@@ -90,7 +90,7 @@ final class RecordFrame {
     }
 
     /** Whether {@code frame} contains exactly one intact record that was written at this offset. */
-    boolean isWhole(ByteBuffer frame, long offset) {
+    boolean isIntact(ByteBuffer frame, long offset) {
         int at = frame.position();
         return frame.remaining() > CHECKSUM_BYTES
                 && frame.getInt(at) == checksum(offset, frame, at, frame.remaining());

@@ -21,7 +21,7 @@ record SegmentReader(SegmentHeader header, DiskFile file) {
         }
         in.clear();
         RecordFrame frame = new RecordFrame(header);
-        RecordFrame.Head head = frame.isWhole(in, offset) ? frame.readHead(in) : null;
+        RecordFrame.Head head = frame.isIntact(in, offset) ? frame.readHead(in) : null;
         return head == null || head.frameBytes() != frameBytes ? null : in;
     }
 }

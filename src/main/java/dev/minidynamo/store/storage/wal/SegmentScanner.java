@@ -32,7 +32,7 @@ final class SegmentScanner {
     private long records;
     private long at;
     private long next;
-    private FileChunk part = new FileChunk(0, new byte[0], true);
+    private FileChunk chunk = new FileChunk(0, new byte[0], true);
     private boolean whole = true;
 
     record Result(LogPosition end, long records, List<Damage> damage, boolean whole) {}
@@ -61,7 +61,7 @@ final class SegmentScanner {
         next = from.sequence();
         do {
             readRecords();
-        } while (skipKnownGap() || stepOver(durable, sealedEnd));
+        } while (skipKnownGap() || skipDamage(durable, sealedEnd));
         return new Result(new LogPosition(segment, at, next), records, damage, whole);
     }
 
@@ -69,12 +69,12 @@ final class SegmentScanner {
      * Returns {@code length} bytes from an offset of the file, or fewer if the file ends before.
      */
     private ByteBuffer bytes(long offset, int length) {
-        if (offset < part.start() || Math.min(offset + length, fileEnd) > part.end()) {
+        if (offset < chunk.start() || Math.min(offset + length, fileEnd) > chunk.end()) {
             long to = Math.min(offset + Math.max(length, FileChunk.STEP), fileEnd);
-            part = FileChunk.read(file, offset, to);
-            whole &= part.whole();
+            chunk = FileChunk.read(file, offset, to);
+            whole &= chunk.whole();
         }
-        return part.at(offset, length);
+        return chunk.at(offset, length);
     }
 
     private void readRecords() {
@@ -99,7 +99,7 @@ final class SegmentScanner {
 
     private @Nullable Head parse(long offset) {
         Head head = peek(offset);
-        return head != null && frames.isWhole(bytes(offset, head.frameBytes()), offset)
+        return head != null && frames.isIntact(bytes(offset, head.frameBytes()), offset)
                 ? head
                 : null;
     }
@@ -117,11 +117,11 @@ final class SegmentScanner {
     }
 
     /** Skips damaged bytes; returns false if no record follows them. */
-    private boolean stepOver(LogPosition durable, @Nullable LogPosition sealedEnd) {
+    private boolean skipDamage(LogPosition durable, @Nullable LogPosition sealedEnd) {
         if (sealedEnd != null && at >= sealedEnd.offset() && next >= sealedEnd.sequence()) {
             return false;
         }
-        LogPosition found = findLater(sealedEnd != null);
+        LogPosition found = findNextIntact(sealedEnd != null);
         if (found == null) {
             boolean missing = durable.segment() == segment && durable.sequence() > next;
             found = sealedEnd == null && missing ? durable : sealedEnd;
@@ -145,7 +145,7 @@ final class SegmentScanner {
      * @param durableAnyway whether all records are known to have been synced, because the segment
      *     is sealed
      */
-    private @Nullable LogPosition findLater(boolean durableAnyway) {
+    private @Nullable LogPosition findNextIntact(boolean durableAnyway) {
         LogPosition first = null;
         for (long offset = at + 1; offset < fileEnd; offset++) {
             Head head = peek(offset);

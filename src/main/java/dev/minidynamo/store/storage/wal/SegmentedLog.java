@@ -6,7 +6,7 @@ import dev.minidynamo.store.ports.LatencyWindow;
 import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.ports.RuntimeAssertions;
 import dev.minidynamo.store.ports.Scheduler;
-import dev.minidynamo.store.storage.wal.GroupCommitQueue.Waiting;
+import dev.minidynamo.store.storage.wal.GroupCommitQueue.QueuedRecord;
 
 import org.jspecify.annotations.Nullable;
 
@@ -31,20 +31,20 @@ import java.util.function.Supplier;
  */
 public final class SegmentedLog {
 
-    private static final long SYNC_AGAIN_MILLIS = 1_000;
+    private static final long SYNC_RETRY_MILLIS = 1_000;
 
     /** Enough for a 99th percentile, and few enough to show the present state of the disk. */
     private static final int SYNCS_PER_LATENCY_PERIOD = 1024;
 
-    private final NodeEnvironment ports;
+    private final NodeEnvironment environment;
     private final DiskWorker worker;
     private final LogOptions options;
     private final LogWriter writer;
     private final RecoveryResult recovery;
     private final Map<Long, SegmentReader> readers;
-    private final DiskSpaceReserve space;
+    private final DiskSpaceReserve reserve;
     private final GroupCommitQueue queue;
-    private final LatencyWindow syncs = new LatencyWindow();
+    private final LatencyWindow syncLatencies = new LatencyWindow();
     private final List<Runnable> afterRotation = new ArrayList<>();
     private final List<Runnable> afterSync = new ArrayList<>();
     private Scheduler.@Nullable Timer syncTimer;
@@ -56,7 +56,7 @@ public final class SegmentedLog {
     private boolean busy;
     private long busySinceNanos;
     private boolean failed;
-    private @Nullable Runnable closed;
+    private @Nullable Runnable afterClose;
 
     /** Called on the event loop once a record is as durable as {@link SyncMode} says. */
     public interface Durable {
@@ -69,7 +69,7 @@ public final class SegmentedLog {
     public interface Refused {
 
         /** Receives the reason: the disk is full, or too many bytes wait to be written. */
-        void because(boolean diskFull, String why);
+        void because(boolean diskFull, String reason);
     }
 
     /**
@@ -77,31 +77,32 @@ public final class SegmentedLog {
      * only one that writes the log. Records can be appended after {@link #start}.
      */
     public SegmentedLog(
-            NodeEnvironment ports,
+            NodeEnvironment environment,
             DiskWorker worker,
-            DiskSpaceReserve space,
+            DiskSpaceReserve reserve,
             LogOptions options,
             LogOpenRequest request,
             LogOpenRequest.Replay replay)
             throws IOException {
-        LogRecovery.Ready ready = new LogRecovery(ports, space, options, request, replay).recover();
-        this.ports = ports;
+        LogRecovery.RecoveredLog recovered =
+                new LogRecovery(environment, reserve, options, request, replay).recover();
+        this.environment = environment;
         this.worker = worker;
-        this.space = space;
+        this.reserve = reserve;
         this.options = options;
-        this.recovery = ready.recovery();
-        this.manifest = ready.manifest();
-        this.readers = ready.readers();
-        this.end = ready.end();
-        this.durable = ready.end();
-        this.writer = new LogWriter(ports, options, space, ready);
+        this.recovery = recovered.recovery();
+        this.manifest = recovered.manifest();
+        this.readers = recovered.readers();
+        this.end = recovered.end();
+        this.durable = recovered.end();
+        this.writer = new LogWriter(environment, options, reserve, recovered);
         this.queue = new GroupCommitQueue(options);
     }
 
     /** Starts the periodic sync, if there is one. From now on, only the event loop uses the log. */
     public void start() {
         if (options.sync() instanceof SyncMode.Interval interval) {
-            syncTimer = ports.scheduler().every(interval.millis(), this::syncNow);
+            syncTimer = environment.scheduler().every(interval.millis(), this::syncNow);
         }
     }
 
@@ -120,23 +121,25 @@ public final class SegmentedLog {
         RuntimeAssertions.check(
                 payload.length > 0 && payload.length <= RecordFrame.MAX_PAYLOAD,
                 "a record has 1 byte to 8 MiB");
-        RuntimeAssertions.check(closed == null, "nothing is appended to a closed log");
-        if (space.isShort() && !urgent) {
-            ports.scheduler().execute(() -> refused.because(true, "the disk is full"));
-        } else if (queue.offer(new Waiting(payload, urgent, written, refused))) {
+        RuntimeAssertions.check(afterClose == null, "nothing is appended to a closed log");
+        if (reserve.isShort() && !urgent) {
+            environment.scheduler().execute(() -> refused.because(true, "the disk is full"));
+        } else if (queue.offer(new QueuedRecord(payload, urgent, written, refused))) {
             writeSoon();
         } else {
-            ports.scheduler().execute(() -> refused.because(false, "too much waits for the disk"));
+            environment
+                    .scheduler()
+                    .execute(() -> refused.because(false, "too much waits for the disk"));
         }
     }
 
     /** Returns the payload of an appended or replayed record; null if it cannot be read. */
     public @Nullable ByteBuffer read(long position, int frameBytes) {
-        return reading(position, frameBytes).get();
+        return deferredRead(position, frameBytes).get();
     }
 
     /** Returns a function that reads the record later, on any thread. */
-    public Supplier<@Nullable ByteBuffer> reading(long position, int frameBytes) {
+    public Supplier<@Nullable ByteBuffer> deferredRead(long position, int frameBytes) {
         SegmentReader reader = readers.get(LogPosition.segmentOf(position));
         return () -> reader == null ? null : reader.read(position, frameBytes);
     }
@@ -148,7 +151,7 @@ public final class SegmentedLog {
 
     /** Returns the duration of the current write so far; 0 if there is none. */
     public long writingNanos() {
-        return busy ? ports.clock().monotonicNanos() - busySinceNanos : 0;
+        return busy ? environment.clock().monotonicNanos() - busySinceNanos : 0;
     }
 
     public LogPosition end() {
@@ -164,7 +167,7 @@ public final class SegmentedLog {
     }
 
     public boolean isClosed() {
-        return closed != null;
+        return afterClose != null;
     }
 
     public long firstSegment() {
@@ -182,27 +185,27 @@ public final class SegmentedLog {
      * receives the number of deleted segments, which is 0 if a full disk prevents the deletion.
      */
     public void dropBefore(long segment, IntConsumer done) {
-        if (closed != null) {
+        if (afterClose != null) {
             return;
         }
         worker.submit(
                 () -> writer.dropBefore(segment),
-                left -> {
-                    int dropped = manifest.segments().size() - left.segments().size();
-                    manifest = left;
-                    List<SegmentReader> gone = new ArrayList<>(readers.values());
-                    gone.removeIf(reader -> reader.header().segment() >= left.firstId());
-                    gone.forEach(reader -> readers.remove(reader.header().segment()));
-                    closeLater(gone, () -> {});
+                remaining -> {
+                    int dropped = manifest.segments().size() - remaining.segments().size();
+                    manifest = remaining;
+                    List<SegmentReader> obsolete = new ArrayList<>(readers.values());
+                    obsolete.removeIf(reader -> reader.header().segment() >= remaining.firstId());
+                    obsolete.forEach(reader -> readers.remove(reader.header().segment()));
+                    closeLater(obsolete, () -> {});
                     done.accept(dropped);
                 },
                 this::fail);
     }
 
-    private void closeLater(List<SegmentReader> gone, Runnable done) {
+    private void closeLater(List<SegmentReader> obsolete, Runnable done) {
         worker.submit(
                 () -> {
-                    for (SegmentReader reader : gone) {
+                    for (SegmentReader reader : obsolete) {
                         reader.file().close();
                     }
                     return true;
@@ -220,8 +223,9 @@ public final class SegmentedLog {
 
     /** Syncs all written records, whatever the sync mode; then runs {@code done}. */
     public void sync(Runnable done) {
-        if (closed == null) {
-            Runnable later = () -> ports.scheduler().after(SYNC_AGAIN_MILLIS, () -> sync(done));
+        if (afterClose == null) {
+            Runnable later =
+                    () -> environment.scheduler().after(SYNC_RETRY_MILLIS, () -> sync(done));
             worker.submit(writer::sync, nanos -> done.run(), failure -> syncFailed(failure, later));
         }
     }
@@ -232,7 +236,7 @@ public final class SegmentedLog {
      */
     private void syncFailed(IOException failure, Runnable full) {
         if (failure instanceof DiskFullException) {
-            space.foundFull(true, worker);
+            reserve.onDiskFull(true, worker);
             full.run();
         } else {
             fail(failure);
@@ -256,19 +260,19 @@ public final class SegmentedLog {
     }
 
     private void syncNow() {
-        if (!isSynced() && !failed && closed == null) {
+        if (!isSynced() && !failed && afterClose == null) {
             LogPosition upTo = end;
             worker.submit(
                     writer::sync,
-                    nanos -> synced(upTo, nanos),
+                    nanos -> onSynced(upTo, nanos),
                     failure -> syncFailed(failure, () -> {})); // the next interval tries again
         }
     }
 
-    private void synced(LogPosition upTo, long nanos) {
-        syncs.record(nanos);
-        if (syncs.count() % SYNCS_PER_LATENCY_PERIOD == 0) {
-            syncs.roll();
+    private void onSynced(LogPosition upTo, long nanos) {
+        syncLatencies.record(nanos);
+        if (syncLatencies.count() % SYNCS_PER_LATENCY_PERIOD == 0) {
+            syncLatencies.roll();
         }
         if (upTo.position() > durable.position()) {
             durable = upTo;
@@ -290,7 +294,7 @@ public final class SegmentedLog {
     }
 
     public boolean isSpaceShort() {
-        return space.isShort();
+        return reserve.isShort();
     }
 
     public long recordBytes() {
@@ -301,8 +305,8 @@ public final class SegmentedLog {
     private void writeSoon() {
         if (!busy && !failed) {
             busy = true;
-            busySinceNanos = ports.clock().monotonicNanos();
-            ports.scheduler().execute(this::takeBatch);
+            busySinceNanos = environment.clock().monotonicNanos();
+            environment.scheduler().execute(this::takeBatch);
         }
     }
 
@@ -313,42 +317,43 @@ public final class SegmentedLog {
             return;
         }
         boolean requested = !afterRotation.isEmpty() && end.offset() != SegmentHeader.BYTES;
-        List<Waiting> fitting = requested ? List.of() : queue.take(end.offset());
+        List<QueuedRecord> fitting = requested ? List.of() : queue.take(end.offset());
         boolean rotate = requested || (fitting.isEmpty() && queue.size() > 0);
-        List<Waiting> batch = rotate ? queue.take(SegmentHeader.BYTES) : fitting;
+        List<QueuedRecord> batch = rotate ? queue.take(SegmentHeader.BYTES) : fitting;
         long watermark = rotate ? end.sequence() : durable.sequence();
         List<Runnable> rotated = List.copyOf(afterRotation);
         afterRotation.clear();
-        boolean spaceShort = space.isShort();
+        boolean spaceShort = reserve.isShort();
         worker.submit(
                 () -> writer.write(batch, watermark, rotate, spaceShort),
-                outcome -> written(batch, rotated, outcome),
+                outcome -> onWritten(batch, rotated, outcome),
                 this::fail);
     }
 
-    private void written(List<Waiting> batch, List<Runnable> rotated, LogWriter.Outcome outcome) {
+    private void onWritten(
+            List<QueuedRecord> batch, List<Runnable> rotated, LogWriter.Outcome outcome) {
         if (failed) {
             return;
         }
-        SegmentReader begun = outcome.begun();
-        if (begun != null) {
+        SegmentReader newSegment = outcome.newSegment();
+        if (newSegment != null) {
             manifest = manifest.rotated(end);
-            readers.put(begun.header().segment(), begun);
-            durable = begun.header().start();
+            readers.put(newSegment.header().segment(), newSegment);
+            durable = newSegment.header().start();
         }
         end = outcome.end();
-        if (begun != null) {
+        if (newSegment != null) {
             runAfterSync(); // A rotation syncs too, and may leave nothing for the next sync.
         }
-        if (outcome.full() == null) {
+        if (outcome.refusal() == null) {
             batches += batch.isEmpty() ? 0 : 1;
             appended += batch.size();
             if (options.sync() instanceof SyncMode.Always) {
-                synced(end, outcome.syncNanos());
+                onSynced(end, outcome.syncNanos());
             }
             outcome.written().forEach(Runnable::run);
         } else {
-            refuse(batch, outcome.full(), !rotated.isEmpty());
+            refuse(batch, outcome.refusal(), !rotated.isEmpty());
         }
         rotated.forEach(Runnable::run);
         busy = false;
@@ -356,15 +361,16 @@ public final class SegmentedLog {
     }
 
     /** Refuses records on a full disk. Rotations are urgent, because compaction begins with one. */
-    private void refuse(List<Waiting> batch, String why, boolean rotation) {
-        List<Waiting> waiting = queue.drainWith(batch);
-        boolean again =
-                space.foundFull(rotation || waiting.stream().anyMatch(Waiting::urgent), worker);
-        for (Waiting record : waiting) {
-            if (record.urgent() && again) {
+    private void refuse(List<QueuedRecord> batch, String reason, boolean rotation) {
+        List<QueuedRecord> waiting = queue.drainWith(batch);
+        boolean retry =
+                reserve.onDiskFull(
+                        rotation || waiting.stream().anyMatch(QueuedRecord::urgent), worker);
+        for (QueuedRecord record : waiting) {
+            if (record.urgent() && retry) {
                 queue.add(record);
             } else {
-                record.refused().because(true, why);
+                record.refused().because(true, reason);
             }
         }
     }
@@ -372,7 +378,8 @@ public final class SegmentedLog {
     private void fail(IOException cause) {
         if (!failed) {
             failed = true;
-            ports.fatal()
+            environment
+                    .fatal()
                     .accept(
                             "The log in "
                                     + options.directory()
@@ -388,18 +395,18 @@ public final class SegmentedLog {
                 bytes(),
                 appended,
                 batches,
-                syncs.count(),
-                1000 * syncs.micros(50),
-                1000 * syncs.micros(99),
+                syncLatencies.count(),
+                1000 * syncLatencies.micros(50),
+                1000 * syncLatencies.micros(99),
                 queue.size(),
                 queue.bytes(),
-                space.isShort(),
+                reserve.isShort(),
                 failed);
     }
 
     /** Writes and syncs the waiting records, closes the files, then runs {@code done}. */
     public void close(Runnable done) {
-        closed = done;
+        afterClose = done;
         if (syncTimer != null) {
             syncTimer.cancel();
         }
@@ -407,7 +414,7 @@ public final class SegmentedLog {
     }
 
     private void finishClose() {
-        Runnable done = closed;
+        Runnable done = afterClose;
         if (done != null) {
             busy = true;
             Runnable close = () -> closeLater(List.copyOf(readers.values()), done);

@@ -23,7 +23,7 @@ final class UnsyncedTail {
     private final List<ByteBuffer> records = new ArrayList<>();
     private long from;
     private long bytes;
-    private boolean doubtful;
+    private boolean mustRewrite;
 
     long bytes() {
         return bytes;
@@ -37,18 +37,18 @@ final class UnsyncedTail {
 
     void sync(DiskFile file) throws IOException {
         long at = from;
-        for (ByteBuffer batch : doubtful ? records : List.<ByteBuffer>of()) {
+        for (ByteBuffer batch : mustRewrite ? records : List.<ByteBuffer>of()) {
             file.write(at, batch.rewind());
             at += batch.limit();
         }
         try {
             file.sync();
         } catch (DiskFullException full) {
-            doubtful = true;
+            mustRewrite = true;
             throw full;
         }
         records.clear();
         bytes = 0;
-        doubtful = false;
+        mustRewrite = false;
     }
 }

@@ -46,7 +46,7 @@ final class CopyNoteTaker {
             };
 
     /** The entry of a key in the index of a log, and its cell with shortened values. */
-    private record Stored(IndexEntry meta, Cell cell) {}
+    private record Stored(IndexEntry entry, Cell cell) {}
 
     /** The result of the last look at a key. */
     private static final class LastSeen {
@@ -62,12 +62,12 @@ final class CopyNoteTaker {
     }
 
     /** Begins with the keys of the hints that an earlier process has left. */
-    void lookAtHints() {
+    void noteHints() {
         for (IndexedCellLog log : hints.logs().values()) {
             int leaf = 0;
             while (leaf != IndexEntryPage.END && keys.size() < MAX_KEYS) {
                 IndexEntryPage page = log.page(Long.MAX_VALUE, leaf, MAX_KEYS - keys.size());
-                page.entries().forEach(hint -> look(hint.key(), null));
+                page.entries().forEach(hint -> noteCopies(hint.key(), null));
                 leaf = page.nextLeaf();
             }
         }
@@ -83,20 +83,20 @@ final class CopyNoteTaker {
      *
      * @param written the write that the node has just stored, or null
      */
-    void look(Key key, Request.@Nullable Write written) {
-        look(key, keys.computeIfAbsent(key, _ -> new LastSeen()), written);
+    void noteCopies(Key key, Request.@Nullable Write written) {
+        noteCopies(key, keys.computeIfAbsent(key, _ -> new LastSeen()), written);
     }
 
     /** Finds the changes without a request, such as a deleted hint or a removed tombstone. */
-    void lookAgain() {
+    void noteChanges() {
         keys.forEach((key, seen) -> {
             if (buffer.isNoted(key)) {
-                look(key, seen, null);
+                noteCopies(key, seen, null);
             }
         });
     }
 
-    private void look(Key key, LastSeen seen, Request.@Nullable Write written) {
+    private void noteCopies(Key key, LastSeen seen, Request.@Nullable Write written) {
         seen.copy = stored(store.cells(), key, seen.copy, cellFor(null, written));
         Map<NodeId, IndexedCellLog> logs = hints.logs();
         seen.hints.keySet().retainAll(logs.keySet());
@@ -106,7 +106,7 @@ final class CopyNoteTaker {
         List<Note.Hint> kept = new ArrayList<>();
         seen.hints.forEach((target, hint) -> {
             Siblings siblings = hint.cell instanceof Siblings all ? all : null;
-            kept.add(new Note.Hint(target, hint.meta.version(), siblings));
+            kept.add(new Note.Hint(target, hint.entry.version(), siblings));
         });
         Note.Holds now = new Note.Holds(key, seen.copy == null ? null : seen.copy.cell, kept);
         if (!now.equals(seen.noted)) {
@@ -123,29 +123,30 @@ final class CopyNoteTaker {
     /** Returns what a log has for a key, or null if it has nothing. */
     private static @Nullable Stored stored(
             IndexedCellLog log, Key key, @Nullable Stored last, @Nullable Cell written) {
-        IndexEntry meta = log.meta(key);
-        if (meta == null) {
+        IndexEntry entry = log.entry(key);
+        if (entry == null) {
             return null;
         }
-        if (written != null && isAllThatIsStored(written, meta, last)) {
-            return new Stored(meta, ReplayValueTruncator.of(written));
+        if (written != null && isAllThatIsStored(written, entry, last)) {
+            return new Stored(entry, ReplayValueTruncator.of(written));
         }
         // A write can change siblings and leave their version and size as they were.
-        if (last != null && last.meta.equals(meta) && (written == null || !meta.siblings())) {
+        if (last != null && last.entry.equals(entry) && (written == null || !entry.siblings())) {
             return last;
         }
         Cell cell = log.read(key);
         return new Stored(
-                meta,
+                entry,
                 cell == null
-                        ? new Cell.Live(meta.version(), UNREADABLE, "", Cell.NEVER)
+                        ? new Cell.Live(entry.version(), UNREADABLE, "", Cell.NEVER)
                         : ReplayValueTruncator.of(cell));
     }
 
     /** Whether a write has replaced the last cell, and was not merged with other values. */
-    private static boolean isAllThatIsStored(Cell written, IndexEntry meta, @Nullable Stored last) {
-        return written.version().equals(meta.version())
-                && written.valueBytes() == meta.valueBytes()
+    private static boolean isAllThatIsStored(
+            Cell written, IndexEntry entry, @Nullable Stored last) {
+        return written.version().equals(entry.version())
+                && written.valueBytes() == entry.valueBytes()
                 && (last == null
                         || CellMerge.includes(ReplayValueTruncator.of(written), last.cell));
     }

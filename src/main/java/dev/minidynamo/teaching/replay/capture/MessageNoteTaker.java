@@ -10,7 +10,7 @@ import dev.minidynamo.store.protocol.Transport;
 import java.util.function.Consumer;
 
 /** Passes the messages of a node on without a change, and notes those about single keys. */
-record MessageNoteTaker(ReplayNoteBuffer notebook) {
+record MessageNoteTaker(ReplayNoteBuffer buffer) {
 
     /** If anti-entropy fetches more copies at once, only those of recently used keys are noted. */
     private static final int FEW_COPIES = 16;
@@ -19,19 +19,19 @@ record MessageNoteTaker(ReplayNoteBuffer notebook) {
     Transport sending(Transport real) {
         return (to, request, priority, timeoutMillis, onReply) -> {
             Key key = ReplayValueTruncator.keyOf(request);
-            if (key == null || !notebook.isNoted(key)) {
+            if (key == null || !buffer.isNoted(key)) {
                 real.send(to, request, priority, timeoutMillis, onReply);
                 return;
             }
-            long call = notebook.newCall();
-            notebook.add(new Note.Sent(call, key, to, ReplayValueTruncator.of(request)));
+            long call = buffer.newCall();
+            buffer.add(new Note.Sent(call, key, to, ReplayValueTruncator.of(request)));
             real.send(
                     to,
                     request,
                     priority,
                     timeoutMillis,
                     reply -> {
-                        notebook.add(new Note.Heard(call, key, ReplayValueTruncator.of(reply)));
+                        buffer.add(new Note.Heard(call, key, ReplayValueTruncator.of(reply)));
                         onReply.accept(reply);
                     });
         };
@@ -46,19 +46,18 @@ record MessageNoteTaker(ReplayNoteBuffer notebook) {
             Key key = ReplayValueTruncator.keyOf(request);
             if (request instanceof Request.Fetch) {
                 real.handle(from, request, noteCopies(from, copies, onReply));
-            } else if (key == null || !notebook.isNoted(key)) {
+            } else if (key == null || !buffer.isNoted(key)) {
                 real.handle(from, request, onReply);
             } else if (from.equals(self)) {
-                copies.look(key, null);
+                copies.noteCopies(key, null);
                 real.handle(from, request, looking(copies, key, request, onReply));
             } else {
-                copies.look(key, null);
-                long call = notebook.newCall();
-                notebook.add(new Note.Received(call, key, from, ReplayValueTruncator.of(request)));
+                copies.noteCopies(key, null);
+                long call = buffer.newCall();
+                buffer.add(new Note.Received(call, key, from, ReplayValueTruncator.of(request)));
                 Consumer<Reply> noted =
                         reply -> {
-                            notebook.add(
-                                    new Note.Replied(call, key, ReplayValueTruncator.of(reply)));
+                            buffer.add(new Note.Replied(call, key, ReplayValueTruncator.of(reply)));
                             onReply.accept(reply);
                         };
                 real.handle(from, request, looking(copies, key, request, noted));
@@ -69,7 +68,7 @@ record MessageNoteTaker(ReplayNoteBuffer notebook) {
     private static Consumer<Reply> looking(
             CopyNoteTaker copies, Key key, Request request, Consumer<Reply> onReply) {
         return reply -> {
-            copies.look(
+            copies.noteCopies(
                     key,
                     reply instanceof Reply.Written && request instanceof Request.Write write
                             ? write
@@ -82,11 +81,13 @@ record MessageNoteTaker(ReplayNoteBuffer notebook) {
         return reply -> {
             if (reply instanceof Reply.Cells cells) {
                 boolean few = cells.cells().size() <= FEW_COPIES;
-                for (Reply.KeyCell one : cells.cells()) {
-                    if ((few || copies.isKnown(one.key())) && notebook.isNoted(one.key())) {
-                        notebook.add(
+                for (Reply.KeyCell keyCell : cells.cells()) {
+                    if ((few || copies.isKnown(keyCell.key())) && buffer.isNoted(keyCell.key())) {
+                        buffer.add(
                                 new Note.Copied(
-                                        one.key(), peer, ReplayValueTruncator.of(one.cell())));
+                                        keyCell.key(),
+                                        peer,
+                                        ReplayValueTruncator.of(keyCell.cell())));
                     }
                 }
             }

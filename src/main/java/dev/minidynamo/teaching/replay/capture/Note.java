@@ -27,7 +27,7 @@ public sealed interface Note {
         return null;
     }
 
-    enum Wish {
+    enum Operation {
         READ,
         WRITE,
         DELETE
@@ -38,7 +38,7 @@ public sealed interface Note {
      *
      * @param value the value to write; otherwise empty
      */
-    record Asked(long call, Key key, Wish wish, String value) implements Note {}
+    record Asked(long call, Key key, Operation wish, String value) implements Note {}
 
     /** The node answers a client. */
     record Told(long call, Key key, RecordedClientResult answer) implements Note {}

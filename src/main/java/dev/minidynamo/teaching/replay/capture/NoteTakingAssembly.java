@@ -75,16 +75,16 @@ public final class NoteTakingAssembly extends NodeAssembly {
     protected RequestHandler handler(
             RequestHandler real, Ring ring, WalStore store, HintManager hints) {
         CopyNoteTaker copies = new CopyNoteTaker(buffer, store, hints);
-        copies.lookAtHints();
+        copies.noteHints();
         noteRingAndFaults(ring);
         environment
                 .scheduler()
                 .every(
                         POLL_MILLIS,
                         () -> {
-                            copies.lookAgain();
+                            copies.noteChanges();
                             noteRingAndFaults(ring);
-                            buffer.relax();
+                            buffer.sampleMoreKeys();
                         });
         return new MessageNoteTaker(buffer).handling(self, real, copies);
     }

@@ -8,7 +8,7 @@ import dev.minidynamo.store.coordinator.WriteOutcome;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.recording.RecordedClientResult;
-import dev.minidynamo.teaching.replay.capture.Note.Wish;
+import dev.minidynamo.teaching.replay.capture.Note.Operation;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -38,7 +38,7 @@ final class NoteTakingCoordinator extends QuorumCoordinator {
                     key,
                     value,
                     options,
-                    noted(key, Wish.WRITE, text, RecordedClientResult::of, done));
+                    noted(key, Operation.WRITE, text, RecordedClientResult::of, done));
         } else {
             super.put(key, value, options, done);
         }
@@ -50,7 +50,7 @@ final class NoteTakingCoordinator extends QuorumCoordinator {
                 key,
                 options,
                 buffer.isNoted(key)
-                        ? noted(key, Wish.DELETE, "", RecordedClientResult::of, done)
+                        ? noted(key, Operation.DELETE, "", RecordedClientResult::of, done)
                         : done);
     }
 
@@ -60,7 +60,7 @@ final class NoteTakingCoordinator extends QuorumCoordinator {
                 key,
                 options,
                 buffer.isNoted(key)
-                        ? noted(key, Wish.READ, "", outcome -> answer(key, outcome), done)
+                        ? noted(key, Operation.READ, "", outcome -> answer(key, outcome), done)
                         : done);
     }
 
@@ -81,13 +81,13 @@ final class NoteTakingCoordinator extends QuorumCoordinator {
 
     private <T> Consumer<T> noted(
             Key key,
-            Wish wish,
+            Operation operation,
             String value,
             Function<T, RecordedClientResult> answer,
             Consumer<T> done) {
         noteRingAndFaults.run();
         long call = buffer.newCall();
-        buffer.add(new Note.Asked(call, key, wish, value));
+        buffer.add(new Note.Asked(call, key, operation, value));
         return outcome -> {
             buffer.add(new Note.Told(call, key, answer.apply(outcome)));
             done.accept(outcome);

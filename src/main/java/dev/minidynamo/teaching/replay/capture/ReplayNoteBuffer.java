@@ -19,8 +19,8 @@ public final class ReplayNoteBuffer {
     static final int MAX_NOTES = 8_192;
 
     /**
-     * The limit of the total {@link ReplayValueTruncator#weight} of all notes, which is about their
-     * size.
+     * The limit of the total {@link ReplayValueTruncator#estimatedBytes} of all notes, which is
+     * about their size.
      */
     private static final long MAX_BYTES = 8 << 20;
 
@@ -33,7 +33,7 @@ public final class ReplayNoteBuffer {
      */
     static final int SAMPLE = 100;
 
-    private static final long SECOND = 1_000_000;
+    private static final long SECOND_MICROS = 1_000_000;
     private static final int MAX_BITS = 30;
 
     private final Clock clock;
@@ -76,24 +76,24 @@ public final class ReplayNoteBuffer {
 
     void add(Note note) {
         if (note.key() != null && ++recent > (zeroBits == 0 ? BUSY : SAMPLE)) {
-            thin(zeroBits + 1);
+            sampleFewerKeys(zeroBits + 1);
         }
         put(note);
     }
 
     private void put(Note note) {
         entries.add(new Entry(++last, nowMicros(), note));
-        bytes += ReplayValueTruncator.weight(note);
+        bytes += ReplayValueTruncator.estimatedBytes(note);
         while (entries.size() > MAX_NOTES || bytes > MAX_BYTES) {
-            bytes -= ReplayValueTruncator.weight(entries.remove().note());
+            bytes -= ReplayValueTruncator.estimatedBytes(entries.remove().note());
         }
     }
 
     /**
-     * Changes which keys are noted, and starts a new second of counting. Otherwise, {@link #relax}
-     * would take the few notes in the rest of this second for a low load.
+     * Changes which keys are noted, and starts a new second of counting. Otherwise, {@link
+     * #sampleMoreKeys} would take the few notes in the rest of this second for a low load.
      */
-    private void thin(int bits) {
+    private void sampleFewerKeys(int bits) {
         zeroBits = Math.min(bits, MAX_BITS);
         recent = 0;
         recentSince = nowMicros();
@@ -101,16 +101,16 @@ public final class ReplayNoteBuffer {
     }
 
     /** Notes more keys again if the last second was quiet. Called several times a second. */
-    void relax() {
+    void sampleMoreKeys() {
         long now = nowMicros();
-        if (now - recentSince < SECOND) {
+        if (now - recentSince < SECOND_MICROS) {
             return;
         }
         long ofAllKeys = (long) recent << zeroBits;
         if (zeroBits > 0 && ofAllKeys < BUSY / 4) {
-            thin(0);
+            sampleFewerKeys(0);
         } else if (zeroBits > 0 && recent < SAMPLE / 8) {
-            thin(zeroBits - 1); // one key in a small sample can look like a high load
+            sampleFewerKeys(zeroBits - 1); // one key in a small sample can look like a high load
         }
         recent = 0;
         recentSince = now;
@@ -122,7 +122,8 @@ public final class ReplayNoteBuffer {
      */
     public ReplayNotePage page(long ofProcess, long sequence) {
         long known = ofProcess == process ? sequence : 0;
-        List<Entry> news = entries.stream().filter(entry -> entry.sequence() > known).toList();
-        return new ReplayNotePage(process, nowMicros(), news);
+        List<Entry> newEntries =
+                entries.stream().filter(entry -> entry.sequence() > known).toList();
+        return new ReplayNotePage(process, nowMicros(), newEntries);
     }
 }

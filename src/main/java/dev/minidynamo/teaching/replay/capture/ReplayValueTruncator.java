@@ -114,7 +114,7 @@ final class ReplayValueTruncator {
     }
 
     /** Returns about how many bytes a note needs in memory. */
-    static int weight(Note note) {
+    static int estimatedBytes(Note note) {
         Key key = note.key();
         Cell cell =
                 switch (note) {

@@ -25,8 +25,8 @@ public final class ClockSkewEstimator {
      * clock 0. Of all possible corrections, returns the smallest ones. If no correction fits, for
      * example because a clock runs too fast, returns one that is wrong by as little as possible.
      */
-    public static long[] corrections(int clocks, List<MessageTimes> flights) {
-        long[][] least = closure(clocks, flights);
+    public static long[] corrections(int clocks, List<MessageTimes> messages) {
+        long[][] least = closure(clocks, messages);
         long[] corrections = new long[clocks];
         for (int clock = 1; clock < clocks; clock++) {
             long from = UNLIMITED;
@@ -44,14 +44,15 @@ public final class ClockSkewEstimator {
      * Returns how much more must at least be added to one clock than to another one, as follows
      * from all messages, directly or through other clocks.
      */
-    private static long[][] closure(int clocks, List<MessageTimes> flights) {
+    private static long[][] closure(int clocks, List<MessageTimes> messages) {
         long[][] least = new long[clocks][clocks];
         for (long[] row : least) {
             Arrays.fill(row, UNLIMITED);
         }
-        for (MessageTimes one : flights) {
-            long needed = one.sentMicros() - one.arrivedMicros();
-            least[one.from()][one.to()] = Math.max(least[one.from()][one.to()], needed);
+        for (MessageTimes message : messages) {
+            long needed = message.sentMicros() - message.arrivedMicros();
+            least[message.from()][message.to()] =
+                    Math.max(least[message.from()][message.to()], needed);
         }
         for (int over = 0; over < clocks; over++) {
             for (int from = 0; from < clocks; from++) {

@@ -40,9 +40,9 @@ public record MergedReplayNotes(
     public static MergedReplayNotes of(CollectedReplayNotes collected, Predicate<Key> isShown) {
         List<CollectedReplayNotes.Notes> processes = collected.processes();
         SenderReceiverNoteMatcher calls = new SenderReceiverNoteMatcher(processes, isShown);
-        List<MessageTimes> flights = new ArrayList<>(readings(processes));
-        flights.addAll(calls.flights());
-        long[] corrections = ClockSkewEstimator.corrections(processes.size() + 1, flights);
+        List<MessageTimes> messages = new ArrayList<>(readings(processes));
+        messages.addAll(calls.messageTimes());
+        long[] corrections = ClockSkewEstimator.corrections(processes.size() + 1, messages);
         List<TimedNote> notes = new ArrayList<>();
         List<Run> runs = new ArrayList<>();
         for (int i = 0; i < processes.size(); i++) {
@@ -63,7 +63,7 @@ public record MergedReplayNotes(
                                 of.entries().getFirst().micros() + correction,
                                 of.entries().getLast().micros() + correction,
                                 of.readings().stream()
-                                        .map(one -> one.nodeMicros() + correction)
+                                        .map(reading -> reading.nodeMicros() + correction)
                                         .toList()));
             }
         }
@@ -74,13 +74,15 @@ public record MergedReplayNotes(
 
     /** Returns the requests for notes and their answers as messages between the clocks. */
     private static List<MessageTimes> readings(List<CollectedReplayNotes.Notes> processes) {
-        List<MessageTimes> flights = new ArrayList<>();
+        List<MessageTimes> messages = new ArrayList<>();
         for (int i = 0; i < processes.size(); i++) {
-            for (CollectedReplayNotes.Reading one : processes.get(i).readings()) {
-                flights.add(new MessageTimes(0, one.askedMicros(), i + 1, one.nodeMicros()));
-                flights.add(new MessageTimes(i + 1, one.nodeMicros(), 0, one.answeredMicros()));
+            for (CollectedReplayNotes.Reading reading : processes.get(i).readings()) {
+                messages.add(
+                        new MessageTimes(0, reading.askedMicros(), i + 1, reading.nodeMicros()));
+                messages.add(
+                        new MessageTimes(i + 1, reading.nodeMicros(), 0, reading.answeredMicros()));
             }
         }
-        return flights;
+        return messages;
     }
 }

@@ -41,7 +41,7 @@ record PeerRequestNotes(
         return new PeerRequestNotes(process, from, to, key, request, began, with, at);
     }
 
-    PeerRequestNotes moved(long micros) {
+    PeerRequestNotes shifted(long micros) {
         long end = ended == NEVER ? NEVER : ended + micros;
         return new PeerRequestNotes(process, from, to, key, request, began + micros, reply, end);
     }
@@ -57,7 +57,7 @@ record PeerRequestNotes(
         }
         long received = Math.max(receiver.began, sender.began + 1);
         long replied = receiver.ended == NEVER ? NEVER : Math.max(receiver.ended, received + 1);
-        boolean heard = sender.isAnswered() && replied != NEVER;
+        boolean replyArrived = sender.isAnswered() && replied != NEVER;
         return new RecordedRequestAndReply(
                 sender.from,
                 sender.to,
@@ -67,7 +67,7 @@ record PeerRequestNotes(
                 received,
                 receiver.reply,
                 replied,
-                heard ? Math.max(sender.ended, replied + 1) : NEVER);
+                replyArrived ? Math.max(sender.ended, replied + 1) : NEVER);
     }
 
     /**

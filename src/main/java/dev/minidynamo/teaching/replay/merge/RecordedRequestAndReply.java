@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param received the time of arrival, or {@link #NEVER}
  * @param reply the reply, or {@link Reply.Failed} if the sender got none; null if unknown
  * @param replied the time at which the reply was sent, or {@link #NEVER}
- * @param heard the time at which the sender got the reply or gave up, or {@link #NEVER}
+ * @param replyReceived the time at which the sender got the reply or gave up, or {@link #NEVER}
  */
 public record RecordedRequestAndReply(
         NodeId from,
@@ -24,7 +24,7 @@ public record RecordedRequestAndReply(
         long received,
         @Nullable Reply reply,
         long replied,
-        long heard) {
+        long replyReceived) {
 
     public static final long NEVER = Long.MAX_VALUE;
 

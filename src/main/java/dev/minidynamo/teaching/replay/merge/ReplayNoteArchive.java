@@ -148,7 +148,7 @@ public final class ReplayNoteArchive {
         };
     }
 
-    public synchronized CollectedReplayNotes past() {
+    public synchronized CollectedReplayNotes collected() {
         List<CollectedReplayNotes.Notes> processes = new ArrayList<>();
         nodes.forEach((node, byProcess) ->
                 byProcess.forEach(processNotes ->

@@ -80,24 +80,25 @@ final class SenderReceiverNoteMatcher {
      * Returns the messages that are certainly the same in the notes of both nodes, because there is
      * only one with this content.
      */
-    List<MessageTimes> flights() {
-        List<MessageTimes> flights = new ArrayList<>();
+    List<MessageTimes> messageTimes() {
+        List<MessageTimes> messages = new ArrayList<>();
         sent.forEach((content, calls) -> {
             List<PeerRequestNotes> others = received.getOrDefault(content, List.of());
             if (calls.size() == 1 && others.size() == 1) {
                 PeerRequestNotes from = calls.getFirst();
                 PeerRequestNotes to = others.getFirst();
-                flights.add(
+                messages.add(
                         new MessageTimes(from.process(), from.began(), to.process(), to.began()));
-                boolean heard = from.reply() != null && !(from.reply() instanceof Reply.Failed);
-                if (heard && to.ended() != NEVER) {
-                    flights.add(
+                boolean replyArrived =
+                        from.reply() != null && !(from.reply() instanceof Reply.Failed);
+                if (replyArrived && to.ended() != NEVER) {
+                    messages.add(
                             new MessageTimes(
                                     to.process(), to.ended(), from.process(), from.ended()));
                 }
             }
         });
-        return flights;
+        return messages;
     }
 
     /**
@@ -107,10 +108,10 @@ final class SenderReceiverNoteMatcher {
     List<RecordedRequestAndReply> exchanges(long[] corrections) {
         List<RecordedRequestAndReply> all = new ArrayList<>();
         Map<PeerRequestNotes.Content, List<PeerRequestNotes>> open = new HashMap<>();
-        sent.forEach((content, calls) -> open.put(content, moved(calls, corrections)));
+        sent.forEach((content, calls) -> open.put(content, shifted(calls, corrections)));
         received.forEach((content, calls) -> {
             List<PeerRequestNotes> candidates = open.getOrDefault(content, List.of());
-            for (PeerRequestNotes call : moved(calls, corrections)) {
+            for (PeerRequestNotes call : shifted(calls, corrections)) {
                 candidates.stream()
                         .min(Comparator.comparingLong(one -> Math.abs(one.began() - call.began())))
                         .ifPresentOrElse(
@@ -126,9 +127,10 @@ final class SenderReceiverNoteMatcher {
         return all;
     }
 
-    private static List<PeerRequestNotes> moved(List<PeerRequestNotes> calls, long[] corrections) {
+    private static List<PeerRequestNotes> shifted(
+            List<PeerRequestNotes> calls, long[] corrections) {
         List<PeerRequestNotes> moved = new ArrayList<>();
-        calls.forEach(call -> moved.add(call.moved(corrections[call.process()])));
+        calls.forEach(call -> moved.add(call.shifted(corrections[call.process()])));
         return moved;
     }
 }

@@ -70,7 +70,7 @@ final class ClientRequestGenerator {
             add(
                     Math.min(at, spec.activeMillis()),
                     writes ? PUT : verb(at, reads, deletes),
-                    writes ? stranger() : coordinator(at),
+                    writes ? nonOwner() : coordinator(at),
                     expires ? 1 + random.nextInt(8_000) : 0,
                     awaiting && i >= clients ? nextId - clients : 0);
         }
@@ -166,7 +166,7 @@ final class ClientRequestGenerator {
         if (theme == HINTS_ALONE) {
             return random.nextInt(spec.nodes() - 1);
         }
-        return theme == LAST_HOLDER && atMillis < TURN_MILLIS ? holder() : any();
+        return theme == LAST_HOLDER && atMillis < TURN_MILLIS ? owner() : any();
     }
 
     private int any() {
@@ -174,12 +174,12 @@ final class ClientRequestGenerator {
     }
 
     /** Returns one of the first two owners of the first key. */
-    private int holder() {
+    private int owner() {
         return spec.byOwnership(0).get(random.nextInt(2));
     }
 
     /** Returns a node that does not own the only key. */
-    private int stranger() {
+    private int nonOwner() {
         return spec.byOwnership(0).getLast();
     }
 

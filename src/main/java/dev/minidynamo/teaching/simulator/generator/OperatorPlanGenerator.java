@@ -73,7 +73,7 @@ public final class OperatorPlanGenerator {
     }
 
     private final SimRandom random;
-    private final Set<FaultKind> menu;
+    private final Set<FaultKind> faultKinds;
     private final List<PlanStep> steps = new ArrayList<>();
     private int keys;
     private int nodes;
@@ -84,9 +84,9 @@ public final class OperatorPlanGenerator {
     private boolean strictHolds = true;
     private SimClusterSpec.Sizes sizes = SimClusterSpec.Sizes.USUAL;
 
-    private OperatorPlanGenerator(long seed, Set<FaultKind> menu) {
+    private OperatorPlanGenerator(long seed, Set<FaultKind> faultKinds) {
         this.random = new SimRandom(seed);
-        this.menu = menu;
+        this.faultKinds = faultKinds;
         keys = 1 + random.nextInt(16);
         nodes = 3 + random.nextInt(4);
         boolean usual = random.nextInt(3) == 0;
@@ -95,9 +95,9 @@ public final class OperatorPlanGenerator {
         w = usual ? 2 : 1 + random.nextInt(n);
     }
 
-    /** Generates a plan without the faults that {@code menu} lacks. */
-    static SimulationPlan of(long seed, Set<FaultKind> menu) {
-        OperatorPlanGenerator generator = new OperatorPlanGenerator(seed, menu);
+    /** Generates a plan without the faults that {@code faultKinds} lacks. */
+    static SimulationPlan of(long seed, Set<FaultKind> faultKinds) {
+        OperatorPlanGenerator generator = new OperatorPlanGenerator(seed, faultKinds);
         SimClusterSpec spec =
                 switch (Action.values()[(int) (seed % Action.values().length)]) {
                     case START -> generator.start();
@@ -348,7 +348,7 @@ public final class OperatorPlanGenerator {
     }
 
     private void fault(long at, FaultKind kind, int node, int other, long millis, long amount) {
-        if (menu.contains(kind)) {
+        if (faultKinds.contains(kind)) {
             steps.add(new PlanStep.Fault(at, kind, node, other, millis, amount));
         }
     }

@@ -94,24 +94,24 @@ public final class PlanGenerator {
     }
 
     /**
-     * Generates a plan whose random faults are all in {@code menu}. If {@code menu} also contains
-     * all random faults of the plan's theme, the faults that belong to the theme are added. They
-     * can be of any kind.
+     * Generates a plan whose random faults are all in {@code faultKinds}. If {@code faultKinds}
+     * also contains all random faults of the plan's theme, the faults that belong to the theme are
+     * added. They can be of any kind.
      */
-    public static SimulationPlan of(long seed, Set<FaultKind> menu) {
+    public static SimulationPlan of(long seed, Set<FaultKind> faultKinds) {
         if (seed >= OperatorPlanGenerator.FIRST_SEED) {
-            return OperatorPlanGenerator.of(seed, menu);
+            return OperatorPlanGenerator.of(seed, faultKinds);
         }
         return seed >= SmallLimitsPlanGenerator.FIRST_SEED
-                ? SmallLimitsPlanGenerator.of(seed, menu)
-                : new PlanGenerator(seed).generate(menu);
+                ? SmallLimitsPlanGenerator.of(seed, faultKinds)
+                : new PlanGenerator(seed).generate(faultKinds);
     }
 
     private SimulationPlan generate(Set<FaultKind> all) {
         PlanTheme theme = theme();
         SimClusterSpec spec = spec(theme);
-        Set<FaultKind> menu = EnumSet.copyOf(theme.menu);
-        menu.retainAll(all);
+        Set<FaultKind> faultKinds = EnumSet.copyOf(theme.faultKinds);
+        faultKinds.retainAll(all);
         destructionsLeft = spec.w() - 1;
         if (theme == NEW_RING) {
             removalsLeft = random.nextInt(destructionsLeft + 1);
@@ -122,7 +122,9 @@ public final class PlanGenerator {
         Set<FaultKind> chosen = EnumSet.noneOf(FaultKind.class);
         int inclusion = 5 + random.nextInt(30);
         for (FaultKind kind : FaultKind.values()) {
-            if (!ADDED.contains(kind) && random.nextInt(100) < inclusion && menu.contains(kind)) {
+            if (!ADDED.contains(kind)
+                    && random.nextInt(100) < inclusion
+                    && faultKinds.contains(kind)) {
                 chosen.add(kind);
             }
         }
@@ -138,12 +140,13 @@ public final class PlanGenerator {
         if (theme == MISLED) {
             fault(theme, spec, READ_ERROR);
         }
-        if (all.containsAll(theme.menu)) {
+        if (all.containsAll(theme.faultKinds)) {
             if (theme == NEW_FILE) {
                 new NodesFileStepGenerator(random, spec, steps, workload)
                         .add(spec.w() - 1 - destructionsLeft);
             } else {
-                new ThemeFaultGenerator(random, spec, steps, workload).stage(theme, removalsLeft);
+                new ThemeFaultGenerator(random, spec, steps, workload)
+                        .addFaultsOf(theme, removalsLeft);
             }
             losePower(spec);
         }

@@ -150,11 +150,12 @@ enum PlanTheme {
      */
     static final int TURN_MILLIS = 2_500;
 
-    final Set<FaultKind> menu;
+    final Set<FaultKind> faultKinds;
 
     /** Creates a theme with these faults; without any, all faults are allowed. */
-    PlanTheme(FaultKind... menu) {
-        this.menu = EnumSet.copyOf(List.of(menu.length == 0 ? FaultKind.values() : menu));
+    PlanTheme(FaultKind... faultKinds) {
+        this.faultKinds =
+                EnumSet.copyOf(List.of(faultKinds.length == 0 ? FaultKind.values() : faultKinds));
     }
 
     /** Whether a node loses its data, or the newest part of it, while strict clients read. */

@@ -51,18 +51,18 @@ public final class SmallLimitsPlanGenerator {
     }
 
     private final SimRandom random;
-    private final Set<FaultKind> menu;
+    private final Set<FaultKind> faultKinds;
     private final List<PlanStep> steps = new ArrayList<>();
     private int requests;
 
-    private SmallLimitsPlanGenerator(long seed, Set<FaultKind> menu) {
+    private SmallLimitsPlanGenerator(long seed, Set<FaultKind> faultKinds) {
         this.random = new SimRandom(seed);
-        this.menu = menu;
+        this.faultKinds = faultKinds;
     }
 
-    /** Generates a plan without the faults that {@code menu} lacks. */
-    static SimulationPlan of(long seed, Set<FaultKind> menu) {
-        SmallLimitsPlanGenerator generator = new SmallLimitsPlanGenerator(seed, menu);
+    /** Generates a plan without the faults that {@code faultKinds} lacks. */
+    static SimulationPlan of(long seed, Set<FaultKind> faultKinds) {
+        SmallLimitsPlanGenerator generator = new SmallLimitsPlanGenerator(seed, faultKinds);
         SimClusterSpec spec =
                 switch ((int) (seed % 3)) {
                     case 0 -> generator.changeRingTwice();
@@ -220,7 +220,7 @@ public final class SmallLimitsPlanGenerator {
     }
 
     private void fault(long at, FaultKind kind, int node, int other, long millis, long amount) {
-        if (menu.contains(kind)) {
+        if (faultKinds.contains(kind)) {
             steps.add(new PlanStep.Fault(at, kind, node, other, millis, amount));
         }
     }

@@ -44,7 +44,7 @@ final class ThemeFaultGenerator {
         this.workload = workload;
     }
 
-    void stage(PlanTheme theme, int removals) {
+    void addFaultsOf(PlanTheme theme, int removals) {
         removalsLeft = removals;
         switch (theme) {
             case ANYTHING -> {}

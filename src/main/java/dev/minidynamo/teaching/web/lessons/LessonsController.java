@@ -34,7 +34,7 @@ import java.util.function.Supplier;
 public class LessonsController {
 
     /** Limits the number of concurrent requests for recordings, because each blocks a thread. */
-    private final Semaphore places = new Semaphore(8);
+    private final Semaphore permits = new Semaphore(8);
 
     /**
      * Whether this program contains the one for browsers, in which visitors' rules run. Packages
@@ -77,8 +77,8 @@ public class LessonsController {
 
     @GetMapping("/simulate/recording")
     @ResponseBody
-    Recording recording(@RequestParam MultiValueMap<String, String> life) {
-        return make(() -> SimulationRecordingFactory.recording(life));
+    Recording recording(@RequestParam MultiValueMap<String, String> query) {
+        return withPermit(() -> SimulationRecordingFactory.recording(query));
     }
 
     /**
@@ -87,12 +87,12 @@ public class LessonsController {
      */
     @GetMapping("/simulate/odds")
     @ResponseBody
-    StaleReadOdds odds(@RequestParam MultiValueMap<String, String> part) {
-        return make(() -> StaleReadOdds.of(part));
+    StaleReadOdds odds(@RequestParam MultiValueMap<String, String> query) {
+        return withPermit(() -> StaleReadOdds.of(query));
     }
 
-    private <T> T make(Supplier<T> wanted) {
-        if (!places.tryAcquire()) {
+    private <T> T withPermit(Supplier<T> task) {
+        if (!permits.tryAcquire()) {
             ErrorResponseException busy =
                     new ErrorResponseException(HttpStatus.SERVICE_UNAVAILABLE);
             busy.setDetail("Too many recordings are being made; try again in a second.");
@@ -101,14 +101,14 @@ public class LessonsController {
         }
         try {
             synchronized (this) { // one simulation at a time, because each needs a whole processor
-                return wanted.get();
+                return task.get();
             }
         } catch (NoSuchElementException e) {
             throw new ResponseStatusException(HttpStatus.NOT_FOUND, e.getMessage(), e);
         } catch (IllegalArgumentException e) {
             throw new ResponseStatusException(HttpStatus.BAD_REQUEST, e.getMessage(), e);
         } finally {
-            places.release();
+            permits.release();
         }
     }
 }

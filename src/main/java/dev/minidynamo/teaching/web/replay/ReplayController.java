@@ -51,23 +51,23 @@ final class ReplayController {
             @RequestParam(required = false) @Nullable Long to,
             @RequestParam(defaultValue = "0") long at) {
         Key key = key(EncodedKey.of(parameters));
-        Replay replay = make(key, from, to == null ? Long.MAX_VALUE : to, at);
+        Replay replay = create(key, from, to == null ? Long.MAX_VALUE : to, at);
         int step = at == 0 ? replay.latestFaultStep() : replay.requestAt(at);
         return show(replay, new Origin(key, from, at, replay.lastStepMillis()), step);
     }
 
     /** Makes a replay again with what has happened since, and opens it where the old one ended. */
     @GetMapping(path = "/replay", params = "again")
-    RedirectView again(@RequestParam long again) {
+    RedirectView recreate(@RequestParam long again) {
         Origin old = cached(again).origin();
-        Replay replay = make(old.key(), old.fromMillis(), Long.MAX_VALUE, old.requestMillis());
+        Replay replay = create(old.key(), old.fromMillis(), Long.MAX_VALUE, old.requestMillis());
         Origin origin =
                 new Origin(
                         old.key(), old.fromMillis(), old.requestMillis(), replay.lastStepMillis());
         return show(replay, origin, replay.stepAt(old.lastStepMillis()));
     }
 
-    private Replay make(@Nullable Key key, long fromMillis, long toMillis, long atMillis) {
+    private Replay create(@Nullable Key key, long fromMillis, long toMillis, long atMillis) {
         long now = System.currentTimeMillis();
         long first = Math.max(fromMillis, now - MAX_MILLIS);
         long last = Math.min(toMillis, now);

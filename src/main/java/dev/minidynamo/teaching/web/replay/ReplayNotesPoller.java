@@ -121,7 +121,7 @@ public final class ReplayNotesPoller {
 
     /** Returns everything that is known. */
     CollectedReplayNotes collected() {
-        return archive.past();
+        return archive.collected();
     }
 
     private void read(NodeProcessView node) {

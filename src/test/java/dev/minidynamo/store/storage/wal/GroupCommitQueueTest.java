@@ -2,7 +2,7 @@ package dev.minidynamo.store.storage.wal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.minidynamo.store.storage.wal.GroupCommitQueue.Waiting;
+import dev.minidynamo.store.storage.wal.GroupCommitQueue.QueuedRecord;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -21,8 +21,8 @@ class GroupCommitQueueTest {
         return taken;
     }
 
-    private static Waiting waiting(boolean urgent) {
-        return new Waiting(
+    private static QueuedRecord waiting(boolean urgent) {
+        return new QueuedRecord(
                 new byte[64 << 10], urgent, (position, frameBytes) -> {}, (diskFull, why) -> {});
     }
 

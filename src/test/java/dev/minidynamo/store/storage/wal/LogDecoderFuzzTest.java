@@ -103,7 +103,7 @@ class LogDecoderFuzzTest {
     }
 
     @Test
-    void mutatedBytesAreNeverBelieved() throws IOException {
+    void mutatedBytesAreNeverAccepted() throws IOException {
         SimRandom random = new SimRandom(11);
         byte[] segment = records(12);
         assertThat(scan(segment)).isEqualTo(12);

@@ -62,21 +62,22 @@ final class LogFixture {
         log = null;
         refused = null;
         LogOpenRequest request = new LogOpenRequest(from, durable, sentence -> {});
-        NodeEnvironment ports = ports();
-        DiskSpaceReserve space = new DiskSpaceReserve(ports, options);
-        ports.logWorker()
+        NodeEnvironment environment = ports();
+        DiskSpaceReserve reserve = new DiskSpaceReserve(environment, options);
+        environment
+                .logWorker()
                 .submit(
                         () ->
                                 new SegmentedLog(
-                                        ports,
-                                        ports.logWorker(),
-                                        space,
+                                        environment,
+                                        environment.logWorker(),
+                                        reserve,
                                         options,
                                         request,
                                         this::replay),
                         opened -> {
                             opened.start();
-                            space.begin();
+                            reserve.start();
                             log = opened;
                             recovery = opened.recovery();
                         },

@@ -207,7 +207,7 @@ class LogFuzzTest {
 
     @Test
     @DisplayName("P11: damage at the very end is told from a torn tail by what is known as durable")
-    void damageAtTheEndIsToldFromATornTail() {
+    void damageAtTheEndIsDistinguishedFromATornTail() {
         LogFixture original = threeSegments();
         LogFixture first = reopened(original, copy(original));
         LogPosition durable = first.log().durable();

@@ -36,7 +36,7 @@ class SegmentedLogTest {
     }
 
     @Test
-    void aRecordIsReadAtThePlaceThatWasTold() {
+    void aRecordIsReadAtItsReportedPosition() {
         LogFixture fixture = new LogFixture(2).open();
         fixture.appendAll(texts("record", 3));
         ByteBuffer payload =
@@ -48,7 +48,7 @@ class SegmentedLogTest {
     }
 
     @Test
-    void whatWaitsTogetherIsOneWriteAndOneSync() {
+    void queuedRecordsShareOneWriteAndOneSync() {
         LogFixture fixture = new LogFixture(3).open();
         fixture.appendAll(texts("a", 64));
         assertThat(fixture.log().status().syncs()).isEqualTo(1);
@@ -56,7 +56,7 @@ class SegmentedLogTest {
     }
 
     @Test
-    void whatComesDuringAWriteIsTheNextBatch() {
+    void recordsAppendedDuringAWriteFormTheNextBatch() {
         LogFixture fixture = new LogFixture(3).open();
         List<String> outcomes = new ArrayList<>();
         fixture.append("first", outcomes);

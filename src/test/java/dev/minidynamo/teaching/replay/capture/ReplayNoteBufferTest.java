@@ -32,7 +32,7 @@ class ReplayNoteBufferTest {
 
     private void note(Key key) {
         if (buffer.isNoted(key)) {
-            buffer.add(new Note.Asked(buffer.newCall(), key, Note.Wish.READ, ""));
+            buffer.add(new Note.Asked(buffer.newCall(), key, Note.Operation.READ, ""));
         }
     }
 
@@ -55,9 +55,9 @@ class ReplayNoteBufferTest {
         assertThat(noted).isBetween(10L, 500L);
         assertThat(buffer.page(7, 0).entries().size()).isLessThan(ReplayNoteBuffer.MAX_NOTES);
         nanos = 1_100_000_000L;
-        buffer.relax();
+        buffer.sampleMoreKeys();
         nanos = 2_200_000_000L;
-        buffer.relax();
+        buffer.sampleMoreKeys();
         assertThat(keys).allMatch(buffer::isNoted);
         assertThat(buffer.page(7, 0).entries().getLast().note()).isEqualTo(new Note.Thinned(0));
     }
@@ -69,7 +69,7 @@ class ReplayNoteBufferTest {
         for (Key key : keys) {
             nanos += 1_000_000_000L / notesASecond;
             note(key);
-            buffer.relax();
+            buffer.sampleMoreKeys();
         }
         List<Integer> choices =
                 buffer.page(7, 0).entries().stream()
@@ -90,7 +90,7 @@ class ReplayNoteBufferTest {
         for (int i = 0; i < 50; i++) {
             nanos += 200_000_000L;
             note(sampled);
-            buffer.relax();
+            buffer.sampleMoreKeys();
         }
         assertThat(keys).allMatch(buffer::isNoted);
     }
@@ -100,7 +100,7 @@ class ReplayNoteBufferTest {
         for (int second = 1; second <= 30; second++) {
             keys(ReplayNoteBuffer.BUSY).forEach(this::note);
             nanos += 1_100_000_000L;
-            buffer.relax();
+            buffer.sampleMoreKeys();
         }
         assertThat(buffer.page(7, 0).entries()).hasSize(ReplayNoteBuffer.MAX_NOTES);
     }

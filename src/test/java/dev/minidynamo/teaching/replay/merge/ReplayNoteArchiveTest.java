@@ -27,7 +27,7 @@ class ReplayNoteArchiveTest {
     }
 
     private static Entry asked(long sequence, long micros) {
-        return new Entry(sequence, micros, new Note.Asked(1, LUNCH, Note.Wish.READ, ""));
+        return new Entry(sequence, micros, new Note.Asked(1, LUNCH, Note.Operation.READ, ""));
     }
 
     @Test
@@ -37,7 +37,7 @@ class ReplayNoteArchiveTest {
         assertThat(archive.mark(N1)).isEqualTo(new ReplayNoteArchive.Mark(7, 3));
         archive.add(N1, new ReplayNotePage(8, 10, List.of(asked(1, 4))), READING);
         assertThat(archive.mark(N1)).isEqualTo(new ReplayNoteArchive.Mark(8, 1));
-        assertThat(archive.past().processes())
+        assertThat(archive.collected().processes())
                 .extracting(notes -> notes.entries().size())
                 .containsExactly(3, 1);
     }
@@ -57,7 +57,7 @@ class ReplayNoteArchiveTest {
             ReplayNotePage page = new ReplayNotePage(7, now, List.of(asked(second, now)));
             archive.add(N1, page, new CollectedReplayNotes.Reading(now, now, now));
         }
-        assertThat(archive.past().processes().getFirst().entries())
+        assertThat(archive.collected().processes().getFirst().entries())
                 .hasSize(181)
                 .endsWith(asked(600, 600_000_000));
     }

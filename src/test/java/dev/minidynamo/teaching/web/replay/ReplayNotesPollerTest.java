@@ -26,7 +26,8 @@ import java.util.stream.LongStream;
 class ReplayNotesPollerTest {
     @Test
     void oneReadFetchesAllPagesOfANode() throws IOException {
-        Note large = new Note.Asked(1, Key.of(new byte[1]), Note.Wish.WRITE, "x".repeat(100_000));
+        Note large =
+                new Note.Asked(1, Key.of(new byte[1]), Note.Operation.WRITE, "x".repeat(100_000));
         List<ReplayNotePage.Entry> notes =
                 LongStream.rangeClosed(1, 25)
                         .mapToObj(i -> new ReplayNotePage.Entry(i, i, large))
