@@ -56,7 +56,7 @@ class BigScreenController {
     String page(BigScreenForm form, Model model) {
         Key key = follow(form);
         if (key != null && !poller.snapshot().copies().covers(key)) {
-            poller.pollCopiesNow();
+            poller.look();
         }
         return update(form, model);
     }

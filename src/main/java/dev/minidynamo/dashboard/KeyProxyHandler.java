@@ -44,6 +44,7 @@ final class KeyProxyHandler extends ProxyHandler {
     /** More than the headers of a request or response that a node's default settings allow. */
     private static final int MAX_HEADER_BYTES = 64 << 10;
 
+    /** Short, because another node can take a request that has not been sent. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
     /** Longer than any request, and shorter than the time after which a node closes it. */

@@ -80,7 +80,7 @@ record PageController(
         hints(parameters, model);
         Key chosen = choose(parameters);
         if (chosen != null && !poller.snapshot().copies().covers(chosen)) {
-            poller.pollCopiesNow();
+            poller.look();
         }
         table(parameters, model);
         return "index";
@@ -158,7 +158,7 @@ record PageController(
             poller.pollSoon();
             return "parts/console :: result";
         }
-        poller.pollCopiesNow();
+        poller.look();
         table(given, model);
         lookup(given, model);
         keys(Map.of(), model);

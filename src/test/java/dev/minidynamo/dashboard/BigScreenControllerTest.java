@@ -27,7 +27,7 @@ class BigScreenControllerTest extends AbstractDashboardTest {
     void removeTheKeys() {
         nodes.all()
                 .forEach(node -> node.values.keySet().removeIf(key -> key.startsWith("screen-")));
-        poller.pollCopiesNow();
+        poller.look();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.minidynamo.cli.bench;
 
 import dev.minidynamo.server.config.CommandException;
+import dev.minidynamo.store.ports.Clock;
 
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
@@ -204,7 +205,7 @@ public final class LoadRun {
             boolean firstHalf = passed < millis / 2;
             Thread.sleep(
                     Math.min((firstHalf ? millis / 2 : millis) - passed, PROGRESS_INTERVAL_MILLIS));
-            passed = (System.nanoTime() - from) / 1_000_000;
+            passed = (System.nanoTime() - from) / Clock.NANOS_PER_MILLI;
             double seconds = passed / 1e3;
             rate = (succeeded.sum() - before) / seconds;
             firstHalfRate = firstHalf ? rate : firstHalfRate;

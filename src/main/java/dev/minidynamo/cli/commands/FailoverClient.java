@@ -43,7 +43,10 @@ final class FailoverClient {
     private static final Set<Integer> USAGE_ERROR_STATUSES = Set.of(400, 413, 414);
 
     private static final int MAX_SHOWN_LENGTH = 400;
+
+    /** With the delay below, this outlasts the restart of a node. */
     private static final int MAX_ATTEMPTS = 30;
+
     private static final long RETRY_DELAY_MILLIS = 1_000;
 
     private final NodeClient http;

@@ -18,6 +18,7 @@ import java.util.function.Consumer;
  */
 final class OrderedExecutor<T> implements AutoCloseable {
 
+    /** Enough concurrent requests to share the syncs of a node, without overloading it. */
     private static final int THREADS = 16;
 
     private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);

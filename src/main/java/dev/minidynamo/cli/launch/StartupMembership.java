@@ -34,8 +34,12 @@ import java.util.List;
  */
 record StartupMembership(ClusterConfig cluster, Member self, boolean joins) {
 
+    /** A new node cannot start without this answer, so it waits for a busy member. */
     private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(5);
+
+    /** Short, because the node can start with its saved ring. */
     private static final Duration REFRESH_TIMEOUT = Duration.ofSeconds(1);
+
     private static final int UNAUTHORIZED = 401;
 
     /**

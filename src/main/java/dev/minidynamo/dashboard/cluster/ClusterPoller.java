@@ -99,7 +99,7 @@ public final class ClusterPoller {
      */
     public void pollSoon() {
         if (pollRequested.compareAndSet(false, true)) {
-            Thread.ofPlatform().daemon().start(this::pollCopiesNow);
+            Thread.ofPlatform().daemon().start(this::look);
         }
     }
 
@@ -118,7 +118,7 @@ public final class ClusterPoller {
      * released, because they are labels of the metrics of scheduled tasks.
      */
     @Scheduled(fixedDelay = POLL_INTERVAL_MILLIS)
-    public synchronized void pollCopiesNow() {
+    public synchronized void look() {
         pollRequested.set(false);
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             for (NodeProcessView node : supervisor.views()) {

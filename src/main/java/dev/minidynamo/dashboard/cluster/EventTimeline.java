@@ -27,7 +27,9 @@ public final class EventTimeline {
     public static final List<String> CATEGORIES =
             List.of("process", "links", "membership", "hints", "repair", "storage", "other");
 
+    /** Bounds the memory of the dashboard and the size of the page. */
     private static final int MAX_EVENTS = 400;
+
     private static final long REPEAT_WINDOW_MILLIS = 60_000;
 
     /**

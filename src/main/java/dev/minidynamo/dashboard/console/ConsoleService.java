@@ -25,8 +25,12 @@ import java.util.stream.Stream;
 @Service
 public record ConsoleService(ClusterPoller poller, NodeClient http, Environment environment) {
 
+    /** Longer than a node's own timeout, so that the console shows the node's answer. */
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(8);
+
+    /** Short, because the page waits for these queries. */
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(3);
+
     private static final int KEYS_PER_PAGE = 25;
 
     /**

@@ -41,8 +41,13 @@ public final class ControlService {
     public static final String ANTI_ENTROPY = "/admin/anti-entropy";
     public static final String HINTS = "/admin/hints";
 
+    /** A setting needs no disk, so a healthy node answers at once. */
     private static final Duration SETTING_TIMEOUT = Duration.ofSeconds(2);
+
+    /** Snapshots, compactions and changes of the ring wait for disks. */
     private static final Duration OPERATION_TIMEOUT = Duration.ofSeconds(10);
+
+    /** Covers the start of a JVM and the votes of all members on a busy machine. */
     private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(100);
 
     private final ProcessSupervisor supervisor;

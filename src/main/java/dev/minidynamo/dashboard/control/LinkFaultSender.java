@@ -21,6 +21,7 @@ import java.util.Map;
 /** Tells nodes to disturb their links, or to stop disturbing them. */
 final class LinkFaultSender {
 
+    /** Short, because a paused node must not hold up the faults of other links. */
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final ProcessSupervisor supervisor;

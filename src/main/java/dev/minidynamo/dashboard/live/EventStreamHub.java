@@ -37,8 +37,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 @RestController
 public final class EventStreamHub {
 
+    /** Each open page holds a connection and a queue. */
     static final int MAX_PAGES = 100;
 
+    /** Bounds the memory for a page that does not read. */
     static final int MAX_QUEUED_EVENTS = 256;
 
     private final ClusterPoller poller;

@@ -9,6 +9,7 @@ import java.util.Set;
 public record LinkFaultRequest(
         NodeId a, NodeId b, boolean drop, int delayMillis, int lossPercent, int seconds) {
 
+    /** Long enough for a demonstration; a forgotten fault then ends by itself. */
     private static final int MAX_SECONDS = 600;
 
     public LinkFaultRequest {

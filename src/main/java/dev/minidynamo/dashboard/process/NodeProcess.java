@@ -32,9 +32,15 @@ import java.util.function.Predicate;
  */
 public final class NodeProcess implements NodeProcessControl {
 
+    /** Short, because a single crash is the usual case. */
     static final long FIRST_BACKOFF_MILLIS = 500;
+
+    /** A node that keeps crashing uses little processor time, yet returns soon after a repair. */
     static final long MAX_BACKOFF_MILLIS = 30_000;
+
+    /** A pause that somebody has forgotten ends by itself. */
     static final Duration MAX_PAUSE = Duration.ofMinutes(10);
+
     private static final long STABLE_MILLIS = 30_000;
 
     /** Exit statuses above this value mean that a signal ended the process. */

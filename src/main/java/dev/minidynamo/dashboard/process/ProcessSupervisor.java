@@ -27,7 +27,9 @@ import java.util.function.Consumer;
  */
 public final class ProcessSupervisor implements AutoCloseable {
 
+    /** Short enough for the page to show the end of a process without a visible delay. */
     private static final Duration TICK_INTERVAL = Duration.ofMillis(200);
+
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_EVENTS = 500;
 

@@ -18,7 +18,10 @@ import java.util.function.Consumer;
  */
 final class RemoteNodeControl implements NodeProcessControl {
 
+    /** An agent knows the state of its node, and answers at once. */
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
+
+    /** An agent answers only when the action has taken effect. */
     private static final Duration ACTION_TIMEOUT = Duration.ofSeconds(20);
 
     private final ClusterConfig.Member member;

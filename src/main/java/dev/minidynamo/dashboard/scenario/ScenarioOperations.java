@@ -9,6 +9,7 @@ import dev.minidynamo.dashboard.process.LinkFaultRequest;
 import dev.minidynamo.dashboard.process.NodeProcessControl.Action;
 import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.store.ports.Clock;
 
 import org.jspecify.annotations.Nullable;
 
@@ -104,7 +105,7 @@ class ScenarioOperations extends ScenarioClient {
             }
             Thread.sleep(50);
         }
-        return (System.nanoTime() - start) / 1_000_000;
+        return (System.nanoTime() - start) / Clock.NANOS_PER_MILLI;
     }
 
     /**

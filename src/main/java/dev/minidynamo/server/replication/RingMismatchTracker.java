@@ -20,6 +20,8 @@ import java.util.function.LongSupplier;
 final class RingMismatchTracker {
 
     private static final Logger LOG = LoggerFactory.getLogger(RingMismatchTracker.class);
+
+    /** Rings differ for a moment during each change, which is not worth a warning. */
     private static final long WARN_AFTER_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private final LongSupplier nanoClock;

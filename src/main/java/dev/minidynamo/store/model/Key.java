@@ -11,6 +11,7 @@ import java.util.Arrays;
  */
 public final class Key implements Comparable<Key> {
 
+    /** Every key is kept in memory. */
     public static final int MAX_BYTES = 1024;
 
     private final byte[] bytes;

@@ -1,6 +1,7 @@
 package dev.minidynamo.store.protocol;
 
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Clock;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,10 @@ import java.util.function.LongSupplier;
  */
 public final class LinkFaults {
 
+    /** A fault that somebody has forgotten ends by itself. */
     private static final int MAX_SECONDS = 3600;
+
+    /** No client waits longer, so more delay would only cut the link. */
     private static final int MAX_DELAY_MILLIS = 60_000;
 
     /**
@@ -77,7 +81,7 @@ public final class LinkFaults {
 
     /** Returns the time until a rule ends, in milliseconds; at least 0. */
     public long millisLeft(Rule rule) {
-        return Math.max(0, rule.untilNanos() - monotonicNanos.getAsLong()) / 1_000_000;
+        return Math.max(0, rule.untilNanos() - monotonicNanos.getAsLong()) / Clock.NANOS_PER_MILLI;
     }
 
     /** Returns the active rules, sorted by peer. */

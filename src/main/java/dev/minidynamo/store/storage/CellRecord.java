@@ -165,7 +165,7 @@ public record CellRecord(Key key, Cell cell, boolean removed, long hash) {
 
     /**
      * Decodes a record that takes all of {@code in}. Throws the same exceptions as {@link
-     * Form#read}.
+     * Format#read}.
      */
     public static CellRecord read(ByteBuffer in) {
         long hash = hash(in);

@@ -30,9 +30,15 @@ import java.util.function.Consumer;
  */
 final class Compactor {
 
+    /** The copies share batches with clients' writes, so only this much is queued at a time. */
     private static final int CHUNK_BYTES = 256 << 10;
+
+    /** Keeps each step short, even if few entries are in the segment. */
     private static final int LEAVES_PER_STEP = 2048;
+
+    /** A lower share would save disk space, but copy the live records more often. */
     private static final double MAX_DEAD_SHARE = 0.4;
+
     private static final String DISK_FULL = "Compaction stopped because the disk is full.";
 
     private final SegmentedLog log;

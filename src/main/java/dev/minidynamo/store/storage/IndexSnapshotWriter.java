@@ -1,5 +1,6 @@
 package dev.minidynamo.store.storage;
 
+import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.DiskFile;
 import dev.minidynamo.store.ports.DiskWorker;
 import dev.minidynamo.store.ports.NodeEnvironment;
@@ -22,8 +23,13 @@ import java.util.function.Consumer;
  */
 final class IndexSnapshotWriter {
 
+    /** The event loop copies a block in one task, so clients wait for at most one. */
     private static final int BLOCK_BYTES = 256 << 10;
+
+    /** Keeps each step short, even if the leaves are nearly empty. */
     private static final int LEAVES_PER_STEP = 4096;
+
+    /** One large sync at the end would delay the syncs of the log. */
     private static final int SYNC_EVERY_BLOCKS = 32;
 
     private final NodeEnvironment environment;
@@ -191,7 +197,7 @@ final class IndexSnapshotWriter {
         lastMark = mark;
         lastBytes = bytes;
         lastAtMillis = environment.clock().wallMillis();
-        lastMillis = (environment.clock().monotonicNanos() - startedNanos) / 1_000_000;
+        lastMillis = (environment.clock().monotonicNanos() - startedNanos) / Clock.NANOS_PER_MILLI;
         lastError = "";
         end("Wrote a snapshot of " + writtenEntries + " keys, " + bytes + " bytes.");
     }

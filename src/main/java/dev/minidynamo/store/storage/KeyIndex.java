@@ -31,7 +31,10 @@ final class KeyIndex {
     static final int LEAVES = 1 << 16;
 
     private static final int BUCKET_BYTES = 96;
+
+    /** Bounds the time for one page, even if hardly any entry matches. */
     private static final int PAGE_LEAVES = 8192;
+
     private static final IndexBucket EMPTY = new IndexBucket();
 
     private final IndexBucket[] buckets = new IndexBucket[LEAVES];

@@ -16,6 +16,7 @@ import java.util.function.Consumer;
  */
 final class KeyPrefixScan {
 
+    /** Few, because each key of these leaves is compared with the prefix. */
     private static final int LEAVES_PER_STEP = 256;
 
     private final Scheduler scheduler;

@@ -17,7 +17,10 @@ import java.util.List;
  */
 final class StalledDiskReadGuard {
 
+    /** Far longer than a sync of a healthy disk. */
     private static final long SLOW_WRITE_NANOS = 100_000_000;
+
+    /** Leaves the coordinator time to ask another replica. */
     private static final long TIMEOUT_MILLIS = 200;
 
     private final SegmentedLog log;

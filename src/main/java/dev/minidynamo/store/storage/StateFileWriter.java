@@ -15,6 +15,7 @@ import java.util.function.Supplier;
  */
 final class StateFileWriter {
 
+    /** Joins many small changes into one write, and keeps retries from loading a failing disk. */
     private static final long DELAY_MILLIS = 1000;
 
     private final NodeEnvironment environment;

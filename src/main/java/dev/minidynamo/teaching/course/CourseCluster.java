@@ -2,6 +2,7 @@ package dev.minidynamo.teaching.course;
 
 import static dev.minidynamo.teaching.course.CoursePromise.PLAIN_MESSAGES;
 
+import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.teaching.simulator.SimLoop;
 
 import java.time.Duration;
@@ -84,7 +85,7 @@ final class CourseCluster {
 
     /** Runs all events of the next milliseconds. */
     void advance(long millis) {
-        long end = loop.nowNanos() + millis * 1_000_000;
+        long end = loop.nowNanos() + millis * Clock.NANOS_PER_MILLI;
         while (loop.runNextUntil(end)) {
             observer.eventEnded();
         }

@@ -6,6 +6,7 @@ import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.coordinator.ValueToWrite;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.recording.RecordedNodeState;
 import dev.minidynamo.teaching.recording.Recording;
@@ -106,7 +107,8 @@ public class LessonCluster {
     void runToEnd(long endMillis) {
         long end =
                 Math.max(
-                        beganNanos + endMillis * 1_000_000, cluster.loop.nowNanos() + SETTLE_NANOS);
+                        beganNanos + endMillis * Clock.NANOS_PER_MILLI,
+                        cluster.loop.nowNanos() + SETTLE_NANOS);
         long latest = end + SETTLE_NANOS;
         deliverHints(true);
         do {
@@ -160,7 +162,7 @@ public class LessonCluster {
     // ---- time
 
     void run(long millis) {
-        runUntil(cluster.loop.nowNanos() + millis * 1_000_000);
+        runUntil(cluster.loop.nowNanos() + millis * Clock.NANOS_PER_MILLI);
     }
 
     final void runUntil(long nanos) {
@@ -175,7 +177,7 @@ public class LessonCluster {
      * set, and throws an exception otherwise.
      */
     void await(BooleanSupplier reached) {
-        long end = cluster.loop.nowNanos() + maxWaitMillis() * 1_000_000;
+        long end = cluster.loop.nowNanos() + maxWaitMillis() * Clock.NANOS_PER_MILLI;
         while (!reached.getAsBoolean()) {
             if (!cluster.loop.runNextUntil(end)) {
                 if (maxWaitMillis != null) {
@@ -196,7 +198,7 @@ public class LessonCluster {
      * is over.
      */
     void settle() {
-        long end = cluster.loop.nowNanos() + maxWaitMillis() * 1_000_000;
+        long end = cluster.loop.nowNanos() + maxWaitMillis() * Clock.NANOS_PER_MILLI;
         do {
             run(SHORT_PAUSE_MILLIS);
         } while (!recorder.isQuiet() && cluster.loop.nowNanos() < end);

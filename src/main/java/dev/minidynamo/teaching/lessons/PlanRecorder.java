@@ -10,6 +10,7 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 import dev.minidynamo.store.model.Siblings;
+import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.teaching.recording.LessonMessageTopic;
 import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.recording.RecordedClientHistory;
@@ -153,7 +154,7 @@ public final class PlanRecorder implements SimClients.Invoker {
     }
 
     private void run(long millis) {
-        long end = cluster.loop.nowNanos() + millis * 1_000_000;
+        long end = cluster.loop.nowNanos() + millis * Clock.NANOS_PER_MILLI;
         do {
             recorder.sample();
             if (chapter != null) {

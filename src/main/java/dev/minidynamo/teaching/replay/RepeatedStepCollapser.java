@@ -1,5 +1,6 @@
 package dev.minidynamo.teaching.replay;
 
+import dev.minidynamo.dashboard.copies.TrafficKeys;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.replay.capture.Note.Operation;
 
@@ -74,7 +75,7 @@ final class RepeatedStepCollapser {
                 if (beginsAnotherSituation(chapter.event())) {
                     described.clear();
                 }
-            } else if (!ReplayKeySelector.isTraffic(key)
+            } else if (!TrafficKeys.contains(key)
                     && requests.getOrDefault(key, 0) <= MAX_SINGLE_REQUESTS) {
                 single.set(i);
             } else if (described.addAll(kinds(key, chapter.event()))) {

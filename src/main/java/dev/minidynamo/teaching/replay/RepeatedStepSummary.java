@@ -1,5 +1,6 @@
 package dev.minidynamo.teaching.replay;
 
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.teaching.replay.capture.Note.Operation;
 
 import java.util.ArrayList;
@@ -52,7 +53,7 @@ final class RepeatedStepSummary {
             }
         }
         List<String> sentences =
-                new ArrayList<>(List.of("Clients " + ReplayNarrator.list(counts) + "."));
+                new ArrayList<>(List.of("Clients " + DisplayFormat.list(counts) + "."));
         long failed = all.stream().filter(request -> !request.isSuccessful()).count();
         if (failed > 0) {
             sentences.add("This fails, or has no answer, " + times(failed) + ".");
@@ -77,7 +78,7 @@ final class RepeatedStepSummary {
         List<String> sentences = new ArrayList<>();
         keepers.forEach((target, nodes) -> {
             String keep = nodes.size() == 1 ? " keeps a hint for " : " keep hints for ";
-            sentences.add(ReplayNarrator.list(List.copyOf(nodes)) + keep + target + ".");
+            sentences.add(DisplayFormat.list(List.copyOf(nodes)) + keep + target + ".");
         });
         return sentences;
     }

@@ -1,5 +1,6 @@
 package dev.minidynamo.teaching.replay;
 
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.teaching.recording.RecordedNodeState;
 import dev.minidynamo.teaching.recording.RecordedNodeState.Hint;
 
@@ -17,7 +18,7 @@ final class ReplayIntroAndOutro {
         for (String condition : List.of("down", "paused")) {
             List<String> nodes = in(condition, names, first);
             if (!nodes.isEmpty()) {
-                text.append(" ").append(ReplayNarrator.list(nodes)).append(are(nodes));
+                text.append(" ").append(DisplayFormat.list(nodes)).append(are(nodes));
                 text.append(" already ").append(condition).append(".");
             }
         }
@@ -28,10 +29,7 @@ final class ReplayIntroAndOutro {
     static String outro(List<String> names, List<RecordedNodeState> last) {
         List<String> starting = in("starting", names, last);
         if (!starting.isEmpty()) {
-            return "More will follow when "
-                    + ReplayNarrator.list(starting)
-                    + are(starting)
-                    + " up.";
+            return "More will follow when " + DisplayFormat.list(starting) + are(starting) + " up.";
         }
         for (int keeper = 0; keeper < last.size(); keeper++) {
             for (Hint hint : last.get(keeper).hints()) {

@@ -1,5 +1,6 @@
 package dev.minidynamo.teaching.replay;
 
+import dev.minidynamo.dashboard.copies.TrafficKeys;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.replay.capture.Note;
 import dev.minidynamo.teaching.replay.merge.MergedReplayNotes;
@@ -19,9 +20,6 @@ record ReplayKeySelector(List<Key> keys, long fromMicros) {
 
     private static final int MAX_SHOWN = 4;
     private static final int MAX_EXAMINED = 100;
-
-    /** The prefix of the keys that the dashboard writes for its steady traffic. */
-    private static final String TRAFFIC = "traffic/";
 
     /**
      * Returns the chosen key. Without one, returns those that the latest fault has affected, and
@@ -94,11 +92,7 @@ record ReplayKeySelector(List<Key> keys, long fromMicros) {
     }
 
     private static List<UsedKey> withoutTraffic(List<UsedKey> keys) {
-        return keys.stream().filter(usedKey -> !isTraffic(usedKey.key)).toList();
-    }
-
-    static boolean isTraffic(Key key) {
-        return key.toString().startsWith(TRAFFIC);
+        return keys.stream().filter(usedKey -> !TrafficKeys.contains(usedKey.key)).toList();
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.minidynamo.teaching.replay;
 
+import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.teaching.recording.MessageLabel;
 import dev.minidynamo.teaching.replay.ReplayEvent.Link;
 import dev.minidynamo.teaching.replay.capture.Note.Operation;
@@ -32,7 +33,7 @@ final class ReplayNarrator {
             case ReplayEvent.Suspicion(var observer, var nodes) ->
                     observer
                             + " gets no answer from "
-                            + list(nodes)
+                            + DisplayFormat.list(nodes)
                             + " and considers "
                             + (nodes.size() == 1 ? "it" : "them")
                             + " down.";
@@ -105,16 +106,16 @@ final class ReplayNarrator {
     private static String storage(ReplayEvent.Storage on) {
         List<String> places = new ArrayList<>();
         if (!on.copies().isEmpty()) {
-            places.add("on " + list(on.copies()));
+            places.add("on " + DisplayFormat.list(on.copies()));
         }
         if (!on.hints().isEmpty()) {
-            places.add("as a hint on " + list(on.hints()));
+            places.add("as a hint on " + DisplayFormat.list(on.hints()));
         }
         String stored =
                 places.isEmpty() ? "" : " This is stored " + String.join(", and ", places) + ".";
         return on.newer().isEmpty()
                 ? stored
-                : stored + " A newer value stays on " + list(on.newer()) + ".";
+                : stored + " A newer value stays on " + DisplayFormat.list(on.newer()) + ".";
     }
 
     private static String process(
@@ -138,7 +139,7 @@ final class ReplayNarrator {
 
     private static String network(ReplayEvent.Network network) {
         List<String> sentences = new ArrayList<>();
-        List<String> sides = network.sides().stream().map(ReplayNarrator::list).toList();
+        List<String> sides = network.sides().stream().map(DisplayFormat::list).toList();
         if (sides.size() == 2) {
             sentences.add("The network is split: " + String.join(" cannot reach ", sides) + ".");
         } else if (sides.size() > 2) {
@@ -168,13 +169,5 @@ final class ReplayNarrator {
                 + (slow.isEmpty() || lossy.isEmpty() ? "" : " and ")
                 + (lossy.isEmpty() ? "" : lossy + " its messages")
                 + ".";
-    }
-
-    /** Returns the names with commas and a final "and". */
-    static String list(List<String> names) {
-        int last = names.size() - 1;
-        return last < 1
-                ? String.join("", names)
-                : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
     }
 }

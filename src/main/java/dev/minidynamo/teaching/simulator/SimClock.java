@@ -8,8 +8,6 @@ public final class SimClock implements Clock {
     /** The start of simulated time, 2027-01-15, so that timestamps look realistic. */
     public static final long START_MILLIS = 1_800_000_000_000L;
 
-    private static final long NANOS = 1_000_000;
-
     private final SimLoop loop;
     private long sinceNanos;
     private long wallNanosThen;
@@ -23,7 +21,7 @@ public final class SimClock implements Clock {
 
     @Override
     public long wallMillis() {
-        return START_MILLIS + wallNanos() / NANOS;
+        return START_MILLIS + wallNanos() / Clock.NANOS_PER_MILLI;
     }
 
     @Override
@@ -33,12 +31,12 @@ public final class SimClock implements Clock {
 
     /** Excludes the last {@code millis} from the monotonic clock, as if the machine had slept. */
     void stoodStill(long millis) {
-        stoodStillNanos += millis * NANOS;
+        stoodStillNanos += millis * Clock.NANOS_PER_MILLI;
     }
 
     public void jump(long millis) {
         settle();
-        wallNanosThen += millis * NANOS;
+        wallNanosThen += millis * Clock.NANOS_PER_MILLI;
     }
 
     void drift(long newPartsPerMillion) {

@@ -4,6 +4,7 @@ import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Membership;
 import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ring.Ring;
 
 import java.util.ArrayList;
@@ -84,7 +85,7 @@ public final class SimCluster {
     }
 
     public void after(long millis, Runnable task) {
-        loop.at(loop.nowNanos() + millis * 1_000_000, task);
+        loop.at(loop.nowNanos() + millis * Clock.NANOS_PER_MILLI, task);
     }
 
     // ---- versions of nodes.json, numbered from 0

@@ -1,5 +1,6 @@
 package dev.minidynamo.teaching.simulator;
 
+import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.Disk;
 import dev.minidynamo.store.ports.DiskFile;
 import dev.minidynamo.store.ports.DiskFullException;
@@ -139,7 +140,7 @@ public final class SimDisk implements Disk {
 
     /** Sets the duration of a sync; 0 for the default. */
     public void setSyncMillis(long millis) {
-        syncNanos = millis == 0 ? SYNC_NANOS : millis * 1_000_000;
+        syncNanos = millis == 0 ? SYNC_NANOS : millis * Clock.NANOS_PER_MILLI;
     }
 
     /** Returns the duration of the operations since the last call, in nanoseconds. */

@@ -1,5 +1,6 @@
 package dev.minidynamo.teaching.simulator;
 
+import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.Scheduler;
 
 import java.util.PriorityQueue;
@@ -13,8 +14,6 @@ import java.util.function.BooleanSupplier;
  * order is always the same.
  */
 public final class SimLoop {
-
-    private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final PriorityQueue<Event> queue = new PriorityQueue<>();
     private final SimProcess simulatorProcess = new SimProcess();
@@ -36,7 +35,7 @@ public final class SimLoop {
     }
 
     public long nowMillis() {
-        return nowNanos / NANOS_PER_MILLI;
+        return nowNanos / Clock.NANOS_PER_MILLI;
     }
 
     public void at(long nanos, SimProcess process, Runnable task) {
@@ -75,12 +74,15 @@ public final class SimLoop {
                                 if (!cancelled[0]) {
                                     task.run();
                                     if (again) {
-                                        at(nowNanos + millis * NANOS_PER_MILLI, process, this);
+                                        at(
+                                                nowNanos + millis * Clock.NANOS_PER_MILLI,
+                                                process,
+                                                this);
                                     }
                                 }
                             }
                         };
-                at(nowNanos + millis * NANOS_PER_MILLI, process, once);
+                at(nowNanos + millis * Clock.NANOS_PER_MILLI, process, once);
                 return () -> cancelled[0] = true;
             }
         };
@@ -115,7 +117,7 @@ public final class SimLoop {
      * much.
      */
     public void runFor(long millis) {
-        long end = nowNanos + millis * NANOS_PER_MILLI;
+        long end = nowNanos + millis * Clock.NANOS_PER_MILLI;
         while (runNextUntil(end)) {}
     }
 
@@ -125,7 +127,7 @@ public final class SimLoop {
      * @return false if {@code reached} did not return true within {@code millis} of virtual time
      */
     public boolean runUntil(BooleanSupplier reached, long millis) {
-        long end = nowNanos + millis * NANOS_PER_MILLI;
+        long end = nowNanos + millis * Clock.NANOS_PER_MILLI;
         while (!reached.getAsBoolean()) {
             Event next = queue.peek();
             if (next == null || next.nanos() > end) {

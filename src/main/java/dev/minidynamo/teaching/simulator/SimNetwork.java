@@ -1,6 +1,7 @@
 package dev.minidynamo.teaching.simulator;
 
 import dev.minidynamo.store.Node;
+import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.protocol.BatchAnswer;
 import dev.minidynamo.store.protocol.BatchCodec;
 import dev.minidynamo.store.protocol.Horizon;
@@ -57,7 +58,6 @@ public final class SimNetwork {
     public static final long LOST = -1;
 
     private static final int ANSWER_BYTES = 8 << 20;
-    private static final long NANOS = 1_000_000;
     private static final Reply OVERDUE =
             new Reply.Refused(
                     Reply.Reason.DEADLINE_PASSED, "not finished before the request's timeout");
@@ -169,7 +169,7 @@ public final class SimNetwork {
             long timeout = Math.max(0, timeoutMillis);
             Reply silence = new Reply.Failed(Reply.Failure.TIMEOUT, "no answer in time");
             long sweep = base.sweepMillis() == 0 ? 0 : random.nextInt(base.sweepMillis());
-            at((timeout + sweep) * NANOS, process, () -> call.answer(silence));
+            at((timeout + sweep) * Clock.NANOS_PER_MILLI, process, () -> call.answer(silence));
             cluster.listener().asked(self, peer, request);
             RequestBatch.Item item = new RequestBatch.Item((int) timeout, priority, request);
             RequestBatch batch = new RequestBatch(last(self).header(), List.of(item));
@@ -235,7 +235,7 @@ public final class SimNetwork {
         if (links.holdMillis[from][to] > 0 && random.nextInt(2) == 0) {
             millis += links.holdMillis[from][to];
         }
-        return micros * 1000 + millis * NANOS;
+        return micros * 1000 + millis * Clock.NANOS_PER_MILLI;
     }
 
     private void arrive(Call call, byte[] bytes, @Nullable Horizon horizon) {
@@ -277,7 +277,7 @@ public final class SimNetwork {
                         answer.accept(reply);
                     }
                 };
-        at(millis * NANOS, process, () -> first.accept(OVERDUE));
+        at(millis * Clock.NANOS_PER_MILLI, process, () -> first.accept(OVERDUE));
         return first;
     }
 

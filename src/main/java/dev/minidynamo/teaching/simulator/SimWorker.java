@@ -1,5 +1,6 @@
 package dev.minidynamo.teaching.simulator;
 
+import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.DiskWorker;
 
 import java.io.IOException;
@@ -76,7 +77,7 @@ public final class SimWorker implements DiskWorker {
         } catch (IOException failure) {
             report = () -> failed.accept(failure);
         }
-        long lateNanos = lateMillis * 1_000_000;
+        long lateNanos = lateMillis * Clock.NANOS_PER_MILLI;
         lateMillis = 0;
         long end = loop.nowNanos() + disk.takeCostNanos() + jobNanos.getAsLong() + lateNanos;
         Runnable last = report;

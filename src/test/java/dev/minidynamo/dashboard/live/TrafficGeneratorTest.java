@@ -49,7 +49,7 @@ class TrafficGeneratorTest {
         supervisor.start();
         poller = new ClusterPoller(cluster, supervisor, http);
         await().until(() -> {
-            poller.pollCopiesNow();
+            poller.look();
             return poller.snapshot().up() == 3;
         });
         traffic = new TrafficGenerator(poller, http, 5, Duration.ofMillis(1));

@@ -26,6 +26,7 @@ import java.util.function.Consumer;
  */
 public final class DiskSpaceReserve {
 
+    /** Writes resume within this time after an operator has freed space. */
     private static final long PROBE_MILLIS = 1000;
 
     /** The space that logs leave for the small files of the node, unless the reserve is tiny. */

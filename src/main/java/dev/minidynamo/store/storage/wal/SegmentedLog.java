@@ -31,6 +31,7 @@ import java.util.function.Supplier;
  */
 public final class SegmentedLog {
 
+    /** A full disk seldom has room again sooner. */
     private static final long SYNC_RETRY_MILLIS = 1_000;
 
     /** Enough for a 99th percentile, and few enough to show the present state of the disk. */

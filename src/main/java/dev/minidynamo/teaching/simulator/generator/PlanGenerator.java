@@ -10,9 +10,6 @@ import dev.minidynamo.store.storage.wal.SyncMode;
 import dev.minidynamo.teaching.simulator.FaultKind;
 import dev.minidynamo.teaching.simulator.PlanStep;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
-import dev.minidynamo.teaching.simulator.SimClusterSpec.Comparison;
-import dev.minidynamo.teaching.simulator.SimClusterSpec.Traffic;
-import dev.minidynamo.teaching.simulator.SimNetwork;
 import dev.minidynamo.teaching.simulator.SimNodeOptions;
 import dev.minidynamo.teaching.simulator.SimRandom;
 import dev.minidynamo.teaching.simulator.SimulationPlan;
@@ -109,7 +106,7 @@ public final class PlanGenerator {
 
     private SimulationPlan generate(Set<FaultKind> all) {
         PlanTheme theme = theme();
-        SimClusterSpec spec = spec(theme);
+        SimClusterSpec spec = new ClusterSpecGenerator(seed, random, late).generate(theme);
         Set<FaultKind> faultKinds = EnumSet.copyOf(theme.faultKinds);
         faultKinds.retainAll(all);
         destructionsLeft = spec.w() - 1;
@@ -212,137 +209,6 @@ public final class PlanGenerator {
             case 18 -> FULL_DISK;
             default -> ANYTHING;
         };
-    }
-
-    private SimClusterSpec spec(PlanTheme theme) {
-        int[] sizes = {3, 3, 3, 4, 5, 5, 6, 7};
-        int[][] quorums = {
-            {3, 2, 2}, {3, 2, 2}, {3, 2, 2}, {3, 2, 2}, {3, 1, 3}, {3, 3, 1}, {2, 1, 2}, {3, 1, 1},
-            {3, 3, 3}
-        };
-        Traffic[] traffics = {Traffic.STRICT, Traffic.SLOPPY, Traffic.SLOPPY, Traffic.MIXED};
-        int nodes = sizes[random.nextInt(sizes.length)];
-        int[] quorum = quorums[random.nextInt(quorums.length)];
-        Traffic traffic = traffics[random.nextInt(traffics.length)];
-        int keys = 1 + random.nextInt(8);
-        long millis = 4_000L + random.nextInt(26_000);
-        boolean patient = random.nextInt(2) == 0;
-        SimNetwork.Rates rates = rates();
-        Comparison comparison = Comparison.ALWAYS;
-        int spares = 0;
-        switch (theme) {
-            case ANYTHING -> {}
-            case HINTS_ALONE -> {
-                millis = random.nextInt(2) == 0 ? 5_000 : HOLDERS_RESTART_MILLIS + 3_000;
-                patient = false;
-                comparison = Comparison.NEVER;
-            }
-            case FORGETTING -> {
-                millis = 24_000L + random.nextInt(6_000);
-                comparison = Comparison.AFTER_HEAL;
-                rates = new SimNetwork.Rates(0, 5, 0, 100, rates.maxMicros());
-            }
-            case MISLED -> millis = ThemeFaultGenerator.MISLED_MILLIS + 3_000;
-            case EXPIRING -> millis = 8_000L + random.nextInt(6_000);
-            case FULL_DISK -> {
-                nodes = Math.min(nodes, 5);
-                quorum = quorums[0];
-                keys = 60 + random.nextInt(30);
-                millis = 12_000;
-                rates = new SimNetwork.Rates(0, 5, 0, 100, rates.maxMicros());
-            }
-            case OVERLOAD -> {
-                nodes = Math.min(nodes, 4);
-                millis = 6_000L + random.nextInt(4_000);
-            }
-            case SOME_DOWN -> {
-                millis = 8_000L + random.nextInt(6_000);
-                rates = new SimNetwork.Rates(0, 5, 0, 100, rates.maxMicros());
-            }
-            case NEW_RING -> {
-                nodes = 4 + random.nextInt(4);
-                spares = random.nextInt(Math.min(3, nodes - 2));
-                millis = 8_000L + random.nextInt(12_000);
-            }
-            case NEW_FILE -> {
-                nodes = 3 + random.nextInt(5);
-                spares = nodes - 3 - random.nextInt(nodes - 2);
-                traffic = random.nextInt(2) == 0 ? Traffic.STRICT : traffic;
-                comparison = Comparison.SELDOM;
-                millis = 8_000L + random.nextInt(12_000);
-            }
-            case AWAY -> {
-                traffic = Traffic.SLOPPY;
-                keys = 1 + random.nextInt(3);
-                millis = TURN_MILLIS + SimNodeOptions.GRACE_MILLIS + 8_000;
-            }
-            case RESTORED -> {
-                nodes = 4 + random.nextInt(3);
-                spares = random.nextInt(2);
-                quorum = quorums[0];
-                traffic = Traffic.SLOPPY;
-                millis = 2 * TURN_MILLIS + SimNodeOptions.GRACE_MILLIS + 12_000;
-            }
-            case LAST_HOLDER -> {
-                nodes = 4 + random.nextInt(2);
-                quorum = quorums[0];
-                traffic = Traffic.STRICT;
-                keys = 1 + random.nextInt(2);
-                millis = TURN_MILLIS + SimNodeOptions.GRACE_MILLIS + 8_000;
-            }
-            case SKEWED_CLOCKS, LATE_WRITES, LOST_DISK, BLANK_RESTARTS, CUT_OFF_START -> {
-                quorum = quorums[0];
-                traffic = Traffic.STRICT;
-                keys = 1 + random.nextInt(2);
-                millis = 3_000L + random.nextInt(5_000);
-                patient = true;
-                if (theme == LATE_WRITES) {
-                    nodes = 4 + random.nextInt(4);
-                    keys = 1;
-                } else if (theme.losesDisk()) {
-                    nodes = 3;
-                    keys = 1 + random.nextInt(4);
-                    millis = (theme == CUT_OFF_START ? 4L : 2L) * TURN_MILLIS;
-                }
-            }
-        }
-        return new SimClusterSpec(
-                nodes,
-                spares,
-                quorum[0],
-                quorum[1],
-                quorum[2],
-                traffic,
-                keys,
-                millis,
-                seed >= SPEEDS ? rates.withSweeps() : rates,
-                comparison,
-                theme == SOME_DOWN || theme == FULL_DISK ? SyncMode.ALWAYS : sync(comparison),
-                SimClusterSpec.DEFAULT_VNODES,
-                patient);
-    }
-
-    /**
-     * Returns the sync mode. For every eighth seed, nodes acknowledge a write before they sync it.
-     * This is not done if replicas are never compared, because a power loss could then delete the
-     * only hint for a write that a replica has missed.
-     */
-    private SyncMode sync(Comparison comparison) {
-        if (seed % 8 != 0 || comparison == Comparison.NEVER) {
-            return SyncMode.ALWAYS;
-        }
-        int[] intervals = {20, 50, 100, 200, 500};
-        return new SyncMode.Interval(intervals[late.nextInt(intervals.length)]);
-    }
-
-    private SimNetwork.Rates rates() {
-        int[] rates = {0, 0, 0, 5, 20, 100};
-        return new SimNetwork.Rates(
-                rates[random.nextInt(rates.length)],
-                rates[random.nextInt(rates.length)],
-                rates[random.nextInt(rates.length)],
-                100,
-                300 + random.nextInt(3) * 4_000);
     }
 
     // ---- faults

@@ -42,6 +42,8 @@ public final class ReplayNotesPoller {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplayNotesPoller.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    /** Short, because a kill waits for this read. */
     private static final Duration TIMEOUT = Duration.ofMillis(700);
 
     /** Ends a read of a node that takes notes faster than they are read; a kill waits for it. */
