@@ -79,6 +79,10 @@ public final class NodeClient {
 
     public record Body(String contentType, byte[] bytes) {
 
+        public static Body json(Record value) {
+            return new Body("application/json", JsonMapping.MAPPER.writeValueAsBytes(value));
+        }
+
         public static Body of(String contentType, String text) {
             return new Body(contentType, text.getBytes(StandardCharsets.UTF_8));
         }

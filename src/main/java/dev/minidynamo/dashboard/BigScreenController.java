@@ -1,10 +1,10 @@
 package dev.minidynamo.dashboard;
 
 import dev.minidynamo.dashboard.bigscreen.BigScreen;
-import dev.minidynamo.dashboard.bigscreen.BigScreenForm;
 import dev.minidynamo.dashboard.bigscreen.ConsoleHistory;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
+import dev.minidynamo.dashboard.console.ConsoleFields;
 import dev.minidynamo.dashboard.console.ConsoleForm;
 import dev.minidynamo.dashboard.console.ConsoleService;
 import dev.minidynamo.dashboard.console.EncodedKey;
@@ -53,7 +53,7 @@ class BigScreenController {
     }
 
     @GetMapping("/" + PAGE)
-    String page(BigScreenForm form, Model model) {
+    String page(ConsoleFields form, Model model) {
         Key key = follow(form);
         if (key != null && !poller.snapshot().copies().covers(key)) {
             poller.look();
@@ -63,7 +63,7 @@ class BigScreenController {
 
     /** Returns the page without waiting for the nodes. Its script takes the changing parts. */
     @GetMapping("/parts/" + PAGE)
-    String update(BigScreenForm form, Model model) {
+    String update(ConsoleFields form, Model model) {
         ClusterSnapshot snapshot = poller.snapshot();
         model.addAttribute("screen", BigScreen.of(snapshot, follow(form), history))
                 .addAttribute("form", form.request(snapshot.config()))
@@ -75,7 +75,7 @@ class BigScreenController {
     }
 
     /** Returns the key of the link or else of the last request, and makes the nodes report it. */
-    private @Nullable Key follow(BigScreenForm form) {
+    private @Nullable Key follow(ConsoleFields form) {
         EncodedKey linkedKey = form.encodedKey();
         Key key = linkedKey.text().isEmpty() ? history.lastKey().orElse(null) : linkedKey.key();
         if (key != null) {
@@ -86,7 +86,7 @@ class BigScreenController {
 
     /** Sends a request to a node, and redirects to the page, which lists the answer. */
     @PostMapping("/" + PAGE)
-    ResponseEntity<Void> send(BigScreenForm form) {
+    ResponseEntity<Void> send(ConsoleFields form) {
         ConsoleForm request = form.request(poller.snapshot().config());
         if (!OPERATIONS.contains(request.operation())) {
             throw new IllegalArgumentException("The operation must be get, put or delete.");

@@ -13,8 +13,10 @@ import dev.minidynamo.store.model.NodeId;
 
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.format.FormatterRegistry;
 import org.springframework.http.CacheControl;
 import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.servlet.config.annotation.ResourceHandlerRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import org.springframework.web.servlet.resource.ContentVersionStrategy;
@@ -44,6 +46,19 @@ class DashboardConfiguration implements WebMvcConfigurer {
                     .setUseLastModified(false)
                     .setEtagGenerator(new ContentVersionStrategy()::getResourceVersion);
         }
+    }
+
+    @Override
+    public void addArgumentResolvers(List<HandlerMethodArgumentResolver> resolvers) {
+        resolvers.add(new FormOrJsonResolver());
+    }
+
+    /**
+     * Binds the first value of a repeated field, as the filters do. Spring would join the values.
+     */
+    @Override
+    public void addFormatters(FormatterRegistry registry) {
+        registry.addConverter(String[].class, String.class, values -> values[0]);
     }
 
     @Bean(destroyMethod = "") // the web server starts and stops it

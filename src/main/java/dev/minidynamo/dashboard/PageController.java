@@ -6,6 +6,7 @@ import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
 import dev.minidynamo.dashboard.cluster.EventTimeline;
+import dev.minidynamo.dashboard.console.ConsoleFields;
 import dev.minidynamo.dashboard.console.ConsoleForm;
 import dev.minidynamo.dashboard.console.ConsoleResult;
 import dev.minidynamo.dashboard.console.ConsoleService;
@@ -30,66 +31,116 @@ import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
 
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.NoSuchElementException;
-import java.util.Set;
+import java.util.Objects;
 
 /**
  * Serves the page of the dashboard. Scripts request only the parts of the page that have changed.
  */
 @Controller
-record PageController(
-        ClusterPoller poller,
-        EventStreamHub hub,
-        ConsoleService keys,
-        ConsoleHistory history,
-        ControlService control,
-        ScenarioService scenarios,
-        SecurityHeadersFilter headers) {
+class PageController {
+
+    /** A page of the list of keys. */
+    record KeyListQuery(String prefix, String cursor) {
+
+        KeyListQuery {
+            prefix = Objects.requireNonNullElse(prefix, "");
+            cursor = Objects.requireNonNullElse(cursor, "");
+        }
+    }
+
+    /** A page of the hints that the node {@code keeper} keeps for the node {@code target}. */
+    record HintListQuery(String keeper, String target, String from) {
+
+        HintListQuery {
+            keeper = Objects.requireNonNullElse(keeper, "");
+            target = Objects.requireNonNullElse(target, "");
+            from = Objects.requireNonNullElse(from, "0");
+        }
+    }
+
+    /** A change of the ring to preview: one more node, or the removal of the named one. */
+    record PlanQuery(String add, String remove) {
+
+        PlanQuery {
+            add = Objects.requireNonNullElse(add, "");
+            remove = Objects.requireNonNullElse(remove, "");
+        }
+    }
+
+    private final ClusterPoller poller;
+    private final EventStreamHub hub;
+    private final ConsoleService console;
+    private final ConsoleHistory history;
+    private final ControlService control;
+    private final ScenarioService scenarios;
+    private final SecurityHeadersFilter headers;
+
+    PageController(
+            ClusterPoller poller,
+            EventStreamHub hub,
+            ConsoleService console,
+            ConsoleHistory history,
+            ControlService control,
+            ScenarioService scenarios,
+            SecurityHeadersFilter headers) {
+        this.poller = poller;
+        this.hub = hub;
+        this.console = console;
+        this.history = history;
+        this.control = control;
+        this.scenarios = scenarios;
+        this.headers = headers;
+    }
 
     /**
      * Adds the data that every page needs. The parameters {@code key} and {@code value} of the URL
      * are entered into the console.
      */
     @ModelAttribute
-    void everywhere(@RequestParam Map<String, String> parameters, Model model) {
+    void addCommonAttributes(
+            ConsoleFields fields,
+            @RequestParam(required = false) @Nullable String scenario,
+            Model model) {
         ClusterSnapshot snapshot = poller.snapshot();
-        Map<String, String> typed = new HashMap<>(parameters);
-        typed.keySet().retainAll(Set.of("key", "keyEncoded", "value"));
         model.addAllAttributes(hub.state())
                 .addAttribute("words", new DisplayFormat())
                 .addAttribute("now", System.currentTimeMillis())
                 .addAttribute("config", snapshot.config())
                 .addAttribute("ring", RingGeometry.of(snapshot.shown(), snapshot.ring()))
-                .addAttribute("addresses", keys)
-                .addAttribute("form", ConsoleForm.of(typed, snapshot.config()))
+                .addAttribute("addresses", console)
+                .addAttribute("form", fields.keyAndValue().request(snapshot.config()))
                 .addAttribute("categories", EventTimeline.CATEGORIES)
                 .addAttribute("scenarios", scenarios.all())
-                .addAttribute("shown", scenarios.shown(parameters.get("scenario")))
-                .addAttribute("view", parameters.containsKey("scenario") ? "scenarios" : "live")
+                .addAttribute("shown", scenarios.shown(scenario))
+                .addAttribute("view", scenario == null ? "live" : "scenarios")
                 .addAttribute("readOnly", headers.readOnly);
     }
 
     @GetMapping("/")
-    String index(@RequestParam Map<String, String> parameters, Model model) {
-        plan(parameters, model);
-        lookup(parameters, model);
-        keys(parameters, model);
-        hints(parameters, model);
-        Key chosen = choose(parameters);
+    String index(
+            ConsoleFields fields,
+            PlanQuery plan,
+            KeyListQuery keyList,
+            HintListQuery hintList,
+            Model model) {
+        plan(plan, model);
+        lookup(fields, model);
+        keys(keyList, model);
+        hints(hintList, model);
+        Key chosen = choose(fields);
         if (chosen != null && !poller.snapshot().copies().covers(chosen)) {
             poller.look();
         }
-        table(parameters, model);
+        table(fields, model);
         return "index";
     }
 
     /** Returns the parts of the table and the ring that change with the copies. */
     @GetMapping("/parts/live")
-    String table(@RequestParam Map<String, String> request, Model model) {
-        Key chosen = choose(request);
+    String table(ConsoleFields fields, Model model) {
+        Key chosen = choose(fields);
         ClusterSnapshot snapshot = poller.snapshot();
         model.addAttribute("table", KeyCopiesTable.of(snapshot, chosen))
                 .addAttribute("chosen", chosen == null ? null : EncodedKey.of(chosen))
@@ -98,9 +149,9 @@ record PageController(
     }
 
     /** Makes the nodes report the key of a request; returns null if it has no valid key. */
-    private @Nullable Key choose(Map<String, String> request) {
+    private @Nullable Key choose(ConsoleFields fields) {
         try {
-            Key key = EncodedKey.of(request).key();
+            Key key = fields.encodedKey().key();
             poller.choose(key);
             return key;
         } catch (IllegalArgumentException noKey) {
@@ -119,15 +170,14 @@ record PageController(
         }
     }
 
-    /** Lists a page of the hints that the node {@code keeper} keeps for the node {@code target}. */
     @GetMapping("/hints")
-    String hints(@RequestParam Map<String, String> request, Model model) {
-        String keeper = request.getOrDefault("keeper", "");
-        String target = request.getOrDefault("target", "");
+    String hints(HintListQuery query, Model model) {
+        String keeper = query.keeper();
+        String target = query.target();
         if (!keeper.isEmpty()) {
             model.addAttribute("keeper", keeper).addAttribute("target", target);
             try {
-                HintPage page = keys.listHints(keeper, target, request.getOrDefault("from", "0"));
+                HintPage page = console.listHints(keeper, target, query.from());
                 model.addAttribute("hints", page.hints().stream().map(ListedHint::of).toList())
                         .addAttribute("nextHints", page.cursor());
             } catch (IOException e) {
@@ -139,13 +189,13 @@ record PageController(
 
     @PostMapping("/console")
     String console(
-            @RequestParam Map<String, String> given,
+            ConsoleFields fields,
             @RequestHeader(value = "X-Fragment", required = false) @Nullable String fragment,
             Model model) {
         try {
-            ConsoleForm form = ConsoleForm.of(given, poller.snapshot().config());
-            ConsoleResult result = keys.run(form);
-            if (choose(given) != null) {
+            ConsoleForm form = fields.request(poller.snapshot().config());
+            ConsoleResult result = console.run(form);
+            if (choose(fields) != null) {
                 history.add(form, result, poller.snapshot());
             }
             model.addAttribute("form", form)
@@ -159,19 +209,19 @@ record PageController(
             return "parts/console :: result";
         }
         poller.look();
-        table(given, model);
-        lookup(given, model);
-        keys(Map.of(), model);
+        table(fields, model);
+        lookup(fields, model);
+        keys(new KeyListQuery("", ""), model);
         return "index";
     }
 
     @GetMapping("/lookup")
-    String lookup(@RequestParam Map<String, String> parameters, Model model) {
-        EncodedKey typed = EncodedKey.of(parameters);
+    String lookup(ConsoleFields fields, Model model) {
+        EncodedKey typed = fields.encodedKey();
         model.addAttribute("key", typed);
         if (!typed.text().isEmpty()) {
             try {
-                model.addAttribute("lookup", keys.lookup(typed));
+                model.addAttribute("lookup", console.lookup(typed));
             } catch (IOException e) {
                 model.addAttribute("lookupProblem", e.getMessage());
             }
@@ -180,10 +230,10 @@ record PageController(
     }
 
     @GetMapping("/plan")
-    String plan(@RequestParam Map<String, String> parameters, Model model) {
-        String leaving = parameters.getOrDefault("remove", "");
+    String plan(PlanQuery query, Model model) {
+        String leaving = query.remove();
         try {
-            if (!parameters.getOrDefault("add", "").isEmpty()) {
+            if (!query.add().isEmpty()) {
                 model.addAttribute("plan", control.planToAdd());
             } else if (!leaving.isEmpty()) {
                 model.addAttribute("plan", control.planToRemove(leaving));
@@ -195,12 +245,12 @@ record PageController(
     }
 
     @GetMapping("/keys")
-    String keys(@RequestParam Map<String, String> parameters, Model model) {
-        String prefix = parameters.getOrDefault("prefix", "");
-        String cursor = parameters.getOrDefault("cursor", "");
+    String keys(KeyListQuery query, Model model) {
+        String prefix = query.prefix();
+        String cursor = query.cursor();
         model.addAttribute("prefix", prefix).addAttribute("cursor", cursor);
         try {
-            model.addAttribute("keys", keys.listKeys(prefix, cursor));
+            model.addAttribute("keys", console.listKeys(prefix, cursor));
         } catch (IOException e) {
             model.addAttribute("keysProblem", e.getMessage());
         }
@@ -208,8 +258,8 @@ record PageController(
     }
 
     @GetMapping("/parts/ring")
-    String ring(@RequestParam Map<String, String> request, Model model) {
-        table(request, model);
+    String ring(ConsoleFields fields, Model model) {
+        table(fields, model);
         return "parts/ring :: ring";
     }
 

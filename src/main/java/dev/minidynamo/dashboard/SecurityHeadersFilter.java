@@ -1,5 +1,7 @@
 package dev.minidynamo.dashboard;
 
+import dev.minidynamo.client.JsonMapping;
+
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -12,7 +14,6 @@ import org.springframework.web.filter.OncePerRequestFilter;
 import org.springframework.web.util.UrlPathHelper;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
 /**
@@ -41,6 +42,14 @@ public final class SecurityHeadersFilter extends OncePerRequestFilter {
             "sandbox allow-scripts; default-src 'none'; script-src 'unsafe-inline' 'unsafe-eval'"
                     + " blob:; worker-src blob:; frame-ancestors 'self'";
 
+    private record Problem(String title, int status, String detail) {}
+
+    private static final Problem READ_ONLY =
+            new Problem(
+                    "Read-only",
+                    HttpServletResponse.SC_FORBIDDEN,
+                    "This dashboard was started with --read-only and cannot change anything.");
+
     private static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS");
     private static final Set<String> CONSOLE_PATHS =
             Set.of("/console", "/" + BigScreenController.PAGE);
@@ -64,10 +73,7 @@ public final class SecurityHeadersFilter extends OncePerRequestFilter {
         if (readOnly && changesState(request)) {
             response.setStatus(HttpServletResponse.SC_FORBIDDEN);
             response.setContentType("application/problem+json");
-            response.getOutputStream()
-                    .write(
-                            "{\"title\":\"Read-only\",\"status\":403,\"detail\":\"This dashboard was started with --read-only and cannot change anything.\"}"
-                                    .getBytes(StandardCharsets.UTF_8));
+            JsonMapping.MAPPER.writeValue(response.getOutputStream(), READ_ONLY);
             return;
         }
         chain.doFilter(request, response);

@@ -57,6 +57,42 @@ class ControlTest extends AbstractDashboardTest {
                                                 + " resume or restart."));
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "*/*|404",
+                "application/json|404",
+                "application/json, text/plain, */*|404",
+                "text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8|302"
+            })
+    void onlyAClientThatAsksForHtmlIsRedirected(String accept, int status) throws Exception {
+        for (String path :
+                List.of("nodes/n9/kill", "nodes/n9/compact", "nodes/n9/remove", "scenarios/none")) {
+            mvc.perform(post("/control/" + path).header("Accept", accept).with(OWN))
+                    .andExpect(status().is(status));
+        }
+    }
+
+    @Test
+    void theFieldsOfAQueryAndAJsonBodyAreCombined() throws Exception {
+        mvc.perform(
+                        post("/control/links?a=n1&seconds=3&unknown=1")
+                                .with(OWN)
+                                .contentType(MediaType.APPLICATION_JSON)
+                                .content("{\"b\":\"n2\",\"seconds\":7}"))
+                .andExpect(jsonPath("$.done").value(true))
+                .andExpect(
+                        jsonPath("$.detail").value("The link between n1 and n2 is cut for 7 s."));
+    }
+
+    @Test
+    void theFirstValueOfARepeatedFieldCounts() throws Exception {
+        assertThat(body(get("/?key=apple,pear&key=plum")))
+                .contains("value=\"apple,pear\"")
+                .doesNotContain("plum");
+    }
+
     @Test
     void aRefusedJoinOrRemovalHasAReason() throws Exception {
         mvc.perform(post("/control/nodes").with(OWN))

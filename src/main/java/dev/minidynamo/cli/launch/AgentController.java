@@ -19,7 +19,13 @@ import java.util.NoSuchElementException;
 /** Lets a dashboard on another machine control an agent's node over HTTP. */
 @RestController
 @RequestMapping("/agent/nodes/{id}")
-public record AgentController(ProcessSupervisor supervisor) {
+public class AgentController {
+
+    private final ProcessSupervisor supervisor;
+
+    AgentController(ProcessSupervisor supervisor) {
+        this.supervisor = supervisor;
+    }
 
     @GetMapping
     NodeProcessView view(@PathVariable String id) {

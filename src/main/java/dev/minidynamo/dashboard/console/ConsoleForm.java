@@ -1,13 +1,11 @@
 package dev.minidynamo.dashboard.console;
 
 import dev.minidynamo.client.NodeClient;
-import dev.minidynamo.store.model.ClusterConfig;
 
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
-import java.util.Map;
 
 /**
  * A request that a user enters in the console of the page. R, W and the mode are not checked here,
@@ -32,23 +30,6 @@ public record ConsoleForm(
      * Linux refuses arguments of 128 KiB or more.
      */
     private static final int MAX_ARGUMENT_BYTES = 100_000;
-
-    /** Creates a request from the fields of a form, with defaults for missing fields. */
-    public static ConsoleForm of(Map<String, String> given, ClusterConfig config) {
-        EncodedKey key = EncodedKey.of(given);
-        boolean sameKey = given.getOrDefault("contextOf", key.encoded()).equals(key.encoded());
-        return new ConsoleForm(
-                given.getOrDefault("operation", "get").toLowerCase(Locale.ROOT),
-                given.getOrDefault("node", config.ids().getFirst().value()),
-                key,
-                // HTML forms end each line with \r\n, the console's script with \n.
-                given.getOrDefault("value", "").replace("\r\n", "\n"),
-                ConsoleValueFormat.of(given.getOrDefault("format", "text")),
-                given.getOrDefault("r", String.valueOf(config.r())),
-                given.getOrDefault("w", String.valueOf(config.w())),
-                given.getOrDefault("mode", "sloppy"),
-                sameKey ? given.getOrDefault("context", "").strip() : "");
-    }
 
     public boolean reads() {
         return operation.equals("get");

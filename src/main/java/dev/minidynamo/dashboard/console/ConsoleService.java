@@ -1,6 +1,7 @@
 package dev.minidynamo.dashboard.console;
 
 import dev.minidynamo.client.HintPage;
+import dev.minidynamo.client.JsonMapping;
 import dev.minidynamo.client.KeyPage;
 import dev.minidynamo.client.KeyReplicasReport;
 import dev.minidynamo.client.NodeClient;
@@ -9,6 +10,7 @@ import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.copies.LatestNodeCopiesReport.Status;
 import dev.minidynamo.store.model.ClusterConfig;
+import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 
 import org.springframework.core.env.Environment;
@@ -17,13 +19,12 @@ import org.springframework.stereotype.Service;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Sends the console's requests for keys to the nodes, and converts the answers for the page. */
 @Service
-public record ConsoleService(ClusterPoller poller, NodeClient http, Environment environment) {
+public class ConsoleService {
 
     /** Longer than a node's own timeout, so that the console shows the node's answer. */
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(8);
@@ -32,6 +33,16 @@ public record ConsoleService(ClusterPoller poller, NodeClient http, Environment 
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(3);
 
     private static final int KEYS_PER_PAGE = 25;
+
+    private final ClusterPoller poller;
+    private final NodeClient http;
+    private final Environment environment;
+
+    public ConsoleService(ClusterPoller poller, NodeClient http, Environment environment) {
+        this.poller = poller;
+        this.http = http;
+        this.environment = environment;
+    }
 
     /**
      * Returns the address at which users reach a node. The setting {@code dynamo.published} can
@@ -123,18 +134,18 @@ public record ConsoleService(ClusterPoller poller, NodeClient http, Environment 
     }
 
     private boolean storeSample(int i, String node) {
-        Map<String, String> sample =
-                Map.of(
-                        "operation",
+        record Sample(String name, int square) {}
+        ConsoleForm put =
+                new ConsoleForm(
                         "put",
-                        "node",
                         node,
-                        "key",
-                        "sample:%03d".formatted(i),
-                        "value",
-                        "{\"name\":\"sample %d\",\"square\":%d}".formatted(i, i * i),
-                        "format",
-                        "json");
-        return run(ConsoleForm.of(sample, config())).good();
+                        EncodedKey.of(Key.utf8("sample:%03d".formatted(i))),
+                        JsonMapping.MAPPER.writeValueAsString(new Sample("sample " + i, i * i)),
+                        ConsoleValueFormat.JSON,
+                        String.valueOf(config().r()),
+                        String.valueOf(config().w()),
+                        "sloppy",
+                        /* context= */ "");
+        return run(put).good();
     }
 }

@@ -8,7 +8,6 @@ import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
 
 /**
  * A key on a page: as text, and as percent-encoded bytes.
@@ -18,11 +17,6 @@ import java.util.Map;
  * if the user has changed the text, the text is used.
  */
 public record EncodedKey(String text, String encoded) {
-
-    /** Returns the key in the fields of a form or a link. */
-    public static EncodedKey of(Map<String, String> fields) {
-        return of(fields.getOrDefault("key", ""), fields.getOrDefault("keyEncoded", ""));
-    }
 
     /** Returns the key with this text, or with these bytes if the text represents them. */
     public static EncodedKey of(String text, String encoded) {

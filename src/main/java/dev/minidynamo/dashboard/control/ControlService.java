@@ -1,5 +1,7 @@
 package dev.minidynamo.dashboard.control;
 
+import dev.minidynamo.client.AntiEntropyCommand;
+import dev.minidynamo.client.HintCommand;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.NodeClient.Body;
 import dev.minidynamo.client.NodeClient.Response;
@@ -20,6 +22,7 @@ import dev.minidynamo.dashboard.process.ProcessSupervisor;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 
 import tools.jackson.databind.JsonNode;
@@ -83,11 +86,17 @@ public final class ControlService {
         return fault.drop() && poller.snapshot().losesWritesWith(List.of(cut));
     }
 
-    /** Carries out an action, waits for its effect, and returns a sentence about the result. */
+    /**
+     * Carries out an action, waits for its effect, and returns a sentence about the result.
+     *
+     * <p>A running node is first asked for what the page needs while it is away: for its copies
+     * here, and for the notes of replays in {@link ProcessSupervisor#beforeEnd}. Both requests have
+     * short timeouts.
+     */
     public String act(String node, Action action) {
         NodeId id = supervisor.node(new NodeId(node)).id();
         hub.showAction(node, action.progressText);
-        if (poller.snapshot().runs(node)) { // the table shows these copies while the node is away
+        if (poller.snapshot().runs(node)) {
             poller.pollCopies(supervisor.node(id).view());
         }
         try {
@@ -335,15 +344,20 @@ public final class ControlService {
         }
         failures.addAll(clearLinkFaults());
         failures.addAll(
-                sendToRunningNodes("POST", ANTI_ENTROPY, "{\"enabled\":true,\"seconds\":0}"));
-        failures.addAll(sendToRunningNodes("POST", HINTS, "{\"paused\":false,\"seconds\":0}"));
+                sendToRunningNodes(
+                        "POST",
+                        ANTI_ENTROPY,
+                        new AntiEntropyCommand(/* enabled= */ true, /* seconds= */ 0)));
+        failures.addAll(
+                sendToRunningNodes(
+                        "POST", HINTS, new HintCommand(/* paused= */ false, /* seconds= */ 0)));
         return failures;
     }
 
     /** Sends a request to all running nodes; returns a sentence for each that did not accept it. */
-    public List<String> sendToRunningNodes(String method, String path, String json) {
+    public List<String> sendToRunningNodes(String method, String path, @Nullable Record command) {
         List<String> failures = new ArrayList<>();
-        Body body = Body.of("application/json", json);
+        Body body = command == null ? null : Body.json(command);
         for (NodeProcessView node : supervisor.views()) {
             if (node.state() == ProcessState.UP) {
                 try {

@@ -1,6 +1,5 @@
 package dev.minidynamo.dashboard.control;
 
-import dev.minidynamo.client.JsonMapping;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.client.NodeClient.Body;
 import dev.minidynamo.client.NodeClient.Response;
@@ -9,6 +8,7 @@ import dev.minidynamo.dashboard.process.LinkFaultRequest;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.store.model.NodeId;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,13 +16,15 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** Tells nodes to disturb their links, or to stop disturbing them. */
 final class LinkFaultSender {
 
     /** Short, because a paused node must not hold up the faults of other links. */
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    /** The body of {@code POST /admin/links}. */
+    record Rule(NodeId peer, boolean drop, int delayMillis, int lossPercent, int seconds) {}
 
     private final ProcessSupervisor supervisor;
     private final NodeClient http;
@@ -47,14 +49,13 @@ final class LinkFaultSender {
     }
 
     private static Body rule(NodeProcessView peer, LinkFaultRequest fault) {
-        Map<String, Object> rule =
-                Map.of(
-                        "peer", peer.id(),
-                        "drop", fault.drop(),
-                        "delayMillis", fault.delayMillis(),
-                        "lossPercent", fault.lossPercent(),
-                        "seconds", fault.seconds());
-        return Body.of("application/json", JsonMapping.MAPPER.writeValueAsString(rule));
+        return Body.json(
+                new Rule(
+                        peer.id(),
+                        fault.drop(),
+                        fault.delayMillis(),
+                        fault.lossPercent(),
+                        fault.seconds()));
     }
 
     /** Ends the faults of all links; returns a sentence for each node that did not confirm it. */

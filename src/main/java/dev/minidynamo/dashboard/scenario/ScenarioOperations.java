@@ -1,5 +1,7 @@
 package dev.minidynamo.dashboard.scenario;
 
+import dev.minidynamo.client.AntiEntropyCommand;
+import dev.minidynamo.client.HintCommand;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.DisplayFormat;
@@ -51,7 +53,7 @@ class ScenarioOperations extends ScenarioClient {
     private final Log log;
 
     /** The temporary settings of this scenario: the JSON that every node gets, by path. */
-    private final Map<String, String> settings = new LinkedHashMap<>();
+    private final Map<String, Record> settings = new LinkedHashMap<>();
 
     private final String prefix =
             "scenario:" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX) + ":";
@@ -159,16 +161,16 @@ class ScenarioOperations extends ScenarioClient {
 
     /** Enables or disables anti-entropy on all nodes, for the time of the scenario. */
     void setAntiEntropyEnabled(boolean enabled) throws InterruptedException {
-        order(ControlService.ANTI_ENTROPY, "\"enabled\":" + enabled);
+        applySetting(ControlService.ANTI_ENTROPY, new AntiEntropyCommand(enabled, SETTING_SECONDS));
     }
 
     /** Enables or disables the delivery of hints on all nodes, for the time of the scenario. */
     void setHintDeliveryEnabled(boolean enabled) throws InterruptedException {
-        order(ControlService.HINTS, "\"paused\":" + !enabled);
+        applySetting(ControlService.HINTS, new HintCommand(!enabled, SETTING_SECONDS));
     }
 
-    private void order(String path, String setting) throws InterruptedException {
-        settings.put(path, "{" + setting + ",\"seconds\":" + SETTING_SECONDS + "}");
+    private void applySetting(String path, Record command) throws InterruptedException {
+        settings.put(path, command);
         resendSettings();
     }
 
@@ -177,15 +179,15 @@ class ScenarioOperations extends ScenarioClient {
      * have them, and because the settings end after {@link #SETTING_SECONDS}.
      */
     void resendSettings() throws InterruptedException {
-        for (Map.Entry<String, String> order : settings.entrySet()) {
-            retry(() -> control.sendToRunningNodes("POST", order.getKey(), order.getValue()));
+        for (Map.Entry<String, Record> setting : settings.entrySet()) {
+            retry(() -> control.sendToRunningNodes("POST", setting.getKey(), setting.getValue()));
         }
     }
 
     void dropHints(String target) throws InterruptedException {
         retry(() ->
                 control.sendToRunningNodes(
-                        "DELETE", ControlService.HINTS + "?target=" + target, ""));
+                        "DELETE", ControlService.HINTS + "?target=" + target, null));
     }
 
     /**

@@ -15,7 +15,7 @@ import java.util.function.Function;
  * One run of a scenario: its steps, the evidence, and the verdict, as shown on the page and in
  * JSON. The thread of the run writes it while other threads read it.
  */
-public final class ScenarioRun implements ScenarioOperations.Log {
+public final class ScenarioRun implements ScenarioReport, ScenarioOperations.Log {
 
     private static final Logger LOG = LoggerFactory.getLogger(ScenarioRun.class);
 

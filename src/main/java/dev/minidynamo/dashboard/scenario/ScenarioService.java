@@ -6,6 +6,7 @@ import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.control.ControlService;
 import dev.minidynamo.dashboard.live.EventStreamHub;
+import dev.minidynamo.dashboard.process.ControlException;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
 
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,8 @@ import java.util.function.Function;
 @Service
 public class ScenarioService {
 
-    public record Entry(@JsonUnwrapped Scenario scenario, @Nullable ScenarioRun last) {}
+    public record Entry(@JsonUnwrapped Scenario scenario, @Nullable ScenarioRun last)
+            implements ScenarioReport {}
 
     private final List<Scenario> scenarios;
     private final Function<ScenarioOperations.Log, ScenarioOperations> operationsFactory;
@@ -96,7 +98,7 @@ public class ScenarioService {
     /** Throws an exception if a scenario is running. */
     public synchronized void requireNoneRunning() {
         if (current != null && current.running()) {
-            throw new IllegalStateException(
+            throw new ControlException(
                     "The scenario %s is running. Wait for it or abort it."
                             .formatted(current.scenario));
         }

@@ -1,5 +1,7 @@
 package dev.minidynamo.server.admin;
 
+import dev.minidynamo.client.AntiEntropyCommand;
+import dev.minidynamo.client.HintCommand;
 import dev.minidynamo.server.http.EventLoopCaller;
 import dev.minidynamo.server.http.ProblemException;
 import dev.minidynamo.store.antientropy.AntiEntropyScheduler;
@@ -49,14 +51,6 @@ class AdminController {
                 new TimedSwitch(
                         loop, () -> antiEntropy.status().enabled(), antiEntropy::setEnabled);
     }
-
-    /**
-     * A command to pause or resume the delivery of hints, permanently or for some seconds. A
-     * command with 0 seconds ends a temporary setting.
-     */
-    record HintCommand(@Nullable Boolean paused, @Nullable Integer seconds) {}
-
-    record AntiEntropyCommand(@Nullable Boolean enabled, @Nullable Integer seconds) {}
 
     @PostMapping("/snapshot")
     Map<String, Object> snapshot() {

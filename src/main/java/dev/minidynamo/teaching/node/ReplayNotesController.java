@@ -12,7 +12,15 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** {@code /notes}: what this node did last. Notes contain values, so they need the API token. */
 @RestController
-public record ReplayNotesController(NodeNotes notes, EventLoopCaller loop) {
+public class ReplayNotesController {
+
+    private final NodeNotes notes;
+    private final EventLoopCaller loop;
+
+    ReplayNotesController(NodeNotes notes, EventLoopCaller loop) {
+        this.notes = notes;
+        this.loop = loop;
+    }
 
     /**
      * Returns the first page of the notes that the reader does not know yet.

@@ -10,6 +10,7 @@ import dev.minidynamo.client.ExplainResponse;
 import dev.minidynamo.client.JsonMapping;
 import dev.minidynamo.dashboard.cluster.ClusterSnapshot;
 import dev.minidynamo.dashboard.console.ConsoleForm;
+import dev.minidynamo.dashboard.console.ConsoleForms;
 import dev.minidynamo.dashboard.console.ConsoleResult;
 import dev.minidynamo.dashboard.copies.SampleCopies;
 import dev.minidynamo.store.model.Key;
@@ -86,7 +87,7 @@ class ConsoleHistoryTest {
     }
 
     private ConsoleForm form(Map<String, String> fields) {
-        return ConsoleForm.of(fields, cluster.config());
+        return ConsoleForms.of(fields, cluster.config());
     }
 
     @ParameterizedTest

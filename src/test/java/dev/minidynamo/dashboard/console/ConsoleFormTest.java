@@ -29,7 +29,7 @@ class ConsoleFormTest {
                     1);
 
     private static ConsoleForm put(String value, String format) {
-        return ConsoleForm.of(
+        return ConsoleForms.of(
                 Map.of("operation", "put", "key", "k", "value", value, "format", format), CONFIG);
     }
 
@@ -56,10 +56,10 @@ class ConsoleFormTest {
                         "seen",
                         "contextOf",
                         "cart%2F%C3%A9");
-        assertThat(ConsoleForm.of(put, CONFIG).context()).isEqualTo("seen");
+        assertThat(ConsoleForms.of(put, CONFIG).context()).isEqualTo("seen");
         Map<String, String> other = new HashMap<>(put);
         other.put("key", "cart/bob");
-        assertThat(ConsoleForm.of(other, CONFIG).context()).isEmpty();
+        assertThat(ConsoleForms.of(other, CONFIG).context()).isEmpty();
     }
 
     @Test
@@ -75,7 +75,7 @@ class ConsoleFormTest {
 
     @Test
     void curlNamesTheTokenAndDoesNotHoldIt() {
-        ConsoleForm read = ConsoleForm.of(Map.of("operation", "get", "key", "k"), CONFIG);
+        ConsoleForm read = ConsoleForms.of(Map.of("operation", "get", "key", "k"), CONFIG);
 
         assertThat(read.curl("https://127.0.0.1:9001", true))
                 .isEqualTo(
@@ -96,14 +96,13 @@ class ConsoleFormTest {
         "a b,            a%20b"
     })
     void aKeyThatALinkCarriesKeepsItsBytes(String shown, String encoded) {
-        assertThat(EncodedKey.of(Map.of("key", shown, "keyEncoded", encoded)).encoded())
-                .isEqualTo(encoded);
+        assertThat(EncodedKey.of(shown, encoded).encoded()).isEqualTo(encoded);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "%00%FF", "dog", "%4", "k&w=9", "%"})
     void aTypedKeyReplacesTheEncodedKeyOfALink(String carried) {
-        EncodedKey key = EncodedKey.of(Map.of("key", "a&b", "keyEncoded", carried));
+        EncodedKey key = EncodedKey.of("a&b", carried);
 
         assertThat(key.encoded()).isEqualTo("a%26b");
     }

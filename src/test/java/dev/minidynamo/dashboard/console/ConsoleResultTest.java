@@ -45,7 +45,7 @@ class ConsoleResultTest {
                         0,
                         new NodeSnapshot.LastReport(SampleReports.with(Map.of()), 0, true));
         return ConsoleResult.of(
-                ConsoleForm.of(Map.of("operation", operation, "key", "k"), CONFIG),
+                ConsoleForms.of(Map.of("operation", operation, "key", "k"), CONFIG),
                 new NodeClient.Response(200, JsonMapper.shared().writeValueAsString(response)),
                 "",
                 new ClusterSnapshot(0, new Ring(CONFIG), List.of(n2), List.of()));
@@ -59,7 +59,7 @@ class ConsoleResultTest {
         Map<String, Object> response =
                 answers("found", replica("n1", "newest", 300), replica("n2", "newest", 400));
         return ConsoleResult.of(
-                ConsoleForm.of(Map.of("key", "k", "node", node), all.config()),
+                ConsoleForms.of(Map.of("key", "k", "node", node), all.config()),
                 new NodeClient.Response(200, JsonMapper.shared().writeValueAsString(response)),
                 "",
                 SampleSnapshots.cut(all, "n1-n3", "n1-n4", "n2-n3", "n2-n4"));

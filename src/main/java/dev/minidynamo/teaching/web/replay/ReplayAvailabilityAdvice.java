@@ -6,7 +6,13 @@ import org.springframework.web.bind.annotation.ModelAttribute;
 
 /** Tells all pages whether there is anything to replay. Only then do they offer it. */
 @ControllerAdvice
-record ReplayAvailabilityAdvice(ReplayNotesPoller notes) {
+class ReplayAvailabilityAdvice {
+
+    private final ReplayNotesPoller notes;
+
+    ReplayAvailabilityAdvice(ReplayNotesPoller notes) {
+        this.notes = notes;
+    }
 
     @ModelAttribute
     void replays(Model model) {

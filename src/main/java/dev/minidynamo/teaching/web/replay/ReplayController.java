@@ -1,6 +1,7 @@
 package dev.minidynamo.teaching.web.replay;
 
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
+import dev.minidynamo.dashboard.console.ConsoleFields;
 import dev.minidynamo.dashboard.console.EncodedKey;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.teaching.replay.Replay;
@@ -18,8 +19,6 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.servlet.view.RedirectView;
-
-import java.util.Map;
 
 /** Makes replays of the last minutes, and serves them to the player of the lessons. */
 @Controller
@@ -39,18 +38,18 @@ final class ReplayController {
     /**
      * Makes a replay and opens it in the player.
      *
-     * @param parameters can have a key, as {@code key} and {@code keyEncoded}
+     * @param fields can have a key, as {@code key} and {@code keyEncoded}
      * @param from the time at which the replay begins, in milliseconds since 1970
      * @param to the time at which it ends
      * @param at opens the replay at the last request before this time, and not at the latest fault
      */
     @GetMapping("/replay")
     RedirectView replay(
-            @RequestParam Map<String, String> parameters,
+            ConsoleFields fields,
             @RequestParam(defaultValue = "0") long from,
             @RequestParam(required = false) @Nullable Long to,
             @RequestParam(defaultValue = "0") long at) {
-        Key key = key(EncodedKey.of(parameters));
+        Key key = key(fields.encodedKey());
         Replay replay = create(key, from, to == null ? Long.MAX_VALUE : to, at);
         int step = at == 0 ? replay.latestFaultStep() : replay.requestAt(at);
         return show(replay, new Origin(key, from, at, replay.lastStepMillis()), step);

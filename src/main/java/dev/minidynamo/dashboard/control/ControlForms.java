@@ -1,0 +1,108 @@
+package dev.minidynamo.dashboard.control;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+import dev.minidynamo.dashboard.process.LinkFaultRequest;
+import dev.minidynamo.store.model.NodeId;
+
+import org.jspecify.annotations.Nullable;
+
+/** The fields of the requests to {@code /control}. Each field may be missing. */
+public final class ControlForms {
+
+    private ControlForms() {}
+
+    /** Either one new node, optionally with its name, or the size that the cluster is to have. */
+    public record NewNodes(@Nullable String id, @Nullable String count) {
+
+        /** Returns the wanted size of the cluster, or null if one node is to be added. */
+        public @Nullable Integer clusterSize() {
+            if (count != null && !count.matches("[1-9]")) {
+                throw new IllegalArgumentException(
+                        "count is \"" + count + "\"; it must be a whole number from 1 to 9.");
+            }
+            return count == null ? null : Integer.valueOf(count);
+        }
+    }
+
+    /** The switch of the dashboard's own traffic. */
+    public record Traffic(@Nullable String on) {
+
+        public boolean starts() {
+            if (on != null && !on.matches("true|false")) {
+                throw new IllegalArgumentException(
+                        "on is \"" + on + "\"; it must be true or false.");
+            }
+            return !"false".equals(on);
+        }
+    }
+
+    /** With {@code wait}, a scenario waits for the user before each step. */
+    public record ScenarioStart(@JsonProperty("wait") @Nullable String stepByStep) {
+
+        public boolean waits() {
+            return stepByStep != null && !stepByStep.equals("false");
+        }
+    }
+
+    /**
+     * Without a {@code kind}, the link is slowed if there is a delay or a loss, and cut otherwise.
+     */
+    public record Link(
+            @Nullable String a,
+            @Nullable String b,
+            @Nullable String kind,
+            @Nullable String delayMillis,
+            @Nullable String lossPercent,
+            @Nullable String seconds) {
+
+        /** Visible in the charts, but within the timeouts of requests. */
+        private static final int DEFAULT_DELAY_MILLIS = 200;
+
+        /** Long enough for the nodes to notice the fault, and for the user to see its effect. */
+        private static final int DEFAULT_SECONDS = 30;
+
+        public LinkFaultRequest fault() {
+            boolean loses = !stripped(lossPercent).isEmpty();
+            boolean cuts =
+                    switch (stripped(kind)) {
+                        case "cut" -> true;
+                        case "slow" -> false;
+                        case "" -> !loses && stripped(delayMillis).isEmpty();
+                        default ->
+                                throw new IllegalArgumentException(
+                                        "kind is \""
+                                                + stripped(kind)
+                                                + "\"; it must be cut or slow.");
+                    };
+            return new LinkFaultRequest(
+                    node("a", a),
+                    node("b", b),
+                    cuts,
+                    number("delayMillis", delayMillis, loses ? 0 : DEFAULT_DELAY_MILLIS),
+                    number("lossPercent", lossPercent, 0),
+                    number("seconds", seconds, DEFAULT_SECONDS));
+        }
+    }
+
+    private static String stripped(@Nullable String field) {
+        return field == null ? "" : field.strip();
+    }
+
+    private static NodeId node(String name, @Nullable String field) {
+        if (stripped(field).isEmpty()) {
+            throw new IllegalArgumentException(name + " is missing; it must be the id of a node.");
+        }
+        return new NodeId(stripped(field));
+    }
+
+    private static int number(String name, @Nullable String field, int defaultValue) {
+        String text = stripped(field);
+        try {
+            return text.isEmpty() ? defaultValue : Integer.parseInt(text);
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException(
+                    name + " is \"" + text + "\"; it must be a whole number.", e);
+        }
+    }
+}

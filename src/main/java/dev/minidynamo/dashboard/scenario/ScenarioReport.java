@@ -1,0 +1,4 @@
+package dev.minidynamo.dashboard.scenario;
+
+/** The last run of a scenario, or its description if it has not run yet. */
+public sealed interface ScenarioReport permits ScenarioRun, ScenarioService.Entry {}
