@@ -20,6 +20,7 @@ import dev.minidynamo.teaching.node.ReplayNotesController;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.context.TypeExcludeFilter;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -47,7 +48,10 @@ import java.util.List;
 @Configuration(proxyBeanMethods = false)
 @ComponentScan(
         basePackageClasses = NodeConfiguration.class,
-        excludeFilters = @Filter(type = FilterType.CUSTOM, classes = TypeExcludeFilter.class))
+        excludeFilters = {
+            @Filter(type = FilterType.CUSTOM, classes = TypeExcludeFilter.class),
+            @Filter(SpringBootConfiguration.class)
+        })
 @EnableScheduling
 @Import({NodeNotes.class, ReplayNotesController.class})
 public final class NodeApplication {
@@ -68,7 +72,8 @@ public final class NodeApplication {
         SpringApplicationSetup setup = NodeApplication::prepare;
         return beans -> {
             if (!beans.containsSingleton("settings")) {
-                setup.initialize(context);
+                ListenAddressResolver.allowingRandomPort(
+                        context.getEnvironment(), () -> setup.initialize(context));
             }
         };
     }

@@ -12,6 +12,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.boot.actuate.autoconfigure.beans.BeansEndpointAutoConfiguration;
 import org.springframework.boot.actuate.autoconfigure.endpoint.EndpointAutoConfiguration;
 import org.springframework.boot.actuate.autoconfigure.endpoint.web.WebEndpointAutoConfiguration;
 import org.springframework.boot.actuate.autoconfigure.info.InfoContributorAutoConfiguration;
@@ -56,6 +57,7 @@ import java.util.regex.Pattern;
 @ImportAutoConfiguration({
     EndpointAutoConfiguration.class,
     WebEndpointAutoConfiguration.class,
+    BeansEndpointAutoConfiguration.class,
     AvailabilityProbesAutoConfiguration.class,
     AvailabilityHealthContributorAutoConfiguration.class,
     HealthContributorAutoConfiguration.class,

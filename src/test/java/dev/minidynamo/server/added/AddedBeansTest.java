@@ -3,12 +3,10 @@ package dev.minidynamo.server.added;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.minidynamo.cli.launch.NodeApplication;
 import dev.minidynamo.server.http.RawHttp;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,9 +17,6 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.ActiveProfiles;
-import org.springframework.test.context.ContextConfiguration;
-import org.springframework.test.context.DynamicPropertyRegistry;
-import org.springframework.test.context.DynamicPropertySource;
 
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
@@ -29,13 +24,11 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.zip.GZIPOutputStream;
 
 /** Beans that a developer adds to a node work as in any Spring Boot application. */
 @SpringBootTest(
-        classes = NodeApplication.class,
-        webEnvironment = SpringBootTest.WebEnvironment.DEFINED_PORT,
+        webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
         properties = {
             "dynamo.secret=s3cret",
             "dynamo.api-token=s3cret",
@@ -43,22 +36,14 @@ import java.util.zip.GZIPOutputStream;
             "server.request.header.forwarded.use-prefix=true",
             "server.compression.enabled=true"
         })
-@ContextConfiguration(initializers = SingleNode.class)
 @ActiveProfiles("added-beans")
 @DirtiesContext
 class AddedBeansTest {
 
     private static final String SECRET = "Authorization: Bearer s3cret\r\n";
 
-    @TempDir static Path folder;
-
     @LocalServerPort int port;
     @Autowired AddedBeans added;
-
-    @DynamicPropertySource
-    static void settings(DynamicPropertyRegistry properties) throws IOException {
-        SingleNode.configure(properties, folder);
-    }
 
     private RawHttp.Answer get(String target) throws IOException {
         return send("GET", target, SECRET, "");
