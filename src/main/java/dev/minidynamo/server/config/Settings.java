@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * The settings from flags, the environment and application.yaml, which {@link FlagDefinitions} and
- * docs/using.md explain. {@link SettingsBinder} creates them.
+ * docs/cli.md explain. {@link SettingsBinder} creates them.
  *
  * @param id the node to run, by its id in nodes.json; without it, the whole cluster runs
  * @param node the node of an agent, by its id in nodes.json

@@ -146,7 +146,7 @@ public final class SettingsBinder {
             }
         }
         return failure.getCause() instanceof ConverterNotFoundException
-                ? new CommandException(name + " must not be a single value; see docs/using.md.")
+                ? new CommandException(name + " must not be a single value; see docs/cli.md.")
                 : failure;
     }
 

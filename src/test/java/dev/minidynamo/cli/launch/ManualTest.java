@@ -32,7 +32,7 @@ class ManualTest {
     @Test
     void everyCommandExists() throws IOException {
         int commands = 0;
-        for (String page : List.of("using.md", "operating.md", "benchmarks.md")) {
+        for (String page : List.of("cli.md", "operating.md", "benchmarks.md")) {
             for (MatchResult command : found(COMMAND, page)) {
                 String[] arguments =
                         CommandLineFlags.normalise(command.group(1).strip().split("\\s+"));
@@ -50,7 +50,7 @@ class ManualTest {
     @Test
     void theClusterThatItShowsIsRead(@TempDir Path folder) throws IOException {
         Path file = folder.resolve("nodes.json");
-        Files.writeString(file, found(NODES_JSON, "using.md").getFirst().group(1));
+        Files.writeString(file, found(NODES_JSON, "cli.md").getFirst().group(1));
         assertThat(NodesFile.read(file.toString(), new MockEnvironment()).nodes()).hasSize(3);
     }
 }

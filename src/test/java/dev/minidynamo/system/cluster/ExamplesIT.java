@@ -38,6 +38,9 @@ class ExamplesIT {
     /** A proxy that does not answer; the clients have to ask the node itself. */
     private static final Map<String, String> PROXY = Map.of("http_proxy", "http://127.0.0.1:1");
 
+    /** A command and its output, in which "…" stands for any text. */
+    private static final Pattern PRINTS = Pattern.compile("(.*) # prints: (.*)");
+
     private static RealCluster cluster;
 
     @BeforeAll
@@ -89,12 +92,14 @@ class ExamplesIT {
     }
 
     @Test
-    void theCurlCommandsOfTheCookbookSucceed() throws Exception {
+    void theCurlCommandsOfTheCookbookPrintWhatItSays() throws Exception {
         ExternalProgram.SHELL.require();
         ExternalProgram.CURL.require();
         Matcher block =
                 Pattern.compile("(?s)```sh cookbook\n(.*?)```")
-                        .matcher(Files.readString(Path.of("docs/using.md")));
+                        .matcher(
+                                Files.readString(Path.of("docs/api.md"))
+                                        + Files.readString(Path.of("docs/security.md")));
         int blocks = 0;
         while (block.find()) {
             blocks++;
@@ -102,12 +107,26 @@ class ExamplesIT {
                     block.group(1)
                             .replace("http://localhost:9001", cluster.url("n1"))
                             .replace("http://localhost:9002", cluster.url("n2"));
-            run(
-                    List.of(
-                            "/bin/sh",
-                            "-ec",
-                            script.replace("curl ", "curl -sS --fail-with-body ")),
-                    Map.of());
+            String marked = PRINTS.matcher(script).replaceAll("printf '<<'; $1; printf '>>'");
+            String output =
+                    run(
+                            List.of(
+                                    "/bin/sh",
+                                    "-ec",
+                                    marked.replace("curl ", "curl -sS --fail-with-body ")),
+                            Map.of());
+            Matcher printed = Pattern.compile("(?s)<<(.*?)>>").matcher(output);
+            assertThat(PRINTS.matcher(script).results())
+                    .isNotEmpty()
+                    .allSatisfy(command -> {
+                        assertThat(printed.find()).as(output).isTrue();
+                        assertThat(printed.group(1))
+                                .as(command.group(1))
+                                .matches(
+                                        "(?s)"
+                                                + Pattern.quote(command.group(2))
+                                                        .replace("…", "\\E.*\\Q"));
+                    });
         }
         assertThat(blocks).isPositive();
     }
