@@ -1,6 +1,7 @@
 package dev.minidynamo.store.coordinator;
 
 import dev.minidynamo.teaching.exercises.RuleExercise;
+import dev.minidynamo.teaching.exercises.VisitorRule;
 
 import java.util.List;
 import java.util.function.Predicate;
