@@ -142,10 +142,13 @@ sealed class Put permits SiblingPut {
             reject(
                     "this node does not yet know the other nodes' clocks, or has yet to store a"
                             + " bound for its timestamps; both take a few seconds after a start");
-        } else if (versionSource.next() instanceof Version version) {
-            sendToReplicas(newCell(version, versionSource.nowMillis()));
         } else {
-            runner.retryAfter(VERSION_RETRY_MILLIS, this::awaitVersion);
+            Version version = versionSource.next();
+            if (version == null) {
+                runner.retryAfter(VERSION_RETRY_MILLIS, this::awaitVersion);
+            } else {
+                sendToReplicas(newCell(version, versionSource.nowMillis()));
+            }
         }
     }
 
