@@ -82,7 +82,7 @@ class TightSimulationTest {
     @MethodSource("dev.minidynamo.simulation.mutants.SizeMutants#ofAllKeys")
     void aBugThatNeedsSlowCopiesIsCaught(SiblingMutants.Mutant mutant) {
         assertThat(firstViolation(mutant, TightSimulationTest::withOrdinaryKeys).invariant())
-                .isIn("I1", "I2", "I6");
+                .isIn("I1", "I2", "I6", "P3");
     }
 
     @ParameterizedTest

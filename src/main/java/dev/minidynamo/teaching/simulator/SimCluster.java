@@ -146,11 +146,22 @@ public final class SimCluster {
         nodes.forEach(SimNode::ring);
         int newest = 0;
         for (int ring = 1; ring < rings.size(); ring++) {
-            if (Membership.BY_AGE.compare(rings.get(ring), rings.get(newest)) >= 0) {
+            if (Membership.BY_AGE.compare(rings.get(ring), rings.get(newest)) >= 0
+                    || (rings.get(ring).epoch() == 0 && isAbandonedFirstRing(newest))) {
                 newest = ring;
             }
         }
         return newest;
+    }
+
+    /**
+     * Whether only removed nodes have a ring with the epoch 0. Example: n4 alone has saved the
+     * first ring when a new file removes it. The others never learn of that ring, and begin with
+     * the new file.
+     */
+    private boolean isAbandonedFirstRing(int ring) {
+        return rings.get(ring).epoch() == 0
+                && nodes.stream().noneMatch(node -> node.isNamed() && node.ring() == ring);
     }
 
     int numberOf(Ring ring) {
