@@ -59,7 +59,8 @@ final class LogWriter {
             List<Runnable> written,
             LogPosition end,
             long syncNanos,
-            @Nullable SegmentReader newSegment) {}
+            @Nullable SegmentReader newSegment,
+            UnsyncedTail.@Nullable Batch unsynced) {}
 
     LogWriter(
             NodeEnvironment environment,
@@ -111,7 +112,7 @@ final class LogWriter {
         } catch (DiskFullException full) {
             cutPartialBatch();
             String why = full.getMessage() == null ? "the disk is full" : full.getMessage();
-            return new Outcome(why, List.of(), end(), 0, newSegment);
+            return new Outcome(why, List.of(), end(), 0, newSegment, unsynced.newest());
         }
         if (options.sync() instanceof SyncMode.Interval) {
             unsynced.add(offset, records);
@@ -119,7 +120,7 @@ final class LogWriter {
         offset += records.limit();
         allocated = Math.max(allocated, offset);
         sequence += batch.size();
-        return new Outcome(null, written, end(), syncNanos, newSegment);
+        return new Outcome(null, written, end(), syncNanos, newSegment, unsynced.newest());
     }
 
     private void prepareWrite() throws IOException {

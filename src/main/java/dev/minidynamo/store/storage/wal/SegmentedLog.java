@@ -52,6 +52,10 @@ public final class SegmentedLog {
     private SegmentManifest manifest;
     private LogPosition end;
     private LogPosition durable;
+
+    /** The records of the last segment that are acknowledged, but may not be synced. */
+    private UnsyncedTail.@Nullable Batch unsynced;
+
     private long appended;
     private long batches;
     private boolean busy;
@@ -142,7 +146,9 @@ public final class SegmentedLog {
     /** Returns a function that reads the record later, on any thread. */
     public Supplier<@Nullable ByteBuffer> deferredRead(long position, int frameBytes) {
         SegmentReader reader = readers.get(LogPosition.segmentOf(position));
-        return () -> reader == null ? null : reader.read(position, frameBytes);
+        UnsyncedTail.Batch tail =
+                LogPosition.segmentOf(position) == end.segment() ? unsynced : null;
+        return () -> reader == null ? null : reader.read(position, frameBytes, tail);
     }
 
     /** Whether the log still has the segment of this position. */
@@ -278,6 +284,9 @@ public final class SegmentedLog {
         if (upTo.position() > durable.position()) {
             durable = upTo;
         }
+        if (isSynced()) {
+            unsynced = null;
+        }
         runAfterSync();
     }
 
@@ -343,6 +352,7 @@ public final class SegmentedLog {
             durable = newSegment.header().start();
         }
         end = outcome.end();
+        unsynced = outcome.unsynced();
         if (newSegment != null) {
             runAfterSync(); // A rotation syncs too, and may leave nothing for the next sync.
         }

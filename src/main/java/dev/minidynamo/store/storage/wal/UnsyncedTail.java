@@ -3,25 +3,43 @@ package dev.minidynamo.store.storage.wal;
 import dev.minidynamo.store.ports.DiskFile;
 import dev.minidynamo.store.ports.DiskFullException;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
 
 /**
  * The records at the end of a segment that were acknowledged before they were synced.
  *
  * <p>Some file systems, such as NFS, report a full disk only at the sync. Then all records since
- * the last successful sync may be missing on the device. The operating system still returns them
- * from its cache, but no later sync writes them. So they are written again before the next sync.
+ * the last successful sync may be missing on the device. No later sync writes them, and the
+ * operating system may also drop them from its cache. So they stay in memory, from where they are
+ * read, and written again before the next sync.
  *
  * <p>Records that an earlier sync has covered are safe: a log never changes them, and a full disk
  * does not take back space that is in use.
  */
 final class UnsyncedTail {
 
-    private final List<ByteBuffer> records = new ArrayList<>();
-    private long from;
+    /** The records of one write, and the unsynced ones before them. Any thread may read them. */
+    record Batch(long offset, byte[] records, int length, @Nullable Batch previous) {
+
+        /** Returns a copy of the bytes at an offset of the segment; null if no batch has them. */
+        @Nullable ByteBuffer copyOf(long from, int count) {
+            for (Batch batch = this; batch != null; batch = batch.previous) {
+                if (from >= batch.offset && from + count <= batch.offset + batch.length) {
+                    int start = (int) (from - batch.offset);
+                    return ByteBuffer.wrap(Arrays.copyOfRange(batch.records, start, start + count));
+                }
+            }
+            return null;
+        }
+    }
+
+    private @Nullable Batch newest;
     private long bytes;
     private boolean mustRewrite;
 
@@ -29,17 +47,19 @@ final class UnsyncedTail {
         return bytes;
     }
 
+    /** Returns the last batch, or null if everything is synced. */
+    @Nullable Batch newest() {
+        return newest;
+    }
+
     void add(long offset, ByteBuffer batch) {
-        from = records.isEmpty() ? offset : from;
-        records.add(batch);
+        newest = new Batch(offset, batch.array(), batch.limit(), newest);
         bytes += batch.limit();
     }
 
     void sync(DiskFile file) throws IOException {
-        long at = from;
-        for (ByteBuffer batch : mustRewrite ? records : List.<ByteBuffer>of()) {
-            file.write(at, batch.rewind());
-            at += batch.limit();
+        if (mustRewrite) {
+            rewrite(file);
         }
         try {
             file.sync();
@@ -47,8 +67,18 @@ final class UnsyncedTail {
             mustRewrite = true;
             throw full;
         }
-        records.clear();
+        newest = null;
         bytes = 0;
         mustRewrite = false;
+    }
+
+    private void rewrite(DiskFile file) throws IOException {
+        Deque<Batch> oldestFirst = new ArrayDeque<>();
+        for (Batch batch = newest; batch != null; batch = batch.previous) {
+            oldestFirst.addFirst(batch);
+        }
+        for (Batch batch : oldestFirst) {
+            file.write(batch.offset, ByteBuffer.wrap(batch.records, 0, batch.length));
+        }
     }
 }

@@ -196,6 +196,31 @@ class SegmentedLogTest {
         assertThat(fixture.open().replayed).isEqualTo(outcomes);
     }
 
+    /** A store takes an unreadable record for a damaged one, and its compaction then drops it. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4})
+    @DisplayName("P1, P9: acknowledged records stay readable while their sync finds the disk full")
+    void recordsStayReadableWhileTheirSyncFails(long seed) {
+        LogFixture fixture = new LogFixture(seed);
+        fixture.options = fixture.options.withSync(new SyncMode.Interval(200)).withReserve(0);
+        fixture.open();
+        fixture.disk.setFull(SimDisk.Full.SYNC);
+        fixture.disk.setCapacityBytes(fixture.disk.usedBytes());
+        List<String> acknowledged = new ArrayList<>(fixture.appendAll(texts("a", 25)));
+        acknowledged.addAll(fixture.appendAll(texts("b", 25)));
+
+        for (int sync = 0; sync < 5; sync++) {
+            fixture.loop.runFor(200);
+            assertThat(fixture.log().durable().sequence()).isZero();
+            for (int i = 0; i < 50; i++) {
+                ByteBuffer payload =
+                        fixture.log().read(fixture.positions.get(i), fixture.frames.get(i));
+                assertThat(payload).isNotNull();
+                assertThat(text(payload)).isEqualTo(acknowledged.get(i));
+            }
+        }
+    }
+
     @Test
     @DisplayName("P9: a log opens on a disk that has no space to write in place")
     void aLogOpensWithoutSpaceToWriteInPlace() {
