@@ -186,7 +186,8 @@ class HttpRoutesFuzzIT {
         assertThat(beans).isNotEmpty();
         for (BeanDefinition bean : beans) {
             Class<?> controller = Class.forName(bean.getBeanClassName());
-            RequestMapping shared = controller.getAnnotation(RequestMapping.class);
+            RequestMapping shared =
+                    AnnotatedElementUtils.findMergedAnnotation(controller, RequestMapping.class);
             for (Method method : controller.getDeclaredMethods()) {
                 routes.addAll(routes(shared == null ? "" : shared.value()[0], method));
             }
@@ -205,7 +206,8 @@ class HttpRoutesFuzzIT {
         List<String> names = new ArrayList<>();
         for (Parameter parameter : method.getParameters()) {
             Class<?> type = parameter.getType();
-            if (parameter.isAnnotationPresent(RequestBody.class) && type.isRecord()) {
+            boolean isForm = type.getPackageName().startsWith("dev.minidynamo.dashboard");
+            if (type.isRecord() && (isForm || parameter.isAnnotationPresent(RequestBody.class))) {
                 Stream.of(type.getRecordComponents())
                         .map(RecordComponent::getName)
                         .forEach(names::add);
