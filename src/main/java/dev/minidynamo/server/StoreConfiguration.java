@@ -26,8 +26,8 @@ import org.springframework.context.annotation.Lazy;
  *   <li>{@code KeyController} receives the request, and {@code KeyService} calls the {@link
  *       QuorumCoordinator}.
  *   <li>The {@link Ring} says which nodes own the key, for example n2, n3 and n1.
- *   <li>The coordinator sends the value to these nodes. On each of them, the {@link Node} passes it
- *       to the {@link WalStore}, which writes it to the log on disk.
+ *   <li>The coordinator sends the value to these nodes. On each of them, {@code NodeRequestHandler}
+ *       and {@code Replica} pass it to the {@link WalStore}, which writes it to the log on disk.
  *   <li>If n3 does not answer, the {@link HintManager} of another node keeps the value as a hint,
  *       and delivers it to n3 later.
  *   <li>When W nodes have stored the value, the client gets its answer.
@@ -110,7 +110,7 @@ class StoreConfiguration {
                 () -> assembly.quorumCoordinator(ring, transport, failureDetector, timestampGuard));
     }
 
-    /** Starts and stops the parts, and passes the requests of all coordinators to them. */
+    /** Starts and stops the parts, and holds the handler that passes requests to them. */
     @Bean
     Node node(
             Ring ring,

@@ -21,8 +21,9 @@ import java.util.function.Consumer;
  *   <li>A strict write first asks the replicas for their newest version, and waits for N-W+1
  *       answers. The write then gets a higher version (P5).
  *   <li>This node assigns a version to the write.
- *   <li>The cell goes to all N replicas. The client gets its answer when W copies are on disk. A
- *       hint that a fallback keeps for an owner can be one of them, see {@link WriteRound}.
+ *   <li>The cell goes to all N replicas. The client gets its answer when W copies are stored, which
+ *       by default means synced to disk. A hint that a fallback keeps for an owner can be one of
+ *       them, see {@link WriteRound}.
  * </ol>
  *
  * <p>{@link SiblingPut} adds what keys with siblings need. The promises, such as P5, are in {@code
@@ -92,7 +93,7 @@ sealed class Put permits SiblingPut {
             reject(BytesInFlight.OVERLOADED);
         } else {
             memory.add(key.bytes().length + (value == null ? 0 : value.bytes().length));
-            learnNewestVersion();
+            readIfNeeded();
         }
     }
 
@@ -106,35 +107,35 @@ sealed class Put permits SiblingPut {
         mayBeStored |= writeRound != null;
         readRound = null;
         writeRound = null;
-        learnNewestVersion();
+        readIfNeeded();
     }
 
     // ---- 1. learn the newest version
 
-    void learnNewestVersion() {
+    void readIfNeeded() {
         if (quorums.strict()) {
             ReadRound round = ReadRound.ofVersions(key, replicas, quorums.r());
             readRound = round;
-            runner.run(round, this::assignVersion, () -> reject(whyReadFailed(round)));
+            runner.run(round, this::writeIfReachable, () -> reject(whyReadFailed(round)));
         } else {
-            assignVersion();
+            writeIfReachable();
         }
     }
 
     // ---- 2. assign a version
 
-    final void assignVersion() {
+    final void writeIfReachable() {
         if (replicas.reachableCopies() < quorums.w()) {
             reject(TOO_FEW_REACHABLE);
         } else if (cell != null) {
             sendToReplicas(cell);
         } else {
-            awaitVersion();
+            assignVersion();
         }
     }
 
     /** Waits until this node may assign a version; see {@link VersionSource}. */
-    private void awaitVersion() {
+    private void assignVersion() {
         String refusal = versionSource.refusal();
         if (refusal != null) {
             reject(refusal);
@@ -145,7 +146,7 @@ sealed class Put permits SiblingPut {
         } else {
             Version version = versionSource.next();
             if (version == null) {
-                runner.retryAfter(VERSION_RETRY_MILLIS, this::awaitVersion);
+                runner.retryAfter(VERSION_RETRY_MILLIS, this::assignVersion);
             } else {
                 sendToReplicas(newCell(version, versionSource.nowMillis()));
             }
@@ -189,7 +190,7 @@ sealed class Put permits SiblingPut {
     // ---- errors
 
     private WriteOutcome failureOf(WriteRound round) {
-        if (round.isRefusedByAll() && !mayBeStored) {
+        if (round.isDeclinedByAll() && !mayBeStored) {
             return round.withdraw(report());
         }
         return round.hasFullDisk()

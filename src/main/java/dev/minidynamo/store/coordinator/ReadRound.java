@@ -90,7 +90,7 @@ final class ReadRound extends RequestRound {
             return List.of();
         }
         // The local replica answers in the next task, unless it has to copy the key first.
-        return List.of(self.ask(request(), nowNanos), new RoundAction.SetTimer(0));
+        return List.of(self.prepareSend(request(), nowNanos), new RoundAction.SetTimer(0));
     }
 
     @Override
@@ -124,7 +124,7 @@ final class ReadRound extends RequestRound {
         List<RoundAction> actions = new ArrayList<>();
         for (RoundParticipant node : participants) {
             if (node.answer == Kind.UNASKED && !isExpired()) {
-                actions.add(node.ask(request(), nowNanos));
+                actions.add(node.prepareSend(request(), nowNanos));
             }
         }
         return actions;

@@ -20,6 +20,10 @@ final class RoundParticipant {
     /** The node itself if it is an owner; otherwise the owner for which it stands in. */
     final NodeId owner;
 
+    /**
+     * In a read, {@code NEWEST} stands for any reply until {@link ReadRound#answerOf} compares
+     * them.
+     */
     Kind answer = Kind.UNASKED;
 
     /** The copy that the node has returned. Null if it holds none or has not answered yet. */
@@ -35,7 +39,7 @@ final class RoundParticipant {
     private long elapsedNanos;
 
     /** Whether the coordinator has already looked for another node to store the write. */
-    boolean hintSent;
+    boolean hintAttempted;
 
     /**
      * Whether the coordinator or another owner keeps a hint for this owner that does not count
@@ -53,7 +57,7 @@ final class RoundParticipant {
     }
 
     /** Returns the action that sends a request to the node, and waits for its reply from now on. */
-    RoundAction ask(Request request, long nowNanos) {
+    RoundAction prepareSend(Request request, long nowNanos) {
         answer = Kind.PENDING;
         sentNanos = nowNanos;
         return new RoundAction.Send(this, request, null);

@@ -21,7 +21,8 @@ import java.util.function.Consumer;
 
 /**
  * Runs the {@link RequestRound}s of one request of a client, one after the other. It sends their
- * messages, sets their timers, and ends a round when the client's request times out.
+ * messages, and sets their timers. The client's deadline needs no timer: each message times out by
+ * then, and its failure ends the round.
  *
  * <p>If the ring has changed when a reply arrives, other nodes may own the key. The reply is then
  * dropped, and the request starts again with its first round. Once the client has its answer, a

@@ -40,11 +40,11 @@ final class SiblingPut extends Put {
     }
 
     @Override
-    void learnNewestVersion() {
+    void readIfNeeded() {
         if (!quorums.siblings()) {
-            super.learnNewestVersion();
+            super.readIfNeeded();
         } else if (cell != null) {
-            assignVersion();
+            writeIfReachable();
         } else if (versionSource.isTooFarAhead(context.version())) {
             answer(new WriteOutcome.Conflict(FOREIGN_CONTEXT, report()));
         } else {
@@ -59,7 +59,7 @@ final class SiblingPut extends Put {
      */
     private void findChain() {
         if (!chains.of(key).areTooMany(context, chains.limits())) {
-            assignVersion();
+            writeIfReachable();
             return;
         }
         int w = replicas.config().w(); // This write may need fewer copies.
@@ -68,10 +68,10 @@ final class SiblingPut extends Put {
         Runnable onQuorum =
                 () -> {
                     chains.update(key, known -> known.learn(round.copiesOfOwners(), w));
-                    assignVersion();
+                    writeIfReachable();
                 };
         runner.expireAfter(replicas.fallbackAfterMillis(), round);
-        runner.run(round, onQuorum, this::assignVersion);
+        runner.run(round, onQuorum, this::writeIfReachable);
     }
 
     @Override

@@ -99,9 +99,9 @@ final class SiblingWriteRound extends WriteRound {
     }
 
     @Override
-    boolean isRefusedByAll() {
+    boolean isDeclinedByAll() {
         boolean unsent = participants.stream().allMatch(node -> node.answer == Kind.DOWN);
-        return super.isRefusedByAll() || (hints == Hints.OVER_LIMIT && unsent);
+        return super.isDeclinedByAll() || (hints == Hints.OVER_LIMIT && unsent);
     }
 
     @Override

@@ -26,10 +26,11 @@ import java.util.function.Predicate;
  *   <li>A fallback holds no copy of the key, so its hint is a copy on one more disk and fills the
  *       owner's place. The hint is deleted once the owner has the write, so owner and fallback
  *       together fill only one place (P1).
- *   <li>A strict write uses no fallbacks, and a sloppy write can run out of them. In both cases,
- *       the coordinator keeps the hint. A hint for the coordinator itself is kept by another owner.
- *       These hints fill no place: in a strict write, only copies on owners count, and in a sloppy
- *       write, the hint is on the same disk as a copy that already counts.
+ *   <li>A strict write uses no fallbacks, and a sloppy write can run out of them; a cluster of N
+ *       nodes has none. In both cases, the coordinator keeps the hint. A hint for the coordinator
+ *       itself is kept by another owner. These hints fill no place: in a strict write, only copies
+ *       on owners count, and in a sloppy write, the hint may share its disk with a copy that
+ *       already counts.
  * </ul>
  *
  * <p>In a strict request, a replica counts only if it has also returned its previous copy. Example:
@@ -75,7 +76,7 @@ sealed class WriteRound extends RequestRound permits SiblingWriteRound {
             if (owner.isOpen() && fillsPlace(owner)) {
                 owner.answer = Kind.NEWEST; // The owner already holds the cell.
             } else if (owner.isOpen()) {
-                actions.add(owner.ask(write, nowNanos));
+                actions.add(owner.prepareSend(write, nowNanos));
             }
         }
         actions.addAll(hintsFor(this::needsHint, nowNanos));
@@ -126,9 +127,11 @@ sealed class WriteRound extends RequestRound permits SiblingWriteRound {
                 WriteQuorumRule.filled(
                         participants, node -> fillsPlace(node) || mayFillPlace(node));
         VoteCount.State state = new VoteCount(filled, reachable - filled, needed).state();
-        // If all replicas decline a write, the client learns that the write will never appear.
-        boolean decided = state != VoteCount.State.IMPOSSIBLE || isOver() || !isDeclined();
-        return decided ? state : VoteCount.State.PENDING;
+        if (state == VoteCount.State.IMPOSSIBLE && !isOver() && hasOnlyDeclinesSoFar()) {
+            // If the others decline too, the client can be told that the write will never appear.
+            return VoteCount.State.PENDING;
+        }
+        return state;
     }
 
     int filled() {
@@ -153,10 +156,11 @@ sealed class WriteRound extends RequestRound permits SiblingWriteRound {
     }
 
     /**
-     * Whether the hint for an owner that has failed still waits for the answer of another owner.
+     * Whether the hint for an owner that has failed may still be sent. A {@link SiblingWriteRound}
+     * holds it back until another owner has accepted the write.
      */
     private boolean mayStillGetFallback(RoundParticipant owner) {
-        return !owner.hasDeclined() && !owner.hintSent && !fallbacks.isEmpty() && !isOver();
+        return !owner.hasDeclined() && !owner.hintAttempted && !fallbacks.isEmpty() && !isOver();
     }
 
     // ---- hints for owners that did not store the write
@@ -175,7 +179,7 @@ sealed class WriteRound extends RequestRound permits SiblingWriteRound {
     private boolean needsHint(RoundParticipant node) {
         return node.hasFailed()
                 && node.refusal != Reason.CONFLICT
-                && (node.refusal != Reason.CLOCK_AHEAD || (isOver() && !isRefusedByAll()));
+                && (node.refusal != Reason.CLOCK_AHEAD || (isOver() && !isDeclinedByAll()));
     }
 
     /** Decides whether hints may be sent now. It is asked again after each reply. */
@@ -187,8 +191,8 @@ sealed class WriteRound extends RequestRound permits SiblingWriteRound {
     private List<RoundAction> hintsFor(Predicate<RoundParticipant> selected, long nowNanos) {
         List<RoundAction> actions = new ArrayList<>();
         for (RoundParticipant missing : participants.stream().filter(selected).toList()) {
-            if (!missing.hintSent && admitHints()) {
-                missing.hintSent = true;
+            if (!missing.hintAttempted && admitHints()) {
+                missing.hintAttempted = true;
                 actions.addAll(hintFor(missing, nowNanos));
             }
         }
@@ -203,7 +207,7 @@ sealed class WriteRound extends RequestRound permits SiblingWriteRound {
             return uncountedHint(owner, hint);
         }
         participants.add(fallback);
-        List<RoundAction> actions = new ArrayList<>(List.of(fallback.ask(hint, nowNanos)));
+        List<RoundAction> actions = new ArrayList<>(List.of(fallback.prepareSend(hint, nowNanos)));
         if (missing.hasFailed() && !isClientAnswered()) {
             // The timer that is running may end too early to find this fallback silent.
             actions.addAll(silenceTimer());
@@ -237,17 +241,17 @@ sealed class WriteRound extends RequestRound permits SiblingWriteRound {
     // ---- what the replicas answered
 
     /** Whether all replicas that were asked have declined the write. It will never appear. */
-    boolean isRefusedByAll() {
-        return isOver() && isDeclined();
+    boolean isDeclinedByAll() {
+        return isOver() && hasOnlyDeclinesSoFar();
     }
 
     /** Whether all answers so far are refusals that leave nothing behind, and no hint was sent. */
-    private boolean isDeclined() {
+    private boolean hasOnlyDeclinesSoFar() {
         boolean declined = false;
         for (RoundParticipant node : participants) {
             declined |= node.hasDeclined();
             boolean nothing = node.hasDeclined() || node.answer == Kind.DOWN;
-            if (!node.isOpen() && (node.hintSent || !nothing)) {
+            if (!node.isOpen() && (node.hintAttempted || !nothing)) {
                 return false;
             }
         }

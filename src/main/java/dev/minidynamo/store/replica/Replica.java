@@ -70,7 +70,7 @@ public final class Replica {
         this.siblingLimits = siblingLimits;
     }
 
-    /** Stores a cell, or a hint; replies once it is durable. */
+    /** Stores a cell, or a hint; replies once it is as durable as {@code SyncMode} says. */
     public void write(NodeId from, Request.Write write, Consumer<Reply> onReply) {
         if (store.horizon().isOutdated(from, write.cell())) {
             onReply.accept(OUTDATED);

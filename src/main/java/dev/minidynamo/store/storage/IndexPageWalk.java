@@ -12,6 +12,8 @@ public final class IndexPageWalk {
     private IndexPageWalk() {}
 
     /**
+     * Runs an action for each page, and then {@code done}.
+     *
      * @param pages returns the page that begins at a leaf
      * @param action gets the entries of a page, and runs its second argument when it is done
      */
