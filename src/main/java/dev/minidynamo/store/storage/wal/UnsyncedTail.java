@@ -25,12 +25,12 @@ import java.util.Deque;
 final class UnsyncedTail {
 
     /** The records of one write, and the unsynced ones before them. Any thread may read them. */
-    record Batch(long offset, byte[] records, int length, @Nullable Batch previous) {
+    record Batch(long offset, byte[] records, @Nullable Batch previous) {
 
         /** Returns a copy of the bytes at an offset of the segment; null if no batch has them. */
         @Nullable ByteBuffer copyOf(long from, int count) {
             for (Batch batch = this; batch != null; batch = batch.previous) {
-                if (from >= batch.offset && from + count <= batch.offset + batch.length) {
+                if (from >= batch.offset && from + count <= batch.offset + batch.records.length) {
                     int start = (int) (from - batch.offset);
                     return ByteBuffer.wrap(Arrays.copyOfRange(batch.records, start, start + count));
                 }
@@ -53,7 +53,9 @@ final class UnsyncedTail {
     }
 
     void add(long offset, ByteBuffer batch) {
-        newest = new Batch(offset, batch.array(), batch.limit(), newest);
+        byte[] records = new byte[batch.limit()];
+        batch.rewind().get(records);
+        newest = new Batch(offset, records, newest);
         bytes += batch.limit();
     }
 
@@ -78,7 +80,7 @@ final class UnsyncedTail {
             oldestFirst.addFirst(batch);
         }
         for (Batch batch : oldestFirst) {
-            file.write(batch.offset, ByteBuffer.wrap(batch.records, 0, batch.length));
+            file.write(batch.offset, ByteBuffer.wrap(batch.records));
         }
     }
 }
