@@ -124,12 +124,12 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
         Key key = cluster.keys.get(request.key());
         RecordedOperation operation = new RecordedOperation(request, key, cluster.loop.nowNanos());
         operation.began = ++moment;
-        // A change of the ring hides nothing either that the first owners held.
+        // A change of the ring must not hide what the first owners held before it.
         operation.heldEverywhere =
                 higher(
                         monitor.heldByAll().held(target.ring(), key),
                         node.ring().members().changes() > 0
-                                ? monitor.heldByAll().held(0, key)
+                                ? monitor.heldByAll().heldBeforeFirstChange(key)
                                 : null);
         operation.deletedEverywhere = monitor.heldByAll().deleted(target.ring(), key);
         operation.stampFloor = monitor.timestampChecker().lastOf(target);

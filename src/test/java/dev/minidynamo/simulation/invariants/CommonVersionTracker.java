@@ -21,6 +21,7 @@ final class CommonVersionTracker {
     private final InvariantMonitor monitor;
     private final List<Map<Key, Version>> held = new ArrayList<>();
     private final List<Map<Key, Version>> deleted = new ArrayList<>();
+    private final Map<Key, Version> heldBeforeFirstChange = new TreeMap<>();
 
     CommonVersionTracker(SimCluster cluster, InvariantMonitor monitor) {
         this.cluster = cluster;
@@ -37,6 +38,14 @@ final class CommonVersionTracker {
         return held.stream()
                 .map(versions -> versions.get(key))
                 .reduce(null, ClientHistoryChecker::higher);
+    }
+
+    /**
+     * Returns what all first owners held before the ring ever changed, or null. A later write does
+     * not count: if N grows, it can reach all of them and still miss a new owner.
+     */
+    Version heldBeforeFirstChange(Key key) {
+        return heldBeforeFirstChange.get(key);
     }
 
     /** The newest delete of a key that all its owners on a ring held at one time, or null. */
@@ -64,6 +73,10 @@ final class CommonVersionTracker {
     void changed(Key key) {
         for (int ring = 0; ring < cluster.rings(); ring++) {
             changed(ring, key);
+        }
+        if (IntStream.range(0, cluster.rings())
+                .allMatch(ring -> cluster.ring(ring).members().changes() == 0)) {
+            heldBeforeFirstChange.put(key, held(0, key));
         }
     }
 
