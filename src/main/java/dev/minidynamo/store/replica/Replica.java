@@ -19,6 +19,8 @@ import dev.minidynamo.store.version.VersionSource;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -44,12 +46,22 @@ public final class Replica {
     static final Reply MAY_NOT_ANSWER =
             new Reply.Refused(Reason.NOT_SYNCHRONISED, "this replica has not caught up yet");
 
+    /** Bounds the memory for refusals to some hundred kilobytes. */
+    private static final int MAX_REFUSED_WRITES = 1_000;
+
     private final WalStore store;
     private final HintManager hints;
     private final Supplier<ReadEligibility> mayList;
     private final Function<Key, ReadEligibility> mayAnswer;
     private final VersionSource versionSource;
     private final SiblingLimits siblingLimits;
+
+    /**
+     * The latest writes that a full key has refused, with the reasons. Example: a client gets 409,
+     * another one merges the values, and then a duplicate of the refused message arrives. There is
+     * room now, but the write must not appear (P2).
+     */
+    private final Map<Version, String> refusedWrites = new LinkedHashMap<>();
 
     /**
      * @param mayList whether this node may list its keys
@@ -122,12 +134,24 @@ public final class Replica {
             held = held.withoutExpired(versionSource.nowMillis());
         }
         Siblings merged = siblingLimits.makeRoom(Siblings.of(CellMerge.join(held, sent)));
-        String refusal = siblingLimits.refusal(held, merged);
+        String refusal = refusalOf(sent.version(), held, merged);
         if (refusal == null) {
             apply(new Request.Write(write.key(), merged, write.cause(), null), onReply);
         } else {
             onReply.accept(new Reply.Refused(Reason.CONFLICT, refusal));
         }
+    }
+
+    private @Nullable String refusalOf(Version write, Siblings held, Siblings merged) {
+        String earlier = refusedWrites.get(write);
+        String refusal = earlier == null ? siblingLimits.refusal(held, merged) : earlier;
+        if (refusal != null) {
+            refusedWrites.put(write, refusal);
+            if (refusedWrites.size() > MAX_REFUSED_WRITES) {
+                refusedWrites.remove(refusedWrites.keySet().iterator().next());
+            }
+        }
+        return refusal;
     }
 
     private void apply(Request.Write write, Consumer<Reply> onReply) {
