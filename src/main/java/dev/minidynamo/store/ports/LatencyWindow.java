@@ -5,7 +5,8 @@ import java.util.Arrays;
 /**
  * Counts the latencies of the current period and of the full period before it. So percentiles are
  * recent, and are known even directly after {@link #roll} has begun a new period. Latencies are
- * counted in buckets that are at most 1 % wide.
+ * counted in buckets that are at most 1 % wide. HdrHistogram does the same, but the store also runs
+ * in browsers, and so uses no library.
  */
 public final class LatencyWindow {
 

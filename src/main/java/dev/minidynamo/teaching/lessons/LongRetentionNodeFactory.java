@@ -11,9 +11,15 @@ import dev.minidynamo.teaching.simulator.SimNodeFactory;
  * Nodes that keep hints and tombstones three times as long as other simulated nodes. So a hint does
  * not expire in the seconds that pass after each of a visitor's acts.
  */
-record LongRetentionNodeFactory(SimNodeFactory delegate) implements SimNodeFactory {
+final class LongRetentionNodeFactory implements SimNodeFactory {
 
     private static final int FACTOR = 3;
+
+    private final SimNodeFactory delegate;
+
+    LongRetentionNodeFactory(SimNodeFactory delegate) {
+        this.delegate = delegate;
+    }
 
     @Override
     public NodeAssembly assembly(NodeOptions options, NodeEnvironment environment) {

@@ -10,10 +10,16 @@ import dev.minidynamo.store.protocol.Transport;
 import java.util.function.Consumer;
 
 /** Passes the messages of a node on without a change, and notes those about single keys. */
-record MessageNoteTaker(ReplayNoteBuffer buffer) {
+final class MessageNoteTaker {
 
     /** If anti-entropy fetches more copies at once, only those of recently used keys are noted. */
     private static final int FEW_COPIES = 16;
+
+    private final ReplayNoteBuffer buffer;
+
+    MessageNoteTaker(ReplayNoteBuffer buffer) {
+        this.buffer = buffer;
+    }
 
     /** Returns a transport that notes what the node sends to others, and their replies. */
     Transport sending(Transport real) {
