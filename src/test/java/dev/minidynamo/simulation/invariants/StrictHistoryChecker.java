@@ -28,11 +28,11 @@ public final class StrictHistoryChecker {
      * @param forgotten what had been dead for so long by then that nobody need hold it, the newest
      *     first
      */
-    private record Told(RecordedOperation operation, List<Version> forgotten) {}
+    private record Answer(RecordedOperation operation, List<Version> forgotten) {}
 
     private final InvariantMonitor monitor;
     private final Map<Integer, RecordedOperation> operations;
-    private final List<Told> told = new ArrayList<>();
+    private final List<Answer> answers = new ArrayList<>();
 
     StrictHistoryChecker(InvariantMonitor monitor, Map<Integer, RecordedOperation> operations) {
         this.monitor = monitor;
@@ -42,8 +42,8 @@ public final class StrictHistoryChecker {
     /** A strict request has written, or has found out what there is. */
     void succeeded(RecordedOperation operation) {
         if (monitor.unsynced().lastLossNanos() < 0) {
-            told.add(
-                    new Told(
+            answers.add(
+                    new Answer(
                             operation,
                             monitor.versions().deadSince(operation.key, FORGOTTEN_MILLIS)));
         }
@@ -51,7 +51,7 @@ public final class StrictHistoryChecker {
 
     public void check() {
         LinearizabilityChecker oneCopy = new LinearizabilityChecker();
-        told.forEach(one -> add(oneCopy, one));
+        answers.forEach(answer -> add(oneCopy, answer));
         if (!oneCopy.contradictions().isEmpty()) {
             LinearizabilityChecker.Contradiction first = oneCopy.contradictions().getFirst();
             long nanos = ((RecordedOperation) first.answered()).endedNanos;
@@ -59,10 +59,15 @@ public final class StrictHistoryChecker {
         }
     }
 
-    private void add(LinearizabilityChecker oneCopy, Told told) {
-        RecordedOperation operation = told.operation;
-        List<Version> possible = new ArrayList<>(told.forgotten);
-        if (operation.version() != null) {
+    private void add(LinearizabilityChecker oneCopy, Answer answer) {
+        RecordedOperation operation = answer.operation;
+        List<Version> possible = new ArrayList<>(answer.forgotten);
+        // A backup can bring back an old tombstone after a newer one was removed. The client gets
+        // the same 404 as if there were no tombstone, so the read is judged like that one.
+        boolean readOldTombstone =
+                operation.found() instanceof Cell.Tombstone
+                        && possible.contains(operation.version());
+        if (operation.version() != null && !readOldTombstone) {
             possible.addFirst(operation.version());
         }
         for (Version version : possible) {
