@@ -84,6 +84,44 @@ class CutOffStartTest {
                 .isInstanceOf(ReadOutcome.Unavailable.class);
     }
 
+    /** n1 starts from a backup that lacks the last write, while n2 and n3 are down for a while. */
+    private void startABackupAlone() {
+        new FaultInjector(script.cluster)
+                .inject(new PlanStep.Fault(0, FaultKind.MANUAL_BACKUP, 0, 0, 2_000, 0));
+        List.of(0, 1).forEach(other -> script.cut(2, other));
+        write();
+        script.node(1).endFor(SimNode.End.KILL, 60_000);
+        script.node(2).endFor(SimNode.End.KILL, 10_000);
+        script.run(7_000);
+        script.cluster.network.links().heal();
+    }
+
+    @Test
+    @DisplayName(
+            "P3: a backup that is alone returns its values, but says of no key that it is missing")
+    void aBackupThatIsAloneReturnsOnlyWhatItHas() {
+        Key older = SimClusterSpec.key(1);
+        script.put(0, older, 3, QuorumMode.STRICT);
+        startABackupAlone();
+
+        assertThat(script.get(0, older, 1, QuorumMode.SLOPPY))
+                .isInstanceOf(ReadOutcome.Value.class);
+        assertThat(script.get(0, KEY, 1, QuorumMode.SLOPPY))
+                .isInstanceOf(ReadOutcome.Unavailable.class);
+    }
+
+    @Test
+    @DisplayName("A backup is still recognised if it restarts before it has met a peer")
+    void aBackupIsRecognisedAfterAnotherRestart() {
+        startABackupAlone();
+        script.node(0).endFor(SimNode.End.KILL, 100);
+        script.run(20_000);
+
+        assertThat(script.get(0, KEY, 2, QuorumMode.STRICT))
+                .isInstanceOf(ReadOutcome.Unavailable.class);
+        assertThat(script.runUntil(() -> mayAnswer(0) == ReadEligibility.YES, 60_000)).isTrue();
+    }
+
     @Test
     @DisplayName("P3: the only node that is left answers sloppy reads after its restart")
     void theOnlyNodeThatIsLeftAnswersSloppyReads() {
