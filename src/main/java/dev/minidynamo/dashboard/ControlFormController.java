@@ -5,15 +5,19 @@ import dev.minidynamo.dashboard.control.ControlService;
 import dev.minidynamo.dashboard.process.ControlException;
 import dev.minidynamo.dashboard.process.LinkFaultRequest;
 import dev.minidynamo.dashboard.process.NodeProcessControl;
+import dev.minidynamo.dashboard.scenario.ScenarioReport;
 
 import jakarta.servlet.http.HttpServletRequest;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
 import org.springframework.util.StringUtils;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -146,6 +150,13 @@ class ControlFormController {
     @DeleteMapping("/scenarios/{name}")
     ModelAndView deleteRun(@PathVariable String name) {
         return abort(name);
+    }
+
+    /** The report is JSON for browsers too, but an unknown name leads back to the page. */
+    @GetMapping("/scenarios/{name}")
+    ResponseEntity<ScenarioReport> report(
+            @PathVariable String name, @RequestParam(required = false) @Nullable String download) {
+        return actions.report(name, download);
     }
 
     @ExceptionHandler({

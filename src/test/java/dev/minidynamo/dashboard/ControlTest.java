@@ -253,6 +253,14 @@ class ControlTest extends AbstractDashboardTest {
     }
 
     @Test
+    void aBrowserGetsAReportAsJsonOrIsLedBackToThePage() throws Exception {
+        mvc.perform(get("/control/scenarios/tombstone").accept(MediaType.TEXT_HTML))
+                .andExpect(content().contentType(MediaType.APPLICATION_JSON));
+        mvc.perform(get("/control/scenarios/nonsense").accept(MediaType.TEXT_HTML))
+                .andExpect(redirectedUrl("../../#nodes"));
+    }
+
+    @Test
     void anUnknownScenarioIsNotFound() throws Exception {
         mvc.perform(post("/control/scenarios/nonsense").with(OWN))
                 .andExpect(status().isNotFound())
