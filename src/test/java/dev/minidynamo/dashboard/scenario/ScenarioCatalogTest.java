@@ -2,10 +2,10 @@ package dev.minidynamo.dashboard.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 import dev.minidynamo.cli.commands.ScenarioCommand;
+import dev.minidynamo.dashboard.process.ControlException;
 
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -244,7 +244,7 @@ class ScenarioCatalogTest {
         service.start("endless", false);
         assertThat(begun.await(1, TimeUnit.MINUTES)).isTrue();
 
-        assertThatIllegalStateException()
+        assertThatExceptionOfType(ControlException.class)
                 .isThrownBy(() -> service.start("handoff", false))
                 .withMessageContaining("endless");
 
