@@ -48,6 +48,13 @@ final class NodeCommandLine {
                     "-XX:Tier4CompileThreshold=60000",
                     "-XX:Tier4BackEdgeThreshold=160000");
 
+    /**
+     * About half of Java's usual limits for copying a method into its callers. This halves the work
+     * of the optimising compiler, which competes with the first requests for the processors.
+     */
+    private static final List<String> LESS_INLINING =
+            List.of("-XX:FreqInlineSize=150", "-XX:InlineSmallCode=1000");
+
     /** Options that a child inherits; the container image and spring-boot:run set them. */
     private static final Pattern INHERITED = Pattern.compile("-XX:(AOTCache|TieredStopAtLevel)=");
 
@@ -150,6 +157,7 @@ final class NodeCommandLine {
                                 "-Dstderr.encoding=UTF-8",
                                 "--enable-native-access=ALL-UNNAMED"));
         flags.addAll(LATE_OPTIMISATION);
+        flags.addAll(LESS_INLINING);
         return flags;
     }
 
