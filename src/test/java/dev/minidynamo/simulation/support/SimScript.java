@@ -149,6 +149,12 @@ public final class SimScript {
                 false);
     }
 
+    public static SimScript notStarted(int nodes, int n, int r, int w) {
+        return new SimScript(
+                shape(nodes, 0, n, r, w, SimClusterSpec.Comparison.ALWAYS, SyncMode.ALWAYS),
+                List.of());
+    }
+
     /** Nodes whose clocks are all to be ahead for a time; none is started. */
     public static SimScript withClocksAhead(int nodes, int n, int r, int w, long millis) {
         List<PlanStep> faults = new ArrayList<>();
