@@ -19,6 +19,7 @@ import java.util.List;
 public record CellPreview(
         Version floor, List<Version> seen, List<Value> values, boolean unreadable) {
 
+    /** Enough to recognise a value, while a report with many keys stays small. */
     public static final int MAX_CHARACTERS = 40;
 
     /**

@@ -31,6 +31,7 @@ public record LocalCopiesReport(
     /** The body of the request. In JSON, the keys are in Base64. */
     public record Query(@Nullable List<byte @Nullable []> keys) {
 
+        /** Limits the disk reads that one request for a display can cause. */
         public static final int MAX_KEYS = 64;
     }
 

@@ -39,6 +39,7 @@ import java.util.Objects;
 @RequestMapping("/control")
 class ControlController {
 
+    /** Enough to reach every node, and few enough to store while the user waits. */
     private static final int SAMPLE_KEYS = 100;
 
     /** The answer to an action that was carried out. */

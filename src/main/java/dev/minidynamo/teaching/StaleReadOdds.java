@@ -34,9 +34,16 @@ import java.util.Objects;
  */
 public record StaleReadOdds(List<Moment> moments) {
 
+    /** Enough points to show the shape of the curve. */
     private static final int MOMENTS = 16;
+
+    /** Few for each moment, because the visitor waits for the result. */
     private static final int RUNS = 15;
+
+    /** Lets the nodes start and exchange their first heartbeats. */
     private static final long WARM_UP_MILLIS = 1_000;
+
+    /** Generous, because the curve is about old answers, not about missing ones. */
     private static final long TIMEOUT_MILLIS = 2_000;
 
     /**

@@ -17,10 +17,18 @@ import java.util.concurrent.locks.LockSupport;
 /** A simulated client, which sends one request at a time, to the targets in turn. */
 final class LoadClient extends Thread {
 
+    /** A server may close an idle connection. Checking a busy one would distort the measurement. */
     private static final long STALE_CHECK_AFTER_NANOS = 500_000_000;
+
+    /** A dead node refuses at once. Without a pause, its clients would use a whole processor. */
     private static final long ERROR_BACKOFF_NANOS = 10_000_000;
+
+    /** Far longer than a healthy node needs for an answer. */
     private static final long LATE_AFTER_NANOS = 1_000_000_000;
+
+    /** Enough for any 64-bit number, so that all keys have the same length. */
     private static final int KEY_DIGITS = 20;
+
     private static final int NOT_FOUND = 404;
     private static final int FAILED = 0;
 

@@ -28,8 +28,13 @@ public final class LoadRun {
 
     public static final Pattern KEY = Pattern.compile("user\\d{20}");
 
+    /** Slow enough to read the changing figures. */
     private static final long PROGRESS_INTERVAL_MILLIS = 500;
+
+    /** A histogram needs an upper bound. Two minutes leave room for a long stall. */
     private static final long MAX_MICROS = 120_000_000;
+
+    /** An error of 0.1%, far less than the difference between two runs. */
     private static final int SIGNIFICANT_DIGITS = 3;
 
     /** The phases of a run. Results count only during MEASURE. */

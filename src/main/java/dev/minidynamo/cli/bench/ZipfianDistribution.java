@@ -9,7 +9,9 @@ import java.util.random.RandomGenerator;
  */
 public final class ZipfianDistribution {
 
+    /** The skew that YCSB uses, so that results can be compared. */
     private static final double THETA = 0.99;
+
     private static final long FNV_OFFSET = 0xCBF29CE484222325L;
     private static final long FNV_PRIME = 0x100000001B3L;
 

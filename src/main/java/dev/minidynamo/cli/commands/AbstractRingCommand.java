@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 abstract class AbstractRingCommand extends AbstractClientCommand {
 
     static final String RING = "/admin/ring";
+
+    /** Keeps the progress bar moving, with little load on nodes that are copying keys. */
     private static final long POLL_INTERVAL_MILLIS = 500;
 
     @Mixin final ClientOptions nodes = new ClientOptions();

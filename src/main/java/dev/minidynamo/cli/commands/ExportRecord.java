@@ -41,6 +41,8 @@ record ExportRecord(
     static final String EXPIRES = "Dynamo-Expires";
 
     private static final String NO_TYPE = "application/octet-stream";
+
+    /** The longest time to live that a node accepts. */
     private static final long MAX_TTL_SECONDS = 10L * 365 * 86_400;
 
     /** Reads Base64 in the standard and the URL-safe alphabet, with or without padding. */

@@ -42,11 +42,13 @@ final class FailoverClient {
     /** The statuses of requests that would fail again if they were repeated. */
     private static final Set<Integer> USAGE_ERROR_STATUSES = Set.of(400, 413, 414);
 
+    /** About five lines of a terminal. */
     private static final int MAX_SHOWN_LENGTH = 400;
 
     /** With the delay below, this outlasts the restart of a node. */
     private static final int MAX_ATTEMPTS = 30;
 
+    /** Gives an overloaded or starting node time to recover. */
     private static final long RETRY_DELAY_MILLIS = 1_000;
 
     private final NodeClient http;

@@ -12,6 +12,8 @@ import java.io.PrintStream;
 final class ProgressLine {
 
     private static final String CLEAR = "\r\u001b[K";
+
+    /** Leaves most of a line of 80 characters for the text. */
     private static final int WIDTH = 20;
 
     private final PrintStream out;

@@ -20,6 +20,7 @@ import java.util.List;
                         + " scenario passed.")
 public final class ScenarioCommand extends AbstractClientCommand {
 
+    /** Steps take seconds, so each is shown without a noticeable delay. */
     private static final long POLL_INTERVAL_MILLIS = 500;
 
     /** The names of the scenarios, for help and completion; a newer dashboard may have others. */

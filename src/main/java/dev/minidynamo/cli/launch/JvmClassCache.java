@@ -28,7 +28,10 @@ import java.util.concurrent.ConcurrentHashMap;
 record JvmClassCache(Path jar) {
 
     private static final Logger LOG = LoggerFactory.getLogger(JvmClassCache.class);
+
+    /** Many times a usual start, so that only a process that hangs is given up. */
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
     private static final Path NICE = Path.of("/usr/bin/nice");
 
     /**

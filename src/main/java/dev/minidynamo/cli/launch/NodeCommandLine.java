@@ -28,6 +28,8 @@ import java.util.regex.Pattern;
 final class NodeCommandLine {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeCommandLine.class);
+
+    /** With fewer, the background threads of G1 would compete with the requests. */
     private static final int MANY_PROCESSORS = 8;
 
     /**

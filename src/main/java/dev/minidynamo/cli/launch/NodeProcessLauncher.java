@@ -28,7 +28,9 @@ import java.util.stream.Stream;
 /** Starts nodes as child processes, and prints their output and state changes. */
 final class NodeProcessLauncher {
 
+    /** Longer than a usual start, which should print no reminder. */
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(30);
+
     private static final String AGENT = "agent";
 
     /**

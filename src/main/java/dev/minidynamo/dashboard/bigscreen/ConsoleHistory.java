@@ -19,6 +19,7 @@ import java.util.Optional;
 @Component
 public final class ConsoleHistory {
 
+    /** Enough to look back over a demonstration, with bounded memory. */
     static final int MAX_ANSWERS = 50;
 
     /** The number of answers that fit on a projector. */

@@ -30,6 +30,7 @@ public final class EventTimeline {
     /** Bounds the memory of the dashboard and the size of the page. */
     private static final int MAX_EVENTS = 400;
 
+    /** Combines the events of one outage, but not those of a later one. */
     private static final long REPEAT_WINDOW_MILLIS = 60_000;
 
     /**

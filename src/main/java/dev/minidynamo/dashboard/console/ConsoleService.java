@@ -32,6 +32,7 @@ public class ConsoleService {
     /** Short, because the page waits for these queries. */
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(3);
 
+    /** About one screen. */
     private static final int KEYS_PER_PAGE = 25;
 
     private final ClusterPoller poller;

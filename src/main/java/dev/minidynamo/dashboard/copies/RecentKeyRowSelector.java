@@ -15,6 +15,7 @@ import java.util.Set;
  */
 final class RecentKeyRowSelector {
 
+    /** Few enough to follow all rows at a glance. */
     static final int DEFAULT_ROWS = 8;
 
     /** The table grows to this size while the copies of all its keys differ. */

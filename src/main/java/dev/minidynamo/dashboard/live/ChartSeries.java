@@ -19,6 +19,7 @@ import java.util.Map;
 /** The data of the charts: the last five minutes, with one point per second. */
 public final class ChartSeries {
 
+    /** Long enough to show a failure together with the recovery from it. */
     private static final long MAX_AGE_MILLIS = 300_000;
 
     /**

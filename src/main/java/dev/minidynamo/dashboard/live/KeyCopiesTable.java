@@ -33,8 +33,13 @@ public record KeyCopiesTable(
         List<HintsAndDiskColumn> columns,
         List<Delivery> deliveries) {
 
+    /** Writes are frequent, so each is highlighted only briefly. */
     private static final long WRITTEN_MILLIS = 1_500;
+
+    /** A repair is named for long enough that a speaker can point to it. */
     private static final long REPAIRED_MILLIS = 8_000;
+
+    /** Spans several updates of the page, so that a delivery is not missed. */
     private static final long DELIVERY_MILLIS = 2_500;
 
     /** The time for which the ring prefers a key that a client has written to the traffic. */

@@ -15,7 +15,9 @@ public final class KeyLabels {
     /** The number of characters that are kept at the beginning, and around each difference. */
     private static final int HEAD = 8;
 
+    /** A few characters on each side of a difference let a reader find it in the key. */
     private static final int BEFORE_DIFFERENCE = 4;
+
     private static final int FROM_DIFFERENCE = 4;
 
     private KeyLabels() {}

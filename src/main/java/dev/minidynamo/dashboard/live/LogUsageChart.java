@@ -39,6 +39,8 @@ public record LogUsageChart(
     private static final int BAR_WIDTH = 4;
     private static final int TOP = 4;
     private static final int HEIGHT = 16;
+
+    /** Long enough to find the chart after a restart, and to read what was replayed. */
     private static final long JUST_STARTED_MILLIS = 30_000;
 
     /** The SVG paths of the strip, in a box of 196 by 26 units. A path may be empty. */

@@ -24,7 +24,11 @@ public record RingGeometry(List<Node> nodes, List<Line> lines) {
 
     private static final double CENTRE = 400;
     private static final double RADIUS = 186;
+
+    /** In degrees; just enough to tell neighbouring arcs of one colour apart. */
     private static final double GAP = 0.14;
+
+    /** The number of node colours in the style sheet. */
     private static final int COLOURS = 8;
 
     /** One node. The slot selects its colour and pattern; its disc is at x and y. */

@@ -45,7 +45,10 @@ public final class TrafficGenerator {
 
     static final String CONTENT_TYPE = "text/plain; charset=utf-8; writer=traffic";
 
+    /** Slow enough to follow each write with the eye. */
     private static final Duration INTERVAL = Duration.ofMillis(500);
+
+    /** The traffic ends by itself, in case nobody turns it off. */
     private static final int WRITES_IN_TEN_MINUTES = 1_200;
 
     /** A key, and the words that it gets in turn. */

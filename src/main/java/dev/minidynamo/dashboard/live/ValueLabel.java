@@ -19,6 +19,7 @@ import java.util.List;
  */
 public record ValueLabel(String text, boolean literal) {
 
+    /** Keeps a full cart from stretching its row. */
     static final int MAX_VALUES = 4;
 
     /** Returns the labels of the values that a reader of the cell would get. */

@@ -41,6 +41,7 @@ public final class NodeProcess implements NodeProcessControl {
     /** A pause that somebody has forgotten ends by itself. */
     static final Duration MAX_PAUSE = Duration.ofMinutes(10);
 
+    /** A process that has run for so long is not in a loop of failed starts. */
     private static final long STABLE_MILLIS = 30_000;
 
     /** Exit statuses above this value mean that a signal ended the process. */
@@ -49,6 +50,7 @@ public final class NodeProcess implements NodeProcessControl {
     /** The time that a node has to stop after its drain. */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(8);
 
+    /** A signal usually acts at once. This leaves room for a busy machine. */
     private static final Duration SIGNAL_TIMEOUT = Duration.ofSeconds(5);
 
     /** The objects that a process needs; {@code log} receives each line of its output. */

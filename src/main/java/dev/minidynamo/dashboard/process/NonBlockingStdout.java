@@ -25,8 +25,13 @@ import java.util.concurrent.TimeUnit;
  */
 public final class NonBlockingStdout extends OutputStream {
 
+    /** Thousands of log lines, but only a small part of the heap. */
     static final int MAX_WAITING_BYTES = 1 << 20;
+
+    /** Ample for a working terminal, and too short for peers to suspect this node. */
     private static final long TIMEOUT_MILLIS = 200;
+
+    /** Holds a whole log line, so that it is passed on in one piece. */
     private static final int BUFFER_BYTES = 8192;
 
     private final OutputStream terminal;

@@ -22,6 +22,7 @@ final class ProcessOutput {
     private static final Pattern REASON =
             Pattern.compile("(?:mini-dynamo:|\\S+ ERROR|Error:|Terminating due to) (.+)");
 
+    /** The rest of a pipe is read at once, unless another process keeps the pipe open. */
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final Thread reader;

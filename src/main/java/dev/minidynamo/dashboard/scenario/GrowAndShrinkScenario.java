@@ -14,7 +14,9 @@ import java.util.function.Supplier;
 /** A node joins under load and leaves again (Dynamo §4.9, §6.2). */
 final class GrowAndShrinkScenario {
 
+    /** Enough that the new node gets a clear share, and few enough to check each. */
     private static final int KEYS = 200;
+
     private static final String VALUE = "soup";
 
     private GrowAndShrinkScenario() {}

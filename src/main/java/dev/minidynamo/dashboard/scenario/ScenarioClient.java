@@ -31,7 +31,10 @@ import java.util.stream.Stream;
 /** The requests of scenarios to the nodes of a running cluster. */
 class ScenarioClient {
 
+    /** Short, because a paused node never answers, and must not hold up a step. */
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
+
+    /** Longer than a node's own deadline, so that the scenario sees the node's answer. */
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
     /** The result of a write; the status is 0 if there was no answer. */

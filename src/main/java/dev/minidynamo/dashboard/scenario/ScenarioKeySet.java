@@ -22,8 +22,10 @@ import java.util.stream.IntStream;
 /** A group of keys that are written together, with their versions. */
 final class ScenarioKeySet {
 
+    /** Enough to show in the counts of the dashboard, and written in a moment. */
     static final int OF_ONE_NODE = 30;
 
+    /** Ends the search on a ring in which hardly any key has the wanted owners. */
     private static final int MAX_CANDIDATES = 1000 * OF_ONE_NODE;
 
     private final ScenarioOperations cluster;

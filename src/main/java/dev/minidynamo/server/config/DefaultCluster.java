@@ -13,6 +13,8 @@ import java.util.stream.IntStream;
 public record DefaultCluster(int size, @Nullable Integer firstPort) {
 
     public static final String NAME = "demo";
+
+    /** The smallest cluster in which a majority survives a dead node. */
     public static final int SIZE = 3;
 
     /**
@@ -21,8 +23,13 @@ public record DefaultCluster(int size, @Nullable Integer firstPort) {
      */
     static final int MAX_SIZE = 9;
 
+    /** Spring Boot's usual port. */
     private static final int DASHBOARD_PORT = 8080;
+
+    /** A port ends with the number of its node: n1 has 9001. */
     private static final int NODE_BASE_PORT = 9000;
+
+    /** The usual N of the Dynamo paper (§6). */
     private static final int REPLICAS = 3;
 
     /** The dashboard and the largest cluster need this many ports in a row. */

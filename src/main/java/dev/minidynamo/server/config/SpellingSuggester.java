@@ -8,6 +8,7 @@ import java.util.Optional;
 /** Finds the name that a user has probably mistyped. */
 public final class SpellingSuggester {
 
+    /** With more wrong letters, the user has probably meant another word. */
     private static final int LETTERS_PER_TYPO = 3;
 
     private SpellingSuggester() {}

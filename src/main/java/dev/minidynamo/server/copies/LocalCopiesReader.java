@@ -36,7 +36,10 @@ import java.util.function.Consumer;
  */
 final class LocalCopiesReader {
 
+    /** As many as the dashboard's table has rows. */
     static final int RECENT_KEYS = 8;
+
+    /** Each hint needs a disk read, so a page is no longer than a screen. */
     static final int HINTS_PER_PAGE = 20;
 
     /** A larger value is shown by its size. Siblings are always read, to compare their versions. */

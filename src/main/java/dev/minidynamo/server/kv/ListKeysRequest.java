@@ -23,7 +23,9 @@ record ListKeysRequest(Scan page, OperationOptions options) implements KeyContro
     /** Bounds the answers of the replicas, which the event loop merges. */
     private static final int MAX_LIMIT = 1000;
 
+    /** Keeps the answer short for someone who tries the route in a terminal. */
     private static final int DEFAULT_LIMIT = 100;
+
     static final List<String> PARAMETERS = List.of("prefix", "limit", "cursor", "r", "timeout");
 
     /** Whether a request lists keys, rather than reading one. */

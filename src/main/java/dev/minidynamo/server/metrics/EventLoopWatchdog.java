@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 @Component
 final class EventLoopWatchdog {
 
+    /** Only waits of seconds are reported, so more checks would find nothing more. */
     private static final long CHECK_INTERVAL_MILLIS = 1_000;
 
     /** A loop that waits during this many checks in a row is blocked, not just delayed. */

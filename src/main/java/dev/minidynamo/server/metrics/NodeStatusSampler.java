@@ -16,6 +16,7 @@ import java.util.function.Supplier;
  */
 final class NodeStatusSampler {
 
+    /** Lets all metrics of one scrape share a sample. */
     private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** Longer than a pause of the garbage collector, which must not fail a health check. */

@@ -27,7 +27,9 @@ final class DiskFullDetector {
      */
     private static final long MIN_FREE_BYTES = 8 << 20;
 
+    /** A C string has no length. This bound is far above the system's messages. */
     private static final int MAX_MESSAGE_LENGTH = 1024;
+
     private static final String ENGLISH_MESSAGE = "No space left on device";
 
     /** The messages for ENOSPC, and for EDQUOT on Linux and macOS. */

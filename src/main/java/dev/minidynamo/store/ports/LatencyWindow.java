@@ -10,7 +10,9 @@ import java.util.Arrays;
  */
 public final class LatencyWindow {
 
+    /** Keeps the error of a percentile below 1%. */
     private static final int EXACT_BITS = 8;
+
     private static final int MAX_BITS = 32; // 2^32 microseconds are 71 minutes
     private static final int HALF = 1 << (EXACT_BITS - 1);
     private static final int BUCKETS = (MAX_BITS - EXACT_BITS + 2) * HALF;

@@ -41,6 +41,8 @@ record ClockFileContent(
 
     private static final int MAGIC = 0x4d44434b; // MDCK
     private static final int BYTES = 41;
+
+    /** The smallest unit that a disk writes. */
     private static final int SECTOR = 512;
 
     /** Writes a record that {@link #encode} has encoded. */

@@ -11,6 +11,7 @@ import java.util.TreeMap;
  */
 final class ExpiriesPerSecond {
 
+    /** The counts stay exact if the clock goes back by up to an hour. */
     private static final long KEPT_SECONDS = 3_600;
 
     private final TreeMap<Long, Long> bySecond = new TreeMap<>();

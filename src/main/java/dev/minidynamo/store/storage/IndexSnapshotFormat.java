@@ -25,6 +25,8 @@ final class IndexSnapshotFormat {
     private static final int VERSION = 1;
     private static final int FRAME = 8;
     private static final int HEAD_BYTES = 30;
+
+    /** Keeps a damaged length from allocating gigabytes. */
     private static final int MAX_BLOCK = 64 << 20;
 
     private static final int MAGIC = 0x4d445350; // MDSP

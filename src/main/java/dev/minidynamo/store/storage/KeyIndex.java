@@ -30,6 +30,7 @@ final class KeyIndex {
     /** The number of leaves of the Merkle tree, and of buckets. */
     static final int LEAVES = 1 << 16;
 
+    /** An estimate of the memory for a bucket's object and the headers of its arrays. */
     private static final int BUCKET_BYTES = 96;
 
     /** Bounds the time for one page, even if hardly any entry matches. */

@@ -22,6 +22,7 @@ record NodeIdentityFile(String cluster, String id, int incarnation) {
 
     static final String PATH = "node.json";
 
+    /** Far more than a real file has, so that a foreign one is not read whole. */
     private static final int MAX_BYTES = 4096;
 
     /** Returns the contents for a node. Special characters in the cluster's name become '_'. */

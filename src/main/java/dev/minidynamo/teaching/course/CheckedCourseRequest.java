@@ -18,6 +18,7 @@ import java.util.Objects;
 /** One request of a client. It checks the answer that the student's node gives. */
 final class CheckedCourseRequest implements CourseNode.WriteClient, CourseNode.ReadClient {
 
+    /** Lets a coordinator wait for several dead nodes, one after the other. */
     static final int TIMEOUT_MILLIS = 1_000;
 
     private static final long NEVER = Long.MAX_VALUE;

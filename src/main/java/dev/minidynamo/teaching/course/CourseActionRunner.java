@@ -15,6 +15,7 @@ final class CourseActionRunner {
     /** Enough for more than 10,000 calls of deliverHints. */
     private static final int MINUTES = 20;
 
+    /** Longer than any time after which a student may choose to forget something. */
     private static final long YEARS = 2;
 
     private final CourseCluster cluster;

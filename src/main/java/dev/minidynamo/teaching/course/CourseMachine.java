@@ -23,7 +23,10 @@ import java.util.function.Supplier;
 /** The computer of one node: its disk, and the process in which the student's object lives. */
 final class CourseMachine {
 
+    /** Shorter than the interval of anti-entropy, so that hints usually repair first. */
     private static final int HINT_INTERVAL_MILLIS = 100;
+
+    /** Leaves time for the round trips of one comparison before the next begins. */
     private static final int COMPARE_INTERVAL_MILLIS = 500;
 
     /** Passes the machine to {@link CourseNode}, so that a student needs no constructor for it. */

@@ -19,13 +19,18 @@ final class CourseNetwork {
     /** Less than half of the timeout, so that an answer never comes after {@code silent}. */
     private static final int MAX_DELAY_MILLIS = 45;
 
+    /** A tenth of a client's timeout, so that there is time to try fallbacks. */
     private static final int TIMEOUT_MILLIS = 100;
 
     /** More than half of the timeout, so that another node is silent before this answer comes. */
     static final int SLOW_DELAY_MILLIS = 60;
 
+    /** More than a slow request and a slow answer together. */
     private static final int SLOW_TIMEOUT_MILLIS = 130;
+
+    /** Ends a run in which nodes answer each other for ever. */
     private static final int MAX_MESSAGES = 20_000;
+
     private static final StackTraceElement[] UNKNOWN_LINE = {};
 
     private final CourseCluster cluster;

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 /** The runs of a step that consist of random requests and faults. */
 final class CourseRandomRuns {
 
+    /** Enough for faults to overlap, and few enough to shorten a failed run quickly. */
     private static final int ACTIONS_PER_RUN = 30;
 
     /** One run of so many has no fault, because some promises hold only until the first one. */

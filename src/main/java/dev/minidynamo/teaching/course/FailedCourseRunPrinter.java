@@ -13,6 +13,7 @@ import java.util.SequencedSet;
 /** Prints a failed run while it happens, so that the student's own output appears in between. */
 final class FailedCourseRunPrinter implements CourseRunObserver {
 
+    /** Enough for one request to three owners, with their answers. */
     private static final int MAX_MESSAGES = 8;
 
     private final PrintStream out;

@@ -20,6 +20,7 @@ record ManyHintsCheck() implements CourseCheck {
     /** Among so many keys, about {@link #WRITES} have one owner and one fallback in common. */
     private static final int CANDIDATES = 8_000;
 
+    /** Many rounds of delivery, so that a slow but correct node makes progress. */
     private static final int MAX_WAIT_MILLIS = 2_000;
 
     @Override

@@ -24,8 +24,12 @@ record ManyKeysRepairCheck(Difference difference) implements CourseCheck {
     static final List<String> BORDER_KEYS =
             List.of("key4-afiriqm", "key0-dihigol", "key0-ahqhnpo", "key1-amxlasy");
 
+    /** Ten for each different key, so that ranges contain both kinds. */
     private static final int EQUAL_KEYS = 120;
+
+    /** Enough to lie in several branches of a tree. */
     private static final int DIFFERENT_KEYS = 12;
+
     private static final Copy OLD = new Copy("pizza", 1, "n1");
 
     /** How one owner of a key differs from the others. */

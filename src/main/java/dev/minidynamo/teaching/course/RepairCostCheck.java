@@ -24,9 +24,15 @@ record RepairCostCheck(int nodes, Origin origin) implements CourseCheck {
                     new RepairCostCheck(3, Origin.OWN_ORDER),
                     new RepairCostCheck(5, Origin.OVERWRITTEN));
 
+    /** So many that sending all keys costs far more than a walk down a tree. */
     private static final int KEYS = 2_000;
+
+    /** These reveal a stored hash that still contains replaced copies. */
     private static final int OVERWRITTEN_KEYS = 200;
+
+    /** Lets each node begin several comparisons. */
     private static final int SECONDS = 3;
+
     private static final String MISSING = "key7";
 
     /** The time in which comparisons end that were running when the key arrived. */

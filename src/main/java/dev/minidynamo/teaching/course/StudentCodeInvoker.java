@@ -30,7 +30,9 @@ final class StudentCodeInvoker {
     /** Counted in processor time, so that neither a busy machine nor a breakpoint reaches it. */
     private static final Duration MAX_CALL_TIME = Duration.ofSeconds(2);
 
+    /** Notices a waiting thread soon, and takes little time from a working one. */
     private static final Duration WATCH_INTERVAL = Duration.ofMillis(50);
+
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
     private static final String CALLBACKS =
             "Answers arrive only after your method has returned, so go on in the callbacks of ask.";

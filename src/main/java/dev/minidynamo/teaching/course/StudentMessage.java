@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
  */
 final class StudentMessage {
 
+    /** About two lines of a terminal. */
     private static final int MAX_SHOWN = 150;
 
     /** Deeper than a tree over the whole ring, with a record and a list on each level. */

@@ -19,7 +19,10 @@ final class StudentOutput extends OutputStream {
     /** More would push the story out of a terminal's history. */
     static final int MAX_SHOWN_LINES = 500;
 
+    /** Few enough that the verdict stays on the screen. */
     static final int MAX_LAST_LINES = 10;
+
+    /** Bounds the memory if a loop prints without line breaks. */
     static final int MAX_LINE_BYTES = 2_000;
 
     private final PrintStream out;

@@ -11,7 +11,10 @@ import java.util.List;
 /** Checks the preference lists of a cluster, and compares them with those of one more node. */
 record StudentRingCheck(int nodes) implements CourseCheck {
 
+    /** Enough that chance changes a node's share only a little. */
     private static final int SAMPLES = 1_000;
+
+    /** As a multiple of an equal share. It allows for the scatter of a few vnodes. */
     private static final double MAX_SHARE = 1.8;
 
     @Override

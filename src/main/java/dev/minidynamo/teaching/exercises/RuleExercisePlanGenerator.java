@@ -29,6 +29,7 @@ import java.util.List;
  */
 final class RuleExercisePlanGenerator {
 
+    /** Small, because the exercises are about versions, not about sizes. */
     private static final int VALUE_BYTES = 13;
 
     private final long seed;

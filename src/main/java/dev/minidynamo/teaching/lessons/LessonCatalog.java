@@ -9,7 +9,11 @@ import java.util.List;
 public final class LessonCatalog {
 
     private static final long HOUR_MILLIS = 3_600_000;
-    private static final long SHORT_WAIT_MILLIS = 400;
+
+    /** Less than the half second from which nodes notice that a clock is ahead. */
+    private static final long SMALL_SKEW_MILLIS = 400;
+
+    /** Longer than the silence after which peers consider a node down. */
     private static final long STANDSTILL_MILLIS = 3_200;
 
     private static final Lesson KEYS =
@@ -220,7 +224,7 @@ public final class LessonCatalog {
         script.step(
                 "The clock of {1} is slightly ahead, which no node notices. Ann writes fish through"
                         + " {1}.");
-        script.jump(1, SHORT_WAIT_MILLIS);
+        script.jump(1, SMALL_SKEW_MILLIS);
         script.put(1, "fish");
         script.step("A moment later, Bob writes cake through {4}. His write succeeds.");
         script.put(4, "cake");
@@ -243,14 +247,14 @@ public final class LessonCatalog {
         script.step(
                 "The clock is corrected. But a small error can still cost a write. If no write may"
                         + " be lost, use a key that keeps both values, like the shopping cart.");
-        script.jump(1, -HOUR_MILLIS - SHORT_WAIT_MILLIS);
+        script.jump(1, -HOUR_MILLIS - SMALL_SKEW_MILLIS);
         script.run(1_500);
         script.put(1, "pizza");
         script.step(
                 "Or use strict writes. Ann writes pie, and the clock of {1} is ahead again. Bob's"
                     + " strict write first asks for the newest timestamp and exceeds it: lunch is"
                     + " {answer}.");
-        script.jump(1, SHORT_WAIT_MILLIS);
+        script.jump(1, SMALL_SKEW_MILLIS);
         script.put(1, "pie");
         script.putStrictly(4, "cake");
         script.get(2);

@@ -26,7 +26,10 @@ import java.util.function.Consumer;
 /** A simulated client that reads and writes one key. The recording shows its requests. */
 final class LessonClient {
 
+    /** Leaves the coordinator time to replace a silent owner with a fallback. */
     private static final long TIMEOUT_MILLIS = 2_000;
+
+    /** Longer than the coordinator's timeout, so that its refusal still arrives. */
     private static final long MAX_WAIT_MILLIS = 2_500;
 
     private final SimCluster cluster;

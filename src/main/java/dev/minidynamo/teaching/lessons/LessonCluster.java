@@ -38,13 +38,28 @@ public class LessonCluster {
      */
     private static final int OTHER_KEYS = 12;
 
+    /** Fixed, so that a lesson is the same for everyone. */
     private static final long SEED = 1;
+
+    /** In milliseconds; longer than any lesson. */
     private static final long FOR_EVER = 100_000_000;
+
+    /** Lets the nodes meet and agree on their ring before the lesson begins. */
     private static final long WARM_UP_MILLIS = 6_000;
+
+    /** Longer than the grace of simulated tombstones, for which a lesson may wait. */
     private static final long MAX_WAIT_MILLIS = 90_000;
+
+    /** As for the requests of {@link LessonClient}. */
     private static final long TIMEOUT_MILLIS = 2_000;
+
+    /** Short, so that waiting adds little time to a recording. */
     private static final long SHORT_PAUSE_MILLIS = 3;
+
+    /** Turns anti-entropy on again soon after a node has restarted. */
     private static final long POLL_MILLIS = 100;
+
+    /** Lets peers notice the last fault, and lets repairs begin. */
     private static final long SETTLE_NANOS = 5_000_000_000L;
 
     final SimCluster cluster;

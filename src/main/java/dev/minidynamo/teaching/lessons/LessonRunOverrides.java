@@ -14,6 +14,7 @@ import java.util.Set;
  */
 public record LessonRunOverrides(List<VisitorAction> actions, Set<OptionalStoreFeature> without) {
 
+    /** Lets peers notice the visitor's last action, so that its effect is recorded. */
     private static final long SETTLE_MILLIS = 5_000;
 
     public static final LessonRunOverrides NOTHING = new LessonRunOverrides(List.of(), Set.of());

@@ -32,8 +32,12 @@ public final class LessonScript extends LessonCluster {
 
     public static final String KEY = "lunch";
 
+    /** Added to a step's usual time. After a visitor's change, its event may never come. */
     private static final long TIMEOUT_MILLIS = 1_500;
+
+    /** Keeps a generated text about as short as the other texts of a lesson. */
     private static final int MAX_SENTENCES = 3;
+
     private static final String OWN =
             "Click a node, a link between two nodes, or the ring, and choose what happens.";
 

@@ -23,7 +23,10 @@ public record LessonSetup(
         Set<LessonMessageTopic> topics,
         String key) {
 
+    /** More arcs would be too thin to see. */
     private static final int MAX_VNODES = 32;
+
+    /** The page has a colour for each. */
     public static final int MAX_NODES = 8;
 
     /** Returns a cluster with N = 3, R = 2 and W = 2. */

@@ -45,9 +45,16 @@ import java.util.stream.IntStream;
  */
 public final class PlanRecorder implements SimClients.Invoker {
 
+    /** Short, so that requests fail during a fault instead of outlasting it. */
     private static final long TIMEOUT_MILLIS = 1_000;
+
+    /** Lets the nodes open their stores before the first step. */
     private static final long BOOT_MILLIS = 200;
+
+    /** Ends the recording soon after the copies are equal, with few comparisons. */
     private static final long POLL_MILLIS = 500;
+
+    /** Ends a run whose copies never become equal, as with a wrong rule. */
     private static final long MAX_AFTERMATH_MILLIS = 90_000;
 
     private final SimulationPlan plan;

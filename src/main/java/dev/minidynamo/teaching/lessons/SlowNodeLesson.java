@@ -17,11 +17,22 @@ import java.util.Objects;
 /** A lesson that shows how one slow node affects the slowest requests (Dynamo §2.2). */
 final class SlowNodeLesson {
 
+    /** The fewest that have a 99.9th percentile, by which the paper judges latency. */
     private static final int READS = 1_000;
+
+    /** Too rare to move the median, but frequent enough for the 99.9th percentile. */
     private static final int ONE_IN = 100;
+
+    /** Many times a usual read, but far below its timeout. */
     private static final long SLOW_MILLIS = 40;
+
+    /** Separates one read from the next. */
     private static final long SHORT_PAUSE_MILLIS = 3;
+
+    /** Keeps the start of the cluster out of the measurement. */
     private static final long WARM_UP_MILLIS = 6_000;
+
+    /** So long that no slow read fails. */
     private static final long TIMEOUT_MILLIS = 2_000;
 
     private SlowNodeLesson() {}

@@ -14,9 +14,15 @@ import java.util.StringTokenizer;
  */
 public record VisitorAction(String text, long micros, List<String> words) {
 
+    /** All actions are part of the URL, whose length servers limit. */
     private static final int MAX_PER_RUN = 60;
+
+    /** Bounds the work that one URL can ask for. */
     private static final long LATEST_MICROS = 300_000_000;
+
+    /** Values are drawn inside the picture, where there is little room. */
     private static final int MAX_WORD_LENGTH = 12;
+
     private static final String UNIT = "ms";
 
     /** Parses the acts in a URL, which are separated by commas. */

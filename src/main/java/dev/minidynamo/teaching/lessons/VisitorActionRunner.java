@@ -16,10 +16,17 @@ import java.util.function.Consumer;
 /** Carries out {@link VisitorAction}s on a cluster, each at its time. */
 final class VisitorActionRunner {
 
+    /** In milliseconds; longer than any run. */
     private static final long FOR_EVER = 100_000_000;
+
+    /** Short, so that the run shows the loss of data rather than an outage. */
     private static final long NEW_DISK_MILLIS = 400;
+
     private static final long HOUR_MILLIS = 3_600_000;
+
+    /** Clearly visible, but too short for a request to time out. */
     private static final long SLOW_MILLIS = 100;
+
     private static final Set<String> REQUESTS = Set.of("put", "get", "delete");
 
     private final SimCluster cluster;

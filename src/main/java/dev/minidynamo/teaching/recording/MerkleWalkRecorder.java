@@ -16,6 +16,8 @@ import java.util.List;
 public final class MerkleWalkRecorder {
 
     private static final int KEYS_LEVEL = 4;
+
+    /** Few enough to compare by eye; different hashes rarely look equal. */
     private static final int DIGITS = 4;
 
     private final List<Key> keys;

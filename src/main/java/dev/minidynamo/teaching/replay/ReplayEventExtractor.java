@@ -27,6 +27,7 @@ import java.util.Set;
 /** Finds everything in a history that is worth a step of its own. */
 final class ReplayEventExtractor {
 
+    /** Events that are closer than this look like one to a viewer. */
     private static final long TOGETHER_MICROS = 500_000;
 
     private final MergedReplayNotes history;

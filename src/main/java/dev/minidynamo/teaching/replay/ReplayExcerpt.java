@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 record ReplayExcerpt(
         List<ReplayChapter> background, List<ReplayChapter> chapters, long fromMicros) {
 
+    /** Lets a replay show the state before its first event. */
     private static final long LEAD_IN_MICROS = 300_000;
 
     /** The time in which the other nodes notice a fault. */

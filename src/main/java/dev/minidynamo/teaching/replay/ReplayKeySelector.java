@@ -18,7 +18,10 @@ import java.util.Set;
  */
 record ReplayKeySelector(List<Key> keys, long fromMicros) {
 
+    /** Each node shows its copy of each key, so more would crowd the picture. */
     private static final int MAX_SHOWN = 4;
+
+    /** Bounds the time for the choice when a load has used many keys. */
     private static final int MAX_EXAMINED = 100;
 
     /**

@@ -12,6 +12,7 @@ import java.util.function.LongConsumer;
 /** Applies a {@link Fault} to the cluster, and reverts it when its time is over. */
 public final class FaultInjector {
 
+    /** Covers a few small records, so that most of a segment stays readable. */
     private static final int BLOCK = 256;
 
     /** The files of a backup besides the segments of the log; see {@code docs/operating.md}. */

@@ -57,9 +57,16 @@ public final class SimDisk implements Disk {
 
     public static final Faults NONE = (operation, path, ordinal) -> null;
 
+    /** Smaller than on a real disk, as the simulated files are. */
     private static final int BLOCK = 512;
+
+    /** A name needs space too, so creating one may fail before the last byte is used. */
     private static final int NEARLY_FULL = 4 * BLOCK;
+
+    /** About the time of a fast SSD. */
     private static final long SYNC_NANOS = 140_000;
+
+    /** About the time of a system call that reaches only the page cache. */
     private static final long OTHER_NANOS = 2_000;
 
     private final SimRandom random;

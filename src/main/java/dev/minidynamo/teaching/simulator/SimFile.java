@@ -8,6 +8,7 @@ import java.util.List;
 /** The contents of one file: those that a process sees, and those that survive a power loss. */
 public final class SimFile {
 
+    /** The smallest unit that a disk writes or loses. */
     private static final int SECTOR = 512;
 
     private byte[] live = new byte[0];

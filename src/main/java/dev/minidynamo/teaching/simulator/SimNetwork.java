@@ -57,7 +57,9 @@ public final class SimNetwork {
     /** The time of arrival that is reported for a lost message. */
     public static final long LOST = -1;
 
+    /** Far more than the small values of a simulation can fill. */
     private static final int ANSWER_BYTES = 8 << 20;
+
     private static final Reply OVERDUE =
             new Reply.Refused(
                     Reply.Reason.DEADLINE_PASSED, "not finished before the request's timeout");

@@ -15,7 +15,10 @@ import java.util.Objects;
 /** A simulated node. Its disk and clock persist, while its processes start and end. */
 public final class SimNode {
 
+    /** Like a supervisor, waits a moment, so that a lasting fault makes no tight loop. */
     private static final long RESTART_MILLIS = 400;
+
+    /** Short, so that requests from before the restart may still be under way. */
     private static final long NEW_FILE_MILLIS = 100;
 
     public enum End {

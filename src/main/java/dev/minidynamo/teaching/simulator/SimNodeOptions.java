@@ -19,10 +19,13 @@ import dev.minidynamo.teaching.simulator.SimClusterSpec.Comparison;
  */
 public final class SimNodeOptions {
 
+    /** Longer than the ages of a hint and of a message together, as P7 needs. */
     public static final long GRACE_MILLIS = 14_000;
 
+    /** Short enough that hints expire during the longer faults of a plan. */
     public static final long HINT_AGE_MILLIS = 8_000;
 
+    /** Short enough that a delayed message can exceed it within a plan. */
     public static final long MESSAGE_AGE_MILLIS = 4_000;
 
     /**
@@ -31,6 +34,7 @@ public final class SimNodeOptions {
      */
     private static final long YOUNG_MILLIS = 300;
 
+    /** Small, so that a short run rotates and compacts its logs. */
     private static final int SEGMENT_BYTES = 8 << 10;
 
     /** The maximum number of bytes that may wait to be written to the log of a node's store. */

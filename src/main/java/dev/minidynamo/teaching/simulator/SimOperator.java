@@ -12,7 +12,10 @@ import java.util.List;
 /** A simulated operator, who adds and removes nodes until the ring has the intended members. */
 public final class SimOperator {
 
+    /** Impatient, so that the next change is tried while the last is under way. */
     private static final long RETRY_MILLIS = 500;
+
+    /** A node that is killed never answers, so the operator asks again after this time. */
     private static final long TIMEOUT_MILLIS = 5_000;
 
     private final SimCluster cluster;

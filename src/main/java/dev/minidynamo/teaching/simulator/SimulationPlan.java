@@ -10,8 +10,10 @@ import java.util.List;
  */
 public record SimulationPlan(long seed, SimClusterSpec spec, List<PlanStep> steps) {
 
+    /** Spans several sectors, so that a power loss can tear the record. */
     public static final int LARGE_BYTES = 3_000;
 
+    /** Many at once, to reach the limits for requests in flight. */
     public static final int BURST_PUTS = 100;
 
     public SimulationPlan {

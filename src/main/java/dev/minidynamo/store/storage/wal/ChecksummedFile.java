@@ -26,6 +26,8 @@ public record ChecksummedFile(Disk disk, String directory, String name, int magi
 
     private static final int HEAD_BYTES = 10;
     private static final int TAIL_BYTES = 4;
+
+    /** Bounds what is read of a damaged or foreign file. */
     private static final int MAX_BYTES = 256 << 20;
 
     public String path() {

@@ -14,6 +14,7 @@ import java.util.Arrays;
  */
 public record FileChunk(long start, byte[] bytes, boolean whole) {
 
+    /** The usual unit in which the operating system reads a file, and fails to. */
     static final int PAGE = 4096;
 
     /**

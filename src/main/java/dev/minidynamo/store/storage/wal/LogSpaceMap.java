@@ -25,6 +25,7 @@ public record LogSpaceMap(
         long sliceBytes,
         List<Long> liveBytes) {
 
+    /** Enough for a small chart, while the status stays short for any size of log. */
     public static final int MAX_SLICES = 32;
 
     /** The size of the smallest slice, which is about that of a record with a short value. */

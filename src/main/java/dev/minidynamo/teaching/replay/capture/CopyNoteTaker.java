@@ -29,6 +29,7 @@ import java.util.TreeMap;
  */
 final class CopyNoteTaker {
 
+    /** Few, because each is looked up again and again on the event loop. */
     private static final int MAX_KEYS = 64;
 
     /** Stands for the value of a damaged record. */

@@ -24,6 +24,7 @@ import java.util.function.Supplier;
  */
 public final class NoteTakingAssembly extends NodeAssembly {
 
+    /** Dates a background repair closely enough for a viewer, at little cost. */
     private static final long POLL_MILLIS = 50;
 
     private final ReplayNoteBuffer buffer;

@@ -16,6 +16,7 @@ import java.util.List;
  */
 public final class ReplayNoteBuffer {
 
+    /** The buffer only has to last until the dashboard has read it. */
     static final int MAX_NOTES = 8_192;
 
     /**
@@ -34,6 +35,8 @@ public final class ReplayNoteBuffer {
     static final int SAMPLE = 100;
 
     private static final long SECOND_MICROS = 1_000_000;
+
+    /** The mask of these bits must fit a positive int. */
     private static final int MAX_BITS = 30;
 
     private final Clock clock;

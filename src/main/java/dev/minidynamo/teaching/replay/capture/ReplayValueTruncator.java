@@ -19,8 +19,12 @@ import java.util.regex.Pattern;
 /** Shortens values, so that notes need little memory and a replay can show them. */
 final class ReplayValueTruncator {
 
+    /** A character has at most four bytes in UTF-8. */
     private static final int MAX_BYTES_READ = 4 * RecordedVersionTable.MAX_LENGTH_IN_TEXT;
+
+    /** Estimates of the memory for a note, and for each of its versions. */
     private static final int NOTE_BYTES = 200;
+
     private static final int VERSION_BYTES = 60;
     private static final Pattern SPACES = Pattern.compile("\\s+");
     private static final Pattern CHARSET =

@@ -13,6 +13,7 @@ import java.util.List;
  */
 public final class ClockSkewEstimator {
 
+    /** Far from any real difference, with room to add without overflow. */
     private static final long UNLIMITED = Long.MIN_VALUE / 4;
 
     private ClockSkewEstimator() {}

@@ -24,7 +24,10 @@ import java.util.Set;
  */
 public final class ReplayNoteArchive {
 
+    /** Long enough to kill a node, explain the effect, restart it, and open the replay. */
     private static final long KEPT_MICROS = 180_000_000;
+
+    /** Bounds the memory for a node under load. */
     private static final int MAX_NOTES = 20_000;
 
     /** Old notes are removed once in this many new notes, because removing scans all notes. */
@@ -33,7 +36,10 @@ public final class ReplayNoteArchive {
     /** The maximum number of keys of a process whose old copies are remembered. */
     static final int MAX_OLD_COPIES = 1_000;
 
+    /** About a minute of them, in which clocks hardly drift. */
     private static final int MAX_READINGS = 60;
+
+    /** Bounds the memory if a node fails again and again. */
     private static final int MAX_EVENTS = 500;
 
     private final Map<NodeId, List<ProcessNotes>> nodes = new LinkedHashMap<>();

@@ -19,6 +19,7 @@ import java.util.List;
  */
 record DiskAndLinkDelayGenerator(SimRandom random, SimClusterSpec spec, List<PlanStep> steps) {
 
+    /** Few, because most races need only one or two delays. */
     private static final int MAX_LATE = 5;
 
     /** Draws a speed for each disk and each link. */

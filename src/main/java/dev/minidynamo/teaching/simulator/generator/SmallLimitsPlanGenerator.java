@@ -34,11 +34,13 @@ public final class SmallLimitsPlanGenerator {
     /** The first seed of these plans. */
     public static final long FIRST_SEED = 5_000_000_000L;
 
+    /** Enough that copying them takes many seconds. */
     private static final int KEYS = 200;
 
     /** The time by which all keys have been written. */
     private static final int FILLED_MILLIS = 3_000;
 
+    /** Short, so that requests meet each phase of a fault. */
     private static final int BUSY_PERIOD_MILLIS = 40;
 
     private enum Style {

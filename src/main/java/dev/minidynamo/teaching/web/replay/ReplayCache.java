@@ -22,7 +22,10 @@ import java.util.zip.InflaterInputStream;
  */
 final class ReplayCache {
 
+    /** Bounds the entries, however small the replays are. */
     static final int MAX_REPLAYS = 1_000;
+
+    /** Leaves most of the dashboard's heap for its other work. */
     static final int MAX_BYTES = 24 << 20;
 
     /**

@@ -24,6 +24,7 @@ import org.springframework.web.servlet.view.RedirectView;
 @Controller
 final class ReplayController {
 
+    /** As long as the archive keeps notes. */
     private static final long MAX_MILLIS = 180_000;
 
     private final ReplayNotesPoller notes;

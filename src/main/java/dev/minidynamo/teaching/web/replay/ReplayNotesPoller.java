@@ -41,6 +41,8 @@ import java.util.concurrent.Executors;
 public final class ReplayNotesPoller {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplayNotesPoller.class);
+
+    /** Weighs the notes that a crash loses against the load on the nodes. */
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     /** Short, because a kill waits for this read. */
