@@ -41,6 +41,7 @@ class CourseTest {
     private record Result(int status, String output) {}
 
     /** Without any random run, so that no mistake is caught by luck. */
+    @Tag("thorough")
     @ParameterizedTest(name = "{0}")
     @CsvFileSource(resources = "/course/mistakes.txt", delimiter = '|', quoteCharacter = '`')
     void aScriptedCheckCatchesEachMistakeInItsStep(
