@@ -253,14 +253,12 @@ public class NodeAssembly {
                         antiEntropy::mayAnswer,
                         mayAnswer(antiEntropy),
                         timestampGuard,
-                        options.coordinator().siblingLimits());
-        LargeReadLimit largeReads =
-                new LargeReadLimit(scheduler, options.coordinator().maxLargeReadBytes());
+                        options.coordinator().siblingLimits(),
+                        new LargeReadLimit(scheduler, options.coordinator().maxLargeReadBytes()));
         RequestHandler handler =
                 new NodeRequestHandler(
                         ring,
                         replica,
-                        largeReads,
                         coordinator,
                         antiEntropy,
                         reaper,

@@ -12,7 +12,6 @@ import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
 import dev.minidynamo.store.protocol.RequestHandler;
-import dev.minidynamo.store.replica.LargeReadLimit;
 import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.replica.Replica;
 import dev.minidynamo.store.ring.Ring;
@@ -25,7 +24,6 @@ final class NodeRequestHandler implements RequestHandler {
 
     private final Ring ring;
     private final Replica replica;
-    private final LargeReadLimit largeReads;
     private final QuorumCoordinator coordinator;
     private final AntiEntropyScheduler antiEntropy;
     private final TombstoneReaper reaper;
@@ -37,7 +35,6 @@ final class NodeRequestHandler implements RequestHandler {
     NodeRequestHandler(
             Ring ring,
             Replica replica,
-            LargeReadLimit largeReads,
             QuorumCoordinator coordinator,
             AntiEntropyScheduler antiEntropy,
             TombstoneReaper reaper,
@@ -47,7 +44,6 @@ final class NodeRequestHandler implements RequestHandler {
             Clock clock) {
         this.ring = ring;
         this.replica = replica;
-        this.largeReads = largeReads;
         this.coordinator = coordinator;
         this.antiEntropy = antiEntropy;
         this.reaper = reaper;
@@ -82,12 +78,7 @@ final class NodeRequestHandler implements RequestHandler {
             case Request.Write write -> replica.write(from, write, onReply);
             case Request.Update update -> onReply.accept(coordinator.assignVersion(update));
             case Request.Read read ->
-                    antiEntropy.onceReadable(
-                            read.key(),
-                            () ->
-                                    replica.read(
-                                            read,
-                                            reply -> onReply.accept(largeReads.admit(reply))));
+                    antiEntropy.onceReadable(read.key(), () -> replica.read(read, onReply));
             case Request.Scan scan -> replica.scan(scan, onReply);
             case Request.Inspect(Key key) -> onReply.accept(replica.inspect(key));
             case Request.Ping _ ->

@@ -362,6 +362,16 @@ public final class HintManager {
         return found;
     }
 
+    /** Returns the size of the largest hint for a key without reading it; 0 if there is none. */
+    public int largestValueBytes(Key key) {
+        int largest = 0;
+        for (Target target : targets.values()) {
+            IndexEntry hint = target.queue.cells.entry(key);
+            largest = Math.max(largest, hint == null ? 0 : hint.valueBytes());
+        }
+        return largest;
+    }
+
     /** Returns the log of each target. Callers only read from them. */
     public Map<NodeId, IndexedCellLog> logs() {
         Map<NodeId, IndexedCellLog> logs = new TreeMap<>();

@@ -4,6 +4,9 @@ import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.ports.Scheduler;
 import dev.minidynamo.store.protocol.Reply;
 
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+
 /**
  * Limits the memory of the large values that a replica reads in one turn of the event loop (promise
  * P12). The size of a value is unknown when its read is admitted. So 400 reads of one value of 1
@@ -33,17 +36,27 @@ public final class LargeReadLimit {
     }
 
     /**
-     * Returns the reply to a read, or {@link #NO_MEMORY}. The first value of a turn always passes.
+     * Returns the reply of {@code read}, or {@link #NO_MEMORY}. The first value of a turn always
+     * passes. A refused value is not read, because hundreds of such reads would block the event
+     * loop until the admitted ones time out.
+     *
+     * @param expectedBytes gives the size of the value according to the index
      */
-    public Reply admit(Reply reply) {
+    Reply admit(IntSupplier expectedBytes, Supplier<Reply> read) {
+        if (bytesInThisTurn > 0 && !hasRoomFor(expectedBytes.getAsInt())) {
+            return NO_MEMORY;
+        }
+        Reply reply = read.get();
         if (reply instanceof Reply.Found(Cell cell) && isLarge(cell)) {
             if (bytesInThisTurn == 0) {
                 scheduler.execute(() -> bytesInThisTurn = 0);
-            } else if (bytesInThisTurn + cell.valueBytes() > maxBytes) {
-                return NO_MEMORY;
             }
             bytesInThisTurn += cell.valueBytes();
         }
         return reply;
+    }
+
+    private boolean hasRoomFor(int valueBytes) {
+        return valueBytes <= MAX_SMALL_BYTES || bytesInThisTurn + valueBytes <= maxBytes;
     }
 }

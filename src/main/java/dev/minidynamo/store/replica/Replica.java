@@ -55,6 +55,7 @@ public final class Replica {
     private final Function<Key, ReadEligibility> mayAnswer;
     private final VersionSource versionSource;
     private final SiblingLimits siblingLimits;
+    private final LargeReadLimit largeReads;
 
     /**
      * The latest writes that a full key has refused, with the reasons. Example: a client gets 409,
@@ -73,13 +74,15 @@ public final class Replica {
             Supplier<ReadEligibility> mayList,
             Function<Key, ReadEligibility> mayAnswer,
             VersionSource versionSource,
-            SiblingLimits siblingLimits) {
+            SiblingLimits siblingLimits,
+            LargeReadLimit largeReads) {
         this.store = store;
         this.hints = hints;
         this.mayList = mayList;
         this.mayAnswer = mayAnswer;
         this.versionSource = versionSource;
         this.siblingLimits = siblingLimits;
+        this.largeReads = largeReads;
     }
 
     /** Stores a cell, or a hint; replies once it is as durable as {@code SyncMode} says. */
@@ -171,11 +174,13 @@ public final class Replica {
     /**
      * Replies with this node's copy of a key. If the request allows it, merges the copy with the
      * hints that this node holds for the key. Refuses if the node may lack writes ({@link
-     * ReadEligibility}), or if its disk hangs.
+     * ReadEligibility}), if its disk hangs, or if it has no memory for the value.
      */
     public void read(Request.Read read, Consumer<Reply> onReply) {
         store.onceReadable(
-                read.key(), () -> onReply.accept(read(read)), () -> onReply.accept(DISK_HANGS));
+                read.key(),
+                () -> onReply.accept(largeReads.admit(() -> expectedBytes(read), () -> read(read))),
+                () -> onReply.accept(DISK_HANGS));
     }
 
     private Reply read(Request.Read read) {
@@ -208,6 +213,15 @@ public final class Replica {
                     toReply(hinted == null ? cell : CellMerge.join(cell, hinted), read.known());
             case Reply damaged -> damaged;
         };
+    }
+
+    /** Returns the size of the largest value that a read would fetch from the disk. */
+    private int expectedBytes(Request.Read read) {
+        boolean known = read.known() != null && store.holds(read.key(), read.known());
+        IndexEntry stored = known ? null : store.entry(read.key());
+        return Math.max(
+                stored == null ? 0 : stored.valueBytes(),
+                read.hints() ? hints.largestValueBytes(read.key()) : 0);
     }
 
     private static Reply toReply(@Nullable Cell cell, @Nullable Version known) {

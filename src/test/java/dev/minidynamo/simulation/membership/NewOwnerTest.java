@@ -9,6 +9,7 @@ import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.SiblingLimits;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.replica.LargeReadLimit;
 import dev.minidynamo.store.replica.ReadEligibility;
 import dev.minidynamo.store.replica.Replica;
 import dev.minidynamo.teaching.simulator.SimClusterSpec;
@@ -40,7 +41,8 @@ class NewOwnerTest {
                         real.antiEntropy()::mayAnswer,
                         _ -> may,
                         real.timestampGuard(),
-                        SiblingLimits.DEFAULT);
+                        SiblingLimits.DEFAULT,
+                        new LargeReadLimit(real.environment().scheduler(), Long.MAX_VALUE));
         Reply[] reply = {null};
         replica.read(new Request.Read(key, null, true), r -> reply[0] = r);
         assertThat(script.runUntil(() -> reply[0] != null, 1_000)).isTrue();

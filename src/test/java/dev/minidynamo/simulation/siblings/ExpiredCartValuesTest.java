@@ -13,6 +13,7 @@ import dev.minidynamo.store.model.Version;
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.protocol.Reply;
 import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.store.replica.LargeReadLimit;
 import dev.minidynamo.store.replica.Replica;
 import dev.minidynamo.store.version.ExactVersionSource;
 import dev.minidynamo.store.version.VersionSource;
@@ -42,7 +43,8 @@ class ExpiredCartValuesTest {
                         real.antiEntropy()::mayAnswer,
                         real.antiEntropy()::mayAnswer,
                         inADay(real.timestampGuard(), knowsMajority),
-                        SiblingLimits.DEFAULT);
+                        SiblingLimits.DEFAULT,
+                        new LargeReadLimit(real.environment().scheduler(), Long.MAX_VALUE));
         Key cart = Key.utf8(SimClusterSpec.SIBLINGS + "ann");
         long expiresAtMillis = real.timestampGuard().nowMillis() + 3_600_000;
         for (int chain = 0; chain < 2; chain++) {

@@ -1,0 +1,102 @@
+package dev.minidynamo.store.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.minidynamo.simulation.support.SimScript;
+import dev.minidynamo.store.Node;
+import dev.minidynamo.store.model.Cell;
+import dev.minidynamo.store.model.Key;
+import dev.minidynamo.store.model.NodeId;
+import dev.minidynamo.store.model.SiblingLimits;
+import dev.minidynamo.store.model.Version;
+import dev.minidynamo.store.protocol.Reply;
+import dev.minidynamo.store.protocol.Request;
+import dev.minidynamo.teaching.simulator.SimClusterListener;
+import dev.minidynamo.teaching.simulator.SimClusterSpec;
+import dev.minidynamo.teaching.simulator.SimNode;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** P12: a replica that has memory for two large values at a time. */
+class LargeReadLimitTest {
+
+    private static final int LARGE_BYTES = 17_000;
+    private static final Key LARGE = Key.utf8("large");
+    private static final Key SMALL = Key.utf8("small");
+
+    private final SimScript script = new SimScript(3, 3, 2, 2, SimClusterSpec.Comparison.NEVER);
+    private final Node node = script.node(0).node();
+    private final Version version =
+            new Version(
+                    Version.timestampOf(node.timestampGuard().nowMillis()),
+                    SimClusterSpec.id(0),
+                    0);
+    private final Replica replica =
+            new Replica(
+                    node.store(),
+                    node.hints(),
+                    node.antiEntropy()::mayAnswer,
+                    node.antiEntropy()::mayAnswer,
+                    node.timestampGuard(),
+                    SiblingLimits.DEFAULT,
+                    new LargeReadLimit(node.environment().scheduler(), 2 * LARGE_BYTES));
+
+    @BeforeEach
+    void killTheTargetOfHints() {
+        script.cluster.setListener(new SimClusterListener() {});
+        script.node(2).endFor(SimNode.End.KILL, 60_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aValueWithoutRoomIsRefusedBeforeItIsRead(boolean asHint) {
+        write(LARGE, LARGE_BYTES, asHint ? SimClusterSpec.id(2) : null);
+        useAllMemory();
+
+        long diskOperations = script.node(0).disk().operations();
+        assertThat(read(LARGE, null)).isEqualTo(LargeReadLimit.NO_MEMORY);
+        assertThat(script.node(0).disk().operations()).isEqualTo(diskOperations);
+
+        script.run(1);
+        assertThat(read(LARGE, null)).isInstanceOf(Reply.Found.class);
+    }
+
+    @Test
+    void repliesWithoutALargeValueNeedNoRoom() {
+        write(LARGE, LARGE_BYTES, null);
+        write(SMALL, 100, null);
+        useAllMemory();
+
+        assertThat(read(SMALL, null)).isInstanceOf(Reply.Found.class);
+        assertThat(read(LARGE, version)).isInstanceOf(Reply.Same.class);
+        assertThat(read(Key.utf8("missing"), null)).isInstanceOf(Reply.Missing.class);
+    }
+
+    private void useAllMemory() {
+        assertThat(List.of(read(LARGE, null), read(LARGE, null)))
+                .hasOnlyElementsOfType(Reply.Found.class);
+    }
+
+    private void write(Key key, int bytes, NodeId hintFor) {
+        Cell cell = new Cell.Live(version, new byte[bytes], "a/b", Cell.NEVER);
+        List<Reply> replies = new ArrayList<>();
+        replica.write(
+                SimClusterSpec.id(0),
+                new Request.Write(key, cell, Request.Cause.CLIENT, hintFor),
+                replies::add);
+        script.runUntil(() -> !replies.isEmpty(), 1_000);
+        assertThat(replies).containsExactly(new Reply.Written());
+    }
+
+    private Reply read(Key key, Version known) {
+        List<Reply> replies = new ArrayList<>();
+        replica.read(new Request.Read(key, known, true), replies::add);
+        return replies.getFirst();
+    }
+}
