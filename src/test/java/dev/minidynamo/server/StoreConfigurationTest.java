@@ -140,7 +140,12 @@ class StoreConfigurationTest {
     @Test
     void theRingIsReplaced(ApplicationContext context) {
         assertThat(node.ring()).isSameAs(context.getBean("ringWithAnotherZone"));
-        assertThat(mvc.get().uri("/debug/ring")).bodyText().contains("replaced");
+        // The zone differs from the configured one, so the node changes its ring once.
+        await().untilAsserted(() ->
+                assertThat(mvc.get().uri("/debug/ring"))
+                        .bodyJson()
+                        .extractingPath("$.epoch")
+                        .isEqualTo(1));
     }
 
     @Test
