@@ -74,6 +74,8 @@ public final class SimDisk implements Disk {
     private Faults faults = NONE;
     private long capacityBytes = Long.MAX_VALUE;
     private Full full = Full.GROWTH;
+    private boolean refusedSyncWhileFull;
+    private long refusedSyncs;
     private long operations;
     private long writesToMisdirection = -1;
     private Runnable misdirected = () -> {};
@@ -132,6 +134,11 @@ public final class SimDisk implements Disk {
         return operations;
     }
 
+    /** Returns how many syncs have found the disk full. */
+    public long refusedSyncs() {
+        return refusedSyncs;
+    }
+
     public void setFaults(Faults faults) {
         this.faults = faults;
     }
@@ -139,6 +146,7 @@ public final class SimDisk implements Disk {
     /** Sets the maximum total size of all files. */
     public void setCapacityBytes(long bytes) {
         capacityBytes = bytes;
+        refusedSyncWhileFull &= bytes != Long.MAX_VALUE;
     }
 
     public void setFull(Full when) {
@@ -265,9 +273,12 @@ public final class SimDisk implements Disk {
         return Math.max(0, freeBytes());
     }
 
-    /** Whether the disk has limited space and reports only at a sync that it is full. */
+    /**
+     * Whether the disk has limited space and reports, or has reported, only at a sync that it is
+     * full.
+     */
     public boolean mayRefuseSyncs() {
-        return full == Full.SYNC && capacityBytes != Long.MAX_VALUE;
+        return refusedSyncWhileFull || (full == Full.SYNC && capacityBytes != Long.MAX_VALUE);
     }
 
     /**
@@ -385,6 +396,8 @@ public final class SimDisk implements Disk {
                 throw failed;
             }
             if (full == Full.SYNC && file.size() > file.durable.length && freeBytes() < 0) {
+                refusedSyncWhileFull = true;
+                refusedSyncs++;
                 file.loseUnsynced(random.nextInt(2) == 0);
                 throw new DiskFullException("no space left for " + path);
             }

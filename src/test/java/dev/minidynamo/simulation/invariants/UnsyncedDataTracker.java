@@ -197,6 +197,7 @@ final class UnsyncedDataTracker {
     private void awaitSync(
             SimNode node, Place place, Contents contents, Version version, boolean wasFull) {
         Long taken = contents.taken.get(version);
+        long refusedBefore = node.disk().refusedSyncs();
         SimNodeTools.afterJobsOf(
                 node,
                 wasFull ? AGAIN_MILLIS : intervalMillis,
@@ -206,13 +207,19 @@ final class UnsyncedDataTracker {
                             || !taken.equals(contents.taken.get(version))) {
                         return;
                     }
-                    boolean full = node.disk().mayRefuseSyncs();
-                    if ((full || wasFull) && !isDurable(node, place, contents, version)) {
-                        awaitSync(node, place, contents, version, full);
-                    } else {
-                        isSynced(node, place, contents, version);
-                    }
+                    boolean refusedMeanwhile = node.disk().refusedSyncs() > refusedBefore;
+                    checkSync(node, place, contents, version, wasFull || refusedMeanwhile);
                 });
+    }
+
+    private void checkSync(
+            SimNode node, Place place, Contents contents, Version version, boolean wasFull) {
+        boolean full = node.disk().mayRefuseSyncs();
+        if ((full || wasFull) && !isDurable(node, place, contents, version)) {
+            awaitSync(node, place, contents, version, full);
+        } else {
+            isSynced(node, place, contents, version);
+        }
     }
 
     /** The leader has the confirmation of all owners, itself among them. */
@@ -276,7 +283,7 @@ final class UnsyncedDataTracker {
                         .anyMatch(v -> durability.isDurable(node, v, place.target != STORE));
     }
 
-    /** A node has started: what it found is synced. */
+    /** A node has started: what it found is synced, as soon as its disk allows. */
     void opened(SimNode node, Node running) {
         if (!possible()) {
             return;
@@ -290,7 +297,8 @@ final class UnsyncedDataTracker {
                 contents.left = null;
             }
             if (entry.getKey().node == node.index && !contents.taken.isEmpty()) {
-                isSynced(node, entry.getKey(), contents, contents.taken.lastKey());
+                Version found = contents.taken.lastKey();
+                checkSync(node, entry.getKey(), contents, found, false);
             }
         }
     }

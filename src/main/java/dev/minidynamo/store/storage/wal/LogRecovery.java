@@ -42,6 +42,8 @@ final class LogRecovery {
             Map<Long, SegmentReader> readers,
             DiskFile active,
             LogPosition end,
+            LogPosition durable,
+            UnsyncedTail unsynced,
             long allocated,
             RecoveryResult recovery) {}
 
@@ -213,26 +215,40 @@ final class LogRecovery {
         SegmentReader last = readers.get(manifest.last().id());
         DiskFile active = Objects.requireNonNull(last, "the last segment is open").file();
         long allocated = cutTail(active);
-        LogPosition durable = request.durable();
-        long known = durable.segment() == end.segment() ? durable.offset() : 0;
-        syncAgain(active, Math.max(SegmentHeader.BYTES, known));
+        LogPosition known =
+                request.durable().segment() == end.segment()
+                        ? request.durable()
+                        : manifest.header(manifest.last()).start();
+        UnsyncedTail unsynced =
+                options.sync() instanceof SyncMode.Interval
+                        ? UnsyncedTail.read(active, known.offset(), end.offset())
+                        : new UnsyncedTail();
+        syncAgain(active, known.offset(), unsynced);
+        LogPosition durable = unsynced.bytes() == 0 ? end : known;
         RecoveryResult recovery = new RecoveryResult(records, bytes, torn, damage, notes);
-        return new RecoveredLog(manifest, readers, active, end, allocated, recovery);
+        return new RecoveredLog(
+                manifest, readers, active, end, durable, unsynced, allocated, recovery);
     }
 
     /**
      * Writes the last records again and syncs them. If the disk is too full for this, deletes the
-     * {@link DiskSpaceReserve} and tries again. If there is no reserve, the records stay as they
-     * are.
+     * {@link DiskSpaceReserve} and tries again. If the sync still fails, {@code unsynced} keeps its
+     * records for the next one.
      */
-    private void syncAgain(DiskFile active, long from) throws IOException {
+    private void syncAgain(DiskFile active, long from, UnsyncedTail unsynced) throws IOException {
+        boolean diskFull = false;
         try {
-            writeAgain(active, from, end.offset(), 1 << 20);
-            active.sync();
+            writeAgain(active, from, end.offset(), FileChunk.STEP);
         } catch (DiskFullException full) {
-            if (reserve.release()) {
-                syncAgain(active, from);
-            }
+            diskFull = true; // What the last process wrote has its space, and can still be synced.
+        }
+        try {
+            unsynced.sync(active);
+        } catch (DiskFullException full) {
+            diskFull = true;
+        }
+        if (diskFull && reserve.release()) {
+            syncAgain(active, from, unsynced);
         }
     }
 

@@ -21,12 +21,6 @@ import java.util.List;
  */
 final class LogWriter {
 
-    /**
-     * The number of unsynced bytes above which the log is synced before the {@link
-     * SyncMode.Interval} ends, because unsynced records are kept in memory.
-     */
-    private static final long MAX_UNSYNCED_BYTES = 16 << 20;
-
     private final NodeEnvironment environment;
     private final LogOptions options;
     private final SegmentFiles files;
@@ -45,7 +39,7 @@ final class LogWriter {
      */
     private boolean hasPartialBatch;
 
-    private final UnsyncedTail unsynced = new UnsyncedTail();
+    private final UnsyncedTail unsynced;
 
     /**
      * The result of a batch.
@@ -78,6 +72,7 @@ final class LogWriter {
         this.offset = recovered.end().offset();
         this.allocated = recovered.allocated();
         this.sequence = recovered.end().sequence();
+        this.unsynced = recovered.unsynced();
     }
 
     private LogPosition end() {
@@ -128,7 +123,7 @@ final class LogWriter {
             cutTail();
             hasPartialBatch = false;
         }
-        if (unsynced.bytes() > MAX_UNSYNCED_BYTES) {
+        if (unsynced.bytes() > UnsyncedTail.MAX_BYTES) {
             sync();
         }
     }

@@ -42,6 +42,7 @@ public final class SegmentedLog {
     private final LogOptions options;
     private final LogWriter writer;
     private final RecoveryResult recovery;
+    private final long recoveredRecords;
     private final Map<Long, SegmentReader> readers;
     private final DiskSpaceReserve reserve;
     private final GroupCommitQueue queue;
@@ -99,7 +100,9 @@ public final class SegmentedLog {
         this.manifest = recovered.manifest();
         this.readers = recovered.readers();
         this.end = recovered.end();
-        this.durable = recovered.end();
+        this.durable = recovered.durable();
+        this.unsynced = recovered.unsynced().newest();
+        this.recoveredRecords = recovered.end().sequence();
         this.writer = new LogWriter(environment, options, reserve, recovered);
         this.queue = new GroupCommitQueue(options);
     }
@@ -167,6 +170,14 @@ public final class SegmentedLog {
 
     public LogPosition durable() {
         return durable;
+    }
+
+    /**
+     * Counts the records that were ever synced, or found at the start. Unlike {@link #durable}, it
+     * does not fall back at a start on a full disk.
+     */
+    public long syncedOrRecoveredRecords() {
+        return Math.max(recoveredRecords, durable.sequence());
     }
 
     SegmentManifest manifest() {

@@ -24,6 +24,12 @@ import java.util.Deque;
  */
 final class UnsyncedTail {
 
+    /**
+     * The number of unsynced bytes above which the log is synced before the {@link
+     * SyncMode.Interval} ends, because unsynced records are kept in memory.
+     */
+    static final long MAX_BYTES = 16 << 20;
+
     /** The records of one write, and the unsynced ones before them. Any thread may read them. */
     record Batch(long offset, byte[] records, @Nullable Batch previous) {
 
@@ -42,6 +48,23 @@ final class UnsyncedTail {
     private @Nullable Batch newest;
     private long bytes;
     private boolean mustRewrite;
+
+    /**
+     * Copies the records that the last process may have left unsynced, at most the last {@link
+     * #MAX_BYTES}. Copies nothing if a page cannot be read, because zeros would then be written
+     * over it.
+     */
+    static UnsyncedTail read(DiskFile file, long from, long to) {
+        UnsyncedTail tail = new UnsyncedTail();
+        if (from < to) {
+            FileChunk records = FileChunk.read(file, Math.max(from, to - MAX_BYTES), to);
+            if (records.whole()) {
+                tail.newest = new Batch(records.start(), records.bytes(), null);
+                tail.bytes = records.bytes().length;
+            }
+        }
+        return tail;
+    }
 
     long bytes() {
         return bytes;
@@ -67,6 +90,7 @@ final class UnsyncedTail {
             file.sync();
         } catch (DiskFullException full) {
             mustRewrite = true;
+            rewrite(file); // The cache of the operating system outlives a killed process.
             throw full;
         }
         newest = null;

@@ -4,6 +4,7 @@ import static dev.minidynamo.store.storage.wal.LogFixture.text;
 import static dev.minidynamo.store.storage.wal.LogFixture.texts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.minidynamo.store.ports.DiskFullException;
 import dev.minidynamo.teaching.simulator.SimDisk;
@@ -12,7 +13,9 @@ import dev.minidynamo.teaching.simulator.SimDisk.Operation;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
@@ -20,6 +23,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** What a log promises while its disk works, and what it does when the disk does not. */
 class SegmentedLogTest {
@@ -208,6 +213,8 @@ class SegmentedLogTest {
         fixture.disk.setCapacityBytes(fixture.disk.usedBytes());
         List<String> acknowledged = new ArrayList<>(fixture.appendAll(texts("a", 25)));
         acknowledged.addAll(fixture.appendAll(texts("b", 25)));
+        fixture.disk.setFaults((operation, path, _) ->
+                operation == Operation.WRITE ? new DiskFullException(path) : null);
 
         for (int sync = 0; sync < 5; sync++) {
             fixture.loop.runFor(200);
@@ -219,6 +226,61 @@ class SegmentedLogTest {
                 assertThat(text(payload)).isEqualTo(acknowledged.get(i));
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4})
+    @DisplayName("P1, P9: records whose sync has found the disk full outlive the process")
+    void recordsOutliveAKillAfterTheirSyncFailed(long seed) {
+        LogFixture fixture = new LogFixture(seed);
+        fixture.options = fixture.options.withSync(new SyncMode.Interval(200)).withReserve(0);
+        fixture.open();
+        fixture.disk.setFull(SimDisk.Full.SYNC);
+        fixture.disk.setCapacityBytes(fixture.disk.usedBytes());
+        List<String> acknowledged = fixture.appendAll(texts("a", 50));
+
+        for (int kill = 0; kill < 3; kill++) {
+            fixture.loop.runFor(300);
+            fixture.killProcess();
+            assertThat(fixture.open().replayed).isEqualTo(acknowledged);
+        }
+    }
+
+    static Stream<Arguments> fullDisksAtAStart() {
+        return LongStream.rangeClosed(1, 4)
+                .boxed()
+                .flatMap(seed ->
+                        Stream.of(
+                                arguments(seed, SimDisk.Full.SYNC, 0),
+                                arguments(seed, SimDisk.Full.SYNC, 32 << 10),
+                                arguments(seed, SimDisk.Full.ANY_WRITE, 0)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("fullDisksAtAStart")
+    @DisplayName("P1, P9: a start on a full disk keeps what the killed process had not synced")
+    void aStartOnAFullDiskKeepsUnsyncedRecords(long seed, SimDisk.Full full, int reserveBytes) {
+        LogFixture fixture = new LogFixture(seed);
+        fixture.options =
+                fixture.options.withSync(new SyncMode.Interval(200)).withReserve(reserveBytes);
+        fixture.open();
+        fixture.loop.runFor(300);
+        List<String> acknowledged = fixture.appendAll(texts("a", 50));
+        fixture.killProcess();
+        fixture.disk.setFull(full);
+        fixture.disk.setCapacityBytes(fixture.disk.usedBytes() - 1);
+
+        fixture.open();
+        boolean canSync = full != SimDisk.Full.SYNC || reserveBytes > 0;
+        assertThat(fixture.log().durable().sequence()).isEqualTo(canSync ? 50 : 0);
+        assertThat(fixture.log().syncedOrRecoveredRecords()).isEqualTo(50);
+        assertThat(fixture.log().read(fixture.positions.getLast(), fixture.frames.getLast()))
+                .isNotNull();
+
+        fixture.disk.setCapacityBytes(Long.MAX_VALUE);
+        fixture.loop.runFor(300);
+        fixture.losePower();
+        assertThat(fixture.open().replayed).isEqualTo(acknowledged);
     }
 
     @Test
