@@ -9,8 +9,9 @@ import java.util.function.Supplier;
 
 /**
  * Limits the memory of the large values that a replica reads in one turn of the event loop (promise
- * P12). The size of a value is unknown when its read is admitted. So 400 reads of one value of 1
- * MiB, which arrive together, would otherwise put 400 MiB on the heap before the first one is sent.
+ * P12). A node admits requests by their own size, and a read is small. So 400 reads of one value of
+ * 1 MiB, which arrive together, would otherwise put 400 MiB on the heap before the first one is
+ * sent.
  */
 public final class LargeReadLimit {
 
@@ -50,6 +51,8 @@ public final class LargeReadLimit {
         if (reply instanceof Reply.Found(Cell cell) && isLarge(cell)) {
             if (bytesInThisTurn == 0) {
                 scheduler.execute(() -> bytesInThisTurn = 0);
+            } else if (!hasRoomFor(cell.valueBytes())) {
+                return NO_MEMORY; // Merged siblings are larger than each of their parts.
             }
             bytesInThisTurn += cell.valueBytes();
         }

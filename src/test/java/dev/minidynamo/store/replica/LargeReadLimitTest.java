@@ -78,6 +78,17 @@ class LargeReadLimitTest {
         assertThat(read(Key.utf8("missing"), null)).isInstanceOf(Reply.Missing.class);
     }
 
+    /** Siblings that are merged from the store and from hints are larger than each part. */
+    @Test
+    void aValueThatIsLargerThanExpectedIsRefusedAfterItIsRead() {
+        LargeReadLimit limit = new LargeReadLimit(node.environment().scheduler(), LARGE_BYTES);
+        Reply large =
+                new Reply.Found(new Cell.Live(version, new byte[LARGE_BYTES], "a/b", Cell.NEVER));
+
+        assertThat(limit.admit(() -> 100, () -> large)).isSameAs(large);
+        assertThat(limit.admit(() -> 100, () -> large)).isSameAs(LargeReadLimit.NO_MEMORY);
+    }
+
     private void useAllMemory() {
         assertThat(List.of(read(LARGE, null), read(LARGE, null)))
                 .hasOnlyElementsOfType(Reply.Found.class);
