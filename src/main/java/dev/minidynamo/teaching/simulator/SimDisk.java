@@ -273,10 +273,7 @@ public final class SimDisk implements Disk {
         return Math.max(0, freeBytes());
     }
 
-    /**
-     * Whether the disk has limited space and reports, or has reported, only at a sync that it is
-     * full.
-     */
+    /** Whether a sync can find the disk full, or one has done so and the space is still limited. */
     public boolean mayRefuseSyncs() {
         return refusedSyncWhileFull || (full == Full.SYNC && capacityBytes != Long.MAX_VALUE);
     }

@@ -92,7 +92,7 @@ final class LogWriter {
         ByteBuffer records;
         long syncNanos;
         try {
-            prepareWrite();
+            prepareWrite(batch);
             if (rotate) {
                 newSegment = rotate();
             }
@@ -118,12 +118,12 @@ final class LogWriter {
         return new Outcome(null, written, end(), syncNanos, newSegment, unsynced.newest());
     }
 
-    private void prepareWrite() throws IOException {
+    private void prepareWrite(List<QueuedRecord> batch) throws IOException {
         if (hasPartialBatch) {
             cutTail();
             hasPartialBatch = false;
         }
-        if (unsynced.bytes() > UnsyncedTail.MAX_BYTES) {
+        if (unsynced.bytes() > 0 && unsynced.bytes() + maxBytesOf(batch) > UnsyncedTail.MAX_BYTES) {
             sync();
         }
     }
@@ -142,9 +142,12 @@ final class LogWriter {
         hasPartialBatch = false;
     }
 
+    private static int maxBytesOf(List<QueuedRecord> batch) {
+        return batch.stream().mapToInt(QueuedRecord::maxFrameBytes).sum();
+    }
+
     private ByteBuffer encode(List<QueuedRecord> batch, long watermark, List<Runnable> written) {
-        ByteBuffer out =
-                ByteBuffer.allocate(batch.stream().mapToInt(QueuedRecord::maxFrameBytes).sum());
+        ByteBuffer out = ByteBuffer.allocate(maxBytesOf(batch));
         for (QueuedRecord record : batch) {
             long at = offset + out.position();
             long position = LogPosition.position(manifest.last().id(), at);

@@ -25,8 +25,8 @@ import java.util.Deque;
 final class UnsyncedTail {
 
     /**
-     * The number of unsynced bytes above which the log is synced before the {@link
-     * SyncMode.Interval} ends, because unsynced records are kept in memory.
+     * The limit of unsynced bytes, which are kept in memory. Before a batch would exceed it, the
+     * log is synced, even if the {@link SyncMode.Interval} has not ended.
      */
     static final long MAX_BYTES = 16 << 20;
 

@@ -206,11 +206,7 @@ class SegmentedLogTest {
     @ValueSource(longs = {1, 2, 3, 4})
     @DisplayName("P1, P9: acknowledged records stay readable while their sync finds the disk full")
     void recordsStayReadableWhileTheirSyncFails(long seed) {
-        LogFixture fixture = new LogFixture(seed);
-        fixture.options = fixture.options.withSync(new SyncMode.Interval(200)).withReserve(0);
-        fixture.open();
-        fixture.disk.setFull(SimDisk.Full.SYNC);
-        fixture.disk.setCapacityBytes(fixture.disk.usedBytes());
+        LogFixture fixture = logWhoseSyncsFindTheDiskFull(new LogFixture(seed));
         List<String> acknowledged = new ArrayList<>(fixture.appendAll(texts("a", 25)));
         acknowledged.addAll(fixture.appendAll(texts("b", 25)));
         fixture.disk.setFaults((operation, path, _) ->
@@ -232,11 +228,7 @@ class SegmentedLogTest {
     @ValueSource(longs = {1, 2, 3, 4})
     @DisplayName("P1, P9: records whose sync has found the disk full outlive the process")
     void recordsOutliveAKillAfterTheirSyncFailed(long seed) {
-        LogFixture fixture = new LogFixture(seed);
-        fixture.options = fixture.options.withSync(new SyncMode.Interval(200)).withReserve(0);
-        fixture.open();
-        fixture.disk.setFull(SimDisk.Full.SYNC);
-        fixture.disk.setCapacityBytes(fixture.disk.usedBytes());
+        LogFixture fixture = logWhoseSyncsFindTheDiskFull(new LogFixture(seed));
         List<String> acknowledged = fixture.appendAll(texts("a", 50));
 
         for (int kill = 0; kill < 3; kill++) {
@@ -244,6 +236,38 @@ class SegmentedLogTest {
             fixture.killProcess();
             assertThat(fixture.open().replayed).isEqualTo(acknowledged);
         }
+    }
+
+    @Test
+    @DisplayName(
+            "P1, P12: a log acknowledges no more unsynced records than a start keeps in memory")
+    void unsyncedRecordsHaveALimit() {
+        LogFixture fixture = new LogFixture(1);
+        fixture.options = fixture.options.withSegments(64 << 20, 16 << 10);
+        logWhoseSyncsFindTheDiskFull(fixture);
+        List<String> mebibyte = List.of("x".repeat(1 << 20));
+
+        long acknowledged =
+                Stream.generate(() -> fixture.appendAll(mebibyte))
+                        .limit(20)
+                        .filter(mebibyte::equals)
+                        .count();
+
+        assertThat(acknowledged).isEqualTo(15); // The frame of a record needs room too.
+        fixture.killProcess();
+        fixture.open();
+        fixture.disk.setCapacityBytes(Long.MAX_VALUE);
+        fixture.loop.runFor(300);
+        fixture.losePower();
+        assertThat(fixture.open().replayed.size()).isEqualTo(15);
+    }
+
+    private static LogFixture logWhoseSyncsFindTheDiskFull(LogFixture fixture) {
+        fixture.options = fixture.options.withSync(new SyncMode.Interval(200)).withReserve(0);
+        fixture.open();
+        fixture.disk.setFull(SimDisk.Full.SYNC);
+        fixture.disk.setCapacityBytes(fixture.disk.usedBytes());
+        return fixture;
     }
 
     static Stream<Arguments> fullDisksAtAStart() {
