@@ -203,7 +203,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
             acknowledged.merge(operation.key, version, ClientHistoryChecker::higher);
             monitor.lostWrites().acknowledged(operation.key, version, operation.quorum);
             if (outcome.rounds().strict()) {
-                strict.succeeded(operation);
+                strict.succeeded(operation, outcome.rounds());
             }
         }
     }
@@ -295,7 +295,7 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
             check(operation, cell, outcome);
         }
         if (outcome.rounds().strict() && !(outcome instanceof ReadOutcome.Unavailable)) {
-            strict.succeeded(operation);
+            strict.succeeded(operation, outcome.rounds());
         }
         if (outcome instanceof ReadOutcome.NotFound && cell == null) {
             Version held = operation.heldEverywhere;

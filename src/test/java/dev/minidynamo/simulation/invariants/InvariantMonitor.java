@@ -38,6 +38,7 @@ public final class InvariantMonitor implements SimClusterListener {
     private final DurabilityChecker durability;
     private final StoreHistoryChecker stores;
     private final TimestampChecker timestampChecker;
+    private final SnapshotWitnessTracker snapshots;
 
     public InvariantMonitor(SimCluster cluster) {
         this.cluster = cluster;
@@ -48,6 +49,7 @@ public final class InvariantMonitor implements SimClusterListener {
         this.lostWrites = new LostWriteChecker(cluster, this);
         this.heldByAll = new CommonVersionTracker(cluster, this);
         this.timestampChecker = new TimestampChecker(cluster);
+        this.snapshots = new SnapshotWitnessTracker(cluster, stores);
     }
 
     VersionContentChecker versions() {
@@ -76,6 +78,7 @@ public final class InvariantMonitor implements SimClusterListener {
     @Override
     public void restored(SimNode node) {
         lostWrites.restored(node);
+        snapshots.restored(node);
     }
 
     private void destroyed(SimNode node, List<Version> shownBefore) {
@@ -108,6 +111,10 @@ public final class InvariantMonitor implements SimClusterListener {
     /** Whether a disk was destroyed, or its node taken out of the ring. */
     boolean isLost(SimNode node) {
         return lost.get(node.index);
+    }
+
+    SnapshotWitnessTracker snapshots() {
+        return snapshots;
     }
 
     int disksLost() {
@@ -153,6 +160,7 @@ public final class InvariantMonitor implements SimClusterListener {
 
     @Override
     public void ready(SimNode node) {
+        snapshots.ready(node);
         clients().nodeReady(node);
     }
 
@@ -216,6 +224,7 @@ public final class InvariantMonitor implements SimClusterListener {
     @Override
     public void ended(SimNode node) {
         stores.ended(node);
+        snapshots.ended(node);
         clients().nodeEnded(node);
     }
 

@@ -1,5 +1,6 @@
 package dev.minidynamo.simulation.invariants;
 
+import dev.minidynamo.store.coordinator.ReplicaAnswersReport;
 import dev.minidynamo.store.model.Cell;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.Siblings;
@@ -16,7 +17,8 @@ import java.util.Map;
  * What the clients of strict requests were told, put to {@link LinearizabilityChecker}.
  *
  * <p>With {@code sync=interval(T)} a power loss takes what was acknowledged (P1), so nothing counts
- * that was told after one.
+ * that was told after one. Nor does a request count that was misled by a snapshot which no node
+ * could recognise (P13).
  */
 public final class StrictHistoryChecker {
 
@@ -40,8 +42,9 @@ public final class StrictHistoryChecker {
     }
 
     /** A strict request has written, or has found out what there is. */
-    void succeeded(RecordedOperation operation) {
-        if (monitor.unsynced().lastLossNanos() < 0) {
+    void succeeded(RecordedOperation operation, ReplicaAnswersReport rounds) {
+        if (monitor.unsynced().lastLossNanos() < 0
+                && !monitor.snapshots().hasMisled(operation.key, rounds)) {
             answers.add(
                     new Answer(
                             operation,

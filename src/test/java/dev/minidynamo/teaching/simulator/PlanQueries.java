@@ -36,6 +36,10 @@ public final class PlanQueries {
         return faults(plan).anyMatch(fault -> fault.kind() == kind);
     }
 
+    public static boolean has(SimulationPlan plan, FaultKind kind, SimNode node) {
+        return faults(plan).anyMatch(fault -> fault.kind() == kind && fault.node() == node.index);
+    }
+
     public static boolean hasSlowDiskThroughout(SimulationPlan plan, SimNode node) {
         return faults(plan)
                 .anyMatch(fault ->
