@@ -207,6 +207,7 @@ public class QuorumCoordinator {
                 key,
                 options.mode(),
                 failureDetector::liveness,
+                node -> failureDetector.peer(node).possibleDataLosses(),
                 limits.fallbackAfterMillis());
     }
 

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -29,7 +30,11 @@ final class ReplicaSelector {
     private final boolean keepsSiblings;
     private final QuorumMode mode;
     private final Function<NodeId, Liveness> liveness;
+    private final ToLongFunction<NodeId> possibleDataLosses;
     private final long fallbackAfterMillis;
+
+    /** The value of {@link #possibleDataLosses} for each owner when the request began. */
+    private final long[] lossesAtStart;
 
     /** Looks the key up on the ring as it is now. */
     ReplicaSelector(
@@ -38,6 +43,7 @@ final class ReplicaSelector {
             Key key,
             QuorumMode mode,
             Function<NodeId, Liveness> liveness,
+            ToLongFunction<NodeId> possibleDataLosses,
             long fallbackAfterMillis) {
         this.self = self;
         this.preferenceList = ring.preferenceList(key);
@@ -45,7 +51,9 @@ final class ReplicaSelector {
         this.keepsSiblings = ring.keepsSiblings(key);
         this.mode = mode;
         this.liveness = liveness;
+        this.possibleDataLosses = possibleDataLosses;
         this.fallbackAfterMillis = fallbackAfterMillis;
+        this.lossesAtStart = owners().stream().mapToLong(possibleDataLosses).toArray();
     }
 
     /** Returns the coordinator, which need not be an owner. */
@@ -123,6 +131,11 @@ final class ReplicaSelector {
         fallbacks.removeIf(this::isDown);
         fallbacks.sort(Comparator.comparing(this::isSuspected));
         return fallbacks.isEmpty() ? null : new RoundParticipant(fallbacks.removeFirst(), owner);
+    }
+
+    /** Whether an owner may have lost data since the request began. */
+    boolean mayHaveLostData(NodeId owner) {
+        return possibleDataLosses.applyAsLong(owner) != lossesAtStart[owners().indexOf(owner)];
     }
 
     private boolean isDown(NodeId node) {

@@ -35,7 +35,8 @@ import java.util.function.Predicate;
  *
  * <p>In a strict request, a replica counts only if it has also returned its previous copy. Example:
  * n3 has just lost its disk. It stores the write, but lacks the writes before it, so it does not
- * count (P5).
+ * count (P5). A replica also stops counting if it restarts during the request. It may have lost the
+ * write, and caught up with owners that had not stored it yet.
  */
 sealed class WriteRound extends RequestRound permits SiblingWriteRound {
 
@@ -142,13 +143,17 @@ sealed class WriteRound extends RequestRound permits SiblingWriteRound {
         RoundParticipant inRead = inPrecedingRead(node);
         return inRead == null
                 ? node.hasStored()
-                : inRead.hasReportedCopy() && (node.hasStored() || inRead.holds(write.cell()));
+                : inRead.hasReportedCopy()
+                        && !replicas.mayHaveLostData(node.id)
+                        && (node.hasStored() || inRead.holds(write.cell()));
     }
 
     private boolean mayFillPlace(RoundParticipant node) {
         RoundParticipant inRead = inPrecedingRead(node);
         boolean open = !node.hasFailed() || mayStillGetFallback(node);
-        return open && (inRead == null || !inRead.hasFailed());
+        return inRead == null
+                ? open
+                : open && !inRead.hasFailed() && !replicas.mayHaveLostData(node.id);
     }
 
     private @Nullable RoundParticipant inPrecedingRead(RoundParticipant node) {

@@ -57,6 +57,7 @@ public final class PeerState {
     private long ringFingerprint;
     private RecordCountWatermark watermark = RecordCountWatermark.NONE;
     private @Nullable RecordCountWatermark watermarkSeen;
+    private long possibleDataLosses;
     private boolean blank;
     private boolean seenBlank;
 
@@ -83,7 +84,11 @@ public final class PeerState {
                 header.timestamp() > markTimestamp ? watermark : RecordCountWatermark.NONE;
         markTimestamp = header.timestamp();
         ringFingerprint = header.ringFingerprint();
+        boolean answeredReads = mayAnswer;
         mayAnswer = !header.watermark().equals(RecordCountWatermark.NONE);
+        if (answeredReads && (!mayAnswer || !header.watermark().covers(before))) {
+            possibleDataLosses++;
+        }
         watermark = mayAnswer ? header.watermark() : watermark;
         return duplicateDetector.observe(process, before, header.watermark(), nowNanos);
     }
@@ -106,6 +111,14 @@ public final class PeerState {
      */
     public @Nullable RecordCountWatermark watermarkSeen() {
         return watermarkSeen;
+    }
+
+    /**
+     * Counts how often the peer has reported less data than before, or has stopped answering reads,
+     * as it does after each start.
+     */
+    public long possibleDataLosses() {
+        return possibleDataLosses;
     }
 
     /** Whether the peer had no data and could not answer reads at its last heartbeat. */

@@ -118,6 +118,7 @@ class RequestRoundTest {
                 KEY,
                 mode,
                 node -> down.contains(letter(node)) ? Liveness.DOWN : Liveness.UP,
+                _ -> 0,
                 SILENCE_MILLIS);
     }
 
