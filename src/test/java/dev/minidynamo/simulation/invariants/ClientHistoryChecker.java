@@ -303,7 +303,8 @@ public final class ClientHistoryChecker implements SimClients.Invoker {
                     held == null
                             || mayBeReaped(operation.key, held)
                             || lostPower(operation)
-                            || comesFromHiddenLoss(outcome),
+                            || comesFromHiddenLoss(outcome)
+                            || monitor.snapshots().hasMisled(operation.key, outcome.rounds()),
                     "P3",
                     () -> "never there, though all owners held " + held + ": " + operation);
         }
