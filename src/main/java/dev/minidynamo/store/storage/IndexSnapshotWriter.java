@@ -2,6 +2,7 @@ package dev.minidynamo.store.storage;
 
 import dev.minidynamo.store.ports.Clock;
 import dev.minidynamo.store.ports.DiskFile;
+import dev.minidynamo.store.ports.DiskFullException;
 import dev.minidynamo.store.ports.DiskWorker;
 import dev.minidynamo.store.ports.NodeEnvironment;
 import dev.minidynamo.store.storage.wal.LogPosition;
@@ -148,7 +149,16 @@ final class IndexSnapshotWriter {
         void applyTo(DiskFile file) throws IOException;
     }
 
+    /**
+     * Applies an operation to the new file, then runs {@code next}. Abandons the snapshot if the
+     * disk is full: any free space then comes from the reserve, and deletes, compaction and the
+     * removal of delivered hints need it (P9).
+     */
     private void submit(FileOperation operation, Runnable next) {
+        if (log.isSpaceShort()) {
+            abandon(new DiskFullException("the disk is full"));
+            return;
+        }
         worker.submit(
                 () -> {
                     try (DiskFile file = environment.disk().open(path + ".tmp")) {

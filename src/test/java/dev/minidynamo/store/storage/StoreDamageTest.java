@@ -239,6 +239,25 @@ class StoreDamageTest {
     }
 
     @Test
+    @DisplayName("P9: a snapshot does not take the space of the reserve")
+    void aSnapshotDoesNotTakeTheSpaceOfTheReserve() {
+        fixture.fill(60, 1);
+        fixture.loop.runFor(3000);
+        fixture.disk.setCapacityBytes(fixture.disk.usedBytes());
+        for (int i = 0; i < 60; i++) {
+            fixture.apply("k" + i, tombstone(1000 + i));
+        }
+        assertThat(fixture.disk.paths()).doesNotContain("kv/reserve");
+
+        assertThat(fixture.snapshot()).isEqualTo("The snapshot failed: the disk is full");
+        assertThat(fixture.disk.paths()).doesNotContain("kv/snapshot", "kv/snapshot.tmp");
+
+        fixture.disk.setCapacityBytes(Long.MAX_VALUE);
+        fixture.loop.runFor(3000);
+        assertThat(fixture.snapshot()).startsWith("Wrote a snapshot");
+    }
+
+    @Test
     @DisplayName("P11: what a lost segment held stays in doubt until it has been fetched again")
     void theKeysOfALostSegmentStayUnreliableOverTwoStarts() {
         fixture.fill(300, 1);
