@@ -29,19 +29,41 @@ import java.util.stream.Stream;
 class ReplayIT extends DashboardFixture {
 
     private static final Pattern KILLED = Pattern.compile("n2 is killed\\.");
-    private static final Pattern KEPT =
-            Pattern.compile("n2 has not stored lunch = pizza, so n[13] keeps it as a hint for n2.");
-    private static final Pattern DELIVERED =
-            Pattern.compile("n[13] delivers its hint to n2, which \\w+ has lunch = pizza.");
 
-    /** Writes soup and then, while n2 is being killed, pizza; waits until n2 is back and has it. */
-    private static void killDuringAWrite() {
-        cluster.put("n1", "lunch", "soup");
+    /**
+     * Keeps a key at twelve requests, up to which each hint has its own step. A replay folds the
+     * steps of a busier key, and a node under load stops taking notes about most keys.
+     */
+    private static final int MAX_WRITES_DURING_KILL = 10;
+
+    private static Pattern kept(String key) {
+        return Pattern.compile(
+                "n2 has not stored " + key + " = pizza, so n[13] keeps it as a hint for n2.");
+    }
+
+    private static Pattern delivered(String key) {
+        return Pattern.compile(
+                "n[13] delivers its hint to n2, which \\w+ has " + key + " = pizza.");
+    }
+
+    /**
+     * Writes soup and then, while n2 is being killed, pizza; waits until n2 is back and has it.
+     *
+     * @param key a key that no other test uses, because a replay also shows their requests
+     */
+    private static void killDuringAWrite(String key) throws InterruptedException {
+        cluster.put("n1", key, "soup");
         Thread kill = Thread.ofPlatform().start(() -> cluster.kill("n2"));
-        while (kill.isAlive()) {
-            cluster.put("n1", "lunch", "pizza");
+        for (int i = 0; i < MAX_WRITES_DURING_KILL && kill.isAlive(); i++) {
+            cluster.put("n1", key, "pizza");
         }
-        cluster.put("n1", "lunch", "pizza");
+        kill.join();
+        // n2 may have stored all earlier writes, but it certainly misses this one.
+        cluster.put("n1", key, "pizza");
+        // The client can get its answer before the hint is stored.
+        cluster.await(
+                "the replay shows the hint",
+                () -> steps("?key=" + key).stream().anyMatch(kept(key).asPredicate()));
         cluster.restart("n2");
         cluster.await(
                 "the hint is delivered",
@@ -53,8 +75,8 @@ class ReplayIT extends DashboardFixture {
     }
 
     @Test
-    void theReplayNamesTheDeadNodeTheHintAndItsDeliveryInThisOrder() {
-        killDuringAWrite();
+    void theReplayNamesTheDeadNodeTheHintAndItsDeliveryInThisOrder() throws Exception {
+        killDuringAWrite("lunch");
         List<String> steps = steps("?key=lunch");
         assertThat(String.join("\n", steps))
                 .containsSubsequence(
@@ -64,8 +86,8 @@ class ReplayIT extends DashboardFixture {
                         "delivers its hint to n2");
         assertThat(steps)
                 .anyMatch(KILLED.asPredicate())
-                .anyMatch(KEPT.asPredicate())
-                .anyMatch(DELIVERED.asPredicate());
+                .anyMatch(kept("lunch").asPredicate())
+                .anyMatch(delivered("lunch").asPredicate());
     }
 
     @Test
@@ -127,8 +149,8 @@ class ReplayIT extends DashboardFixture {
     }
 
     @Test
-    void aPersonFindsTheHintWithTheKeyboardAlone() {
-        killDuringAWrite();
+    void aPersonFindsTheHintWithTheKeyboardAlone() throws Exception {
+        killDuringAWrite("brunch");
         DashboardPage dashboard =
                 live(
                         new Browser.NewContextOptions()
@@ -143,12 +165,9 @@ class ReplayIT extends DashboardFixture {
         seen(page.locator("#title")).hasText("What happened?");
         seen(page.locator("#sentence")).hasText(KILLED);
         assertThat(violations(page)).isEmpty();
-        for (Pattern wanted : List.of(KILLED, KEPT, DELIVERED)) {
-            stepTo(page, wanted);
-            if (wanted == KEPT) {
-                seen(page.locator(".stage .hint")).containsText("for n2: pizza");
-            }
-        }
+        stepTo(page, kept("brunch"));
+        seen(page.locator(".stage .hint")).containsText("for n2: pizza");
+        stepTo(page, delivered("brunch"));
         seen(page.locator("#clock")).hasText(Pattern.compile("\\d\\d:\\d\\d:\\d\\d\\.\\d{3}"));
     }
 
