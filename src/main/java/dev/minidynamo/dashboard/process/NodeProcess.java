@@ -155,6 +155,12 @@ public final class NodeProcess implements NodeProcessControl {
 
     @Override
     public synchronized NodeProcessView act(Action action) {
+        // The process may have ended since the last tick. Its handle knows this first.
+        if (process != null
+                && !process.toHandle().isAlive()
+                && awaitExit(process, SIGNAL_TIMEOUT)) {
+            onExit(process);
+        }
         switch (action) {
             case KILL -> {
                 Process current = requireRunning("killed");

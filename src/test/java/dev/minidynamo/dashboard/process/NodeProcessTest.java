@@ -116,6 +116,20 @@ class NodeProcessTest {
     }
 
     @Test
+    void aCrashJustBeforeARestartIsReportedAsACrash() {
+        ProcessHandle crashing = up();
+        crashing.destroyForcibly();
+        crashing.onExit().join();
+        events.clear();
+
+        node.act(Action.RESTART);
+
+        assertThat(events)
+                .extracting(NodeProcessEvent::state)
+                .containsExactly(ProcessState.CRASHED, ProcessState.STARTING);
+    }
+
+    @Test
     void aNodeThatHasLeftTheRingIsNotStartedAgain() {
         NodeProcess leaving = process("exit 0");
         leaving.start();
@@ -355,6 +369,11 @@ class NodeProcessTest {
 
         WindowsProcess(Process real) {
             this.real = real;
+        }
+
+        @Override
+        public ProcessHandle toHandle() {
+            return real.toHandle();
         }
 
         @Override
