@@ -155,7 +155,8 @@ public final class NodeProcess implements NodeProcessControl {
 
     @Override
     public synchronized NodeProcessView act(Action action) {
-        // The process may have ended since the last tick. Its handle knows this first.
+        // Report an exit since the last tick as a crash, not as the result of this action.
+        // The handle asks the operating system, while Process.isAlive() may lag behind.
         if (process != null
                 && !process.toHandle().isAlive()
                 && awaitExit(process, SIGNAL_TIMEOUT)) {
