@@ -119,15 +119,9 @@ class PageController {
     }
 
     @GetMapping("/")
-    String index(
-            ConsoleFields fields,
-            PlanQuery plan,
-            KeyListQuery keyList,
-            HintListQuery hintList,
-            Model model) {
+    String index(ConsoleFields fields, PlanQuery plan, HintListQuery hintList, Model model) {
         plan(plan, model);
         lookup(fields, model);
-        keys(keyList, model);
         hints(hintList, model);
         Key chosen = choose(fields);
         if (chosen != null && !poller.snapshot().copies().covers(chosen)) {
@@ -211,7 +205,6 @@ class PageController {
         poller.look();
         table(fields, model);
         lookup(fields, model);
-        keys(new KeyListQuery("", ""), model);
         return "index";
     }
 

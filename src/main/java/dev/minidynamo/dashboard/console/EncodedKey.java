@@ -42,6 +42,20 @@ public record EncodedKey(String text, String encoded) {
         return Key.of(URLDecoder.decode(encoded, ISO_8859_1).getBytes(ISO_8859_1));
     }
 
+    /** Returns the text for display; see {@link VisibleKeyText}. */
+    public String visible() {
+        try {
+            return VisibleKeyText.of(key());
+        } catch (IllegalArgumentException noKey) {
+            return text;
+        }
+    }
+
+    /** Returns the address of the key on the page Keys, relative to the dashboard. */
+    public String address() {
+        return "keys?key=" + encoded;
+    }
+
     /** Percent-encodes a text for a query. */
     public static String encode(String text) {
         return encode(text, StandardCharsets.UTF_8);

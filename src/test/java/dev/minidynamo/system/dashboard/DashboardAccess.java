@@ -51,11 +51,6 @@ abstract class DashboardAccess {
         DashboardPage page = live();
         page.succeed("put", "focused", "value");
         seen(page.find("#console button[value=put]")).isFocused();
-
-        page.find("#keys-prefix").fill("focused");
-        page.find("#keys-prefix").press("Enter");
-        seen(page.find("#keys-result a[data-lookup]")).hasCount(1);
-        seen(page.find("#keys-prefix")).isFocused();
     }
 
     @Test

@@ -118,30 +118,13 @@ class DashboardFaultDisplayIT extends DashboardFixture {
     }
 
     @Test
-    void aLookupAndTheKeyListGoOnLiving() {
+    void aLookupGoesOnLiving() {
         DashboardPage page = live();
-        page.find("#keys-prefix").fill("living");
-        page.find("#keys-prefix").press("Enter");
         page.lookUp("living");
         page.find("#lookup").scrollIntoViewIfNeeded();
         seen(page.find("#lookup-result [data-answer=missing]")).hasCount(3);
         cluster.put("n2", "living", "value");
         seen(page.find("#lookup-result [data-answer=newest]")).hasCount(3);
-        page.find("#keys").scrollIntoViewIfNeeded();
-        seen(page.find("#keys-result a[data-lookup]")).hasText("living");
-    }
-
-    @Test
-    void aListThatBeginsWithDeletedKeysShowsTheOthers() {
-        for (int i = 0; i < 40; i++) {
-            cluster.put("n1", "list-%02d".formatted(i), "value");
-            cluster.send("DELETE", cluster.url("n1") + "/kv/list-%02d".formatted(i), null);
-        }
-        cluster.put("n1", "list-zz", "value");
-        DashboardPage page = live();
-        page.find("#keys-prefix").fill("list-");
-        page.find("#keys-prefix").press("Enter");
-        seen(page.find("#keys-result a[data-lookup]")).hasText("list-zz");
     }
 
     @Test

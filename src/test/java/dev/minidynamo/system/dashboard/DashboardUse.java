@@ -13,17 +13,13 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /** What users do on the dashboard: keys, faults and events. */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class DashboardUse {
 
     private static final String ODD = "<img src=x onerror=alert(1)>\"'&amp; \u00e9 \ud83e\udd84";
@@ -32,23 +28,6 @@ abstract class DashboardUse {
     private static final int CONNECTIONS_OF_A_BROWSER = 6;
 
     private static final int MAX_VALUE_BYTES = 1 << 20;
-
-    @Test
-    @Order(1)
-    void anEmptyClusterSaysWhatToDoAndItsKeysAreListedPageByPage() {
-        DashboardPage page = live();
-        Locator rows = page.find("#keys-result tbody tr");
-        seen(page.find("#keys-result .empty")).hasText("No keys yet.");
-
-        page.find("#keys-result").getByText("Load 100 sample keys").click();
-        seen(page.find("#toasts")).containsText("100 of 100 sample keys were stored.");
-        seen(rows.first()).containsText("sample:000");
-        seen(rows.last()).containsText("sample:024");
-        page.find("#keys-result").getByText("Next page").click();
-
-        seen(rows.first()).containsText("sample:025");
-        seen(rows).hasCount(25);
-    }
 
     @Test
     void theFreshPageIsLiveAndShowsTheWholeCluster() {
@@ -156,12 +135,6 @@ abstract class DashboardUse {
         page.succeed("put", ODD, ODD);
         page.operate("get", ODD, "");
         seen(page.result().locator(".value")).hasText(ODD);
-        page.find("#keys-prefix").fill("<img");
-        page.find("#keys-prefix").press("Enter");
-        Locator listed = page.find("#keys-result a[data-lookup]");
-        seen(listed).hasCount(1);
-        seen(listed).hasText(ODD);
-        listed.press("Enter");
 
         seen(page.find("#console-key")).hasValue(ODD);
         seen(page.find("#copies [data-shown] .copy").first()).hasText(ODD);
@@ -364,11 +337,7 @@ abstract class DashboardUse {
         String url = cluster.url("n1") + "/kv?key=odd-%FF%00";
         assertThat(cluster.send("PUT", url, "bytes").statusCode()).isEqualTo(204);
         DashboardPage page = live();
-        page.find("#keys-prefix").fill("odd-");
-        page.find("#keys-prefix").press("Enter");
-        Locator listed = page.find("#keys-result a[data-lookup]");
-        seen(listed).hasCount(1);
-        listed.press("Enter");
+        page.find("#copies a[data-encoded='odd-%FF%00']").press("Enter");
 
         seen(page.find("#lookup-result [data-answer=newest]").first()).isVisible();
         page.find("#console button[value=get]").press("Enter");
