@@ -1,8 +1,13 @@
 package dev.minidynamo.cli.launch;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import dev.minidynamo.system.support.RealProcess;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -19,7 +24,9 @@ public final class CachedProgram {
         if (options == null) {
             String packed = RealProcess.jar().toString();
             Path jar = Objects.requireNonNull(UnpackedProgramCache.unpackedJar(packed));
-            try {
+            // The other JVM of the tests waits here, instead of creating the cache too.
+            try (FileChannel file = FileChannel.open(Path.of(packed + ".lock"), CREATE, WRITE);
+                    FileLock _ = file.lock()) {
                 new JvmClassCache(jar).create();
             } catch (IOException e) {
                 throw new IllegalStateException("The start cache was not created.", e);

@@ -86,8 +86,8 @@ class ClusterIT {
                         "{\"key\":\"cat\",\"tombstone\":true,\"ts\":" + nextYear + "}",
                         "Content-Type",
                         "application/json");
-        assertThat(answer.statusCode()).isGreaterThanOrEqualTo(400);
-        assertThat(answer.body()).contains("ahead");
+        assertThat(answer.statusCode()).isEqualTo(503);
+        assertThat(answer.body()).contains("refused the request: CLOCK_AHEAD");
         assertThat(cluster.get("n1", "cat")).isEqualTo("miaow");
         assertThat(cluster.put("n2", "cat", "purr")).isEqualTo(204);
         assertThat(cluster.get("n3", "cat")).isEqualTo("purr");
@@ -95,7 +95,7 @@ class ClusterIT {
 
     /** P1 and P3: a node dies in the middle of writing, then all do. */
     @Test
-    @Order(Integer.MAX_VALUE)
+    @Order(Integer.MAX_VALUE - 1)
     void noAcknowledgedKeyIsLostWhenOneNodeAndThenAllAreKilled() throws Exception {
         KeysWrittenOnce keys = new KeysWrittenOnce(cluster);
         Set<String> failedThroughSurvivors = new ConcurrentSkipListSet<>();
@@ -121,7 +121,14 @@ class ClusterIT {
         keys.areAllThere();
 
         cluster.ids().forEach(cluster::kill);
-        cluster.ids().forEach(cluster::restart);
+        cluster.startAll();
         keys.areAllThere();
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void aNodeThatIsAskedToStopEndsWithTheStatusOfTheSignal() {
+        cluster.process("n1").handle().destroy();
+        assertThat(cluster.process("n1").exitStatus()).isEqualTo(143);
     }
 }

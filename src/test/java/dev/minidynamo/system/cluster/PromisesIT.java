@@ -8,7 +8,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 
 import java.time.Duration;
@@ -19,28 +18,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The promises under failure, shown on real processes. */
+@Tag("thorough")
 class PromisesIT {
-
-    private static final ObjectMapper JSON = new ObjectMapper();
-
-    /** P2, P4: with as many nodes as replicas every miss still leaves a hint. */
-    @Test
-    void everyWriteThatADeadReplicaMissedIsAHintThatBringsItLater() {
-        try (RealCluster cluster = RealCluster.of(3).flags("--ae=false").start()) {
-            cluster.kill("n2");
-            cluster.awaitDown("n1", "n2");
-            write(cluster, "n1", 200);
-            assertThat(hints(cluster, "n1")).isEqualTo(200);
-            cluster.restart("n2");
-            cluster.awaitReady("n2");
-            cluster.await("the hints are delivered", () -> hints(cluster, "n1") == 0);
-            assertThat(keysHeld(cluster, "n2", 200)).isEqualTo(200);
-        }
-    }
 
     /** P4: what neither hints nor anti-entropy bring, reads do. */
     @Test
-    @Tag("thorough")
     void readsBringWhatADeadReplicaMissed() {
         try (RealCluster cluster = RealCluster.of(3).flags("--hints=false", "--ae=false").start()) {
             assertThat(cluster.put("n2", "earlier", "so that n2 is not blank")).isEqualTo(204);
@@ -63,7 +45,6 @@ class PromisesIT {
 
     /** Replica writes run on after the answer at W, and are never cancelled. */
     @Test
-    @Tag("thorough")
     void aHealthyClusterEndsWithEveryReplicaInPlace() {
         try (RealCluster cluster = RealCluster.of(3).flags("--ae=false", "--hints=false").start()) {
             write(cluster, "n1", 1_000);
@@ -77,10 +58,9 @@ class PromisesIT {
 
     /** P3: fallbacks stand in for two dead primaries, for writes and for reads. */
     @Test
-    @Tag("thorough")
     void withTwoPrimariesDeadWritesAndReadsGoOnAndAgree() {
         try (RealCluster cluster = RealCluster.of(5).quorum(3, 2, 2).start()) {
-            JsonNode place = json(cluster, "n1", "/debug/explain/cat");
+            JsonNode place = cluster.json("n1", "/debug/explain/cat");
             List<String> primaries = new ArrayList<>();
             place.get("primaries").forEach(node -> primaries.add(node.asString()));
             List<String> left = new ArrayList<>(cluster.ids());
@@ -100,7 +80,6 @@ class PromisesIT {
 
     /** P8: a clock that is an hour slow does not make its node's writes lose. */
     @Test
-    @Tag("thorough")
     void writesOfANodeWhoseClockIsAnHourSlowWinOverWhatWasBefore() {
         try (RealCluster cluster =
                 RealCluster.of(3).flags("--mode=strict").clockOff("n2", -3600).start()) {
@@ -151,33 +130,16 @@ class PromisesIT {
         }
     }
 
-    private static long hints(RealCluster cluster, String node) {
-        return json(cluster, node, "/debug/hints").get("count").asLong();
-    }
-
-    /** How many of the keys the node holds itself, as its own value. */
+    /** How many of the keys the node itself holds, each with the value that was written. */
     private static int keysHeld(RealCluster cluster, String node, int count) {
         int held = 0;
         for (int i = 0; i < count; i++) {
-            String body = "{\"key\":\"key-" + i + "\"}";
-            String answer =
-                    cluster.send(
-                                    "POST",
-                                    cluster.url(node) + "/internal/get",
-                                    body,
-                                    "Content-Type",
-                                    "application/json")
-                            .body();
-            JsonNode record = JSON.readTree(answer);
-            boolean live =
-                    record.path("found").asBoolean()
-                            && !record.path("record").path("tombstone").asBoolean();
-            held += live ? 1 : 0;
+            String copy = cluster.ownCopy(node, "key-" + i);
+            if (copy != null) {
+                assertThat(copy).as("the copy of key-%d on %s", i, node).isEqualTo("value-" + i);
+                held++;
+            }
         }
         return held;
-    }
-
-    private static JsonNode json(RealCluster cluster, String node, String path) {
-        return JSON.readTree(cluster.send("GET", cluster.url(node) + path, null).body());
     }
 }

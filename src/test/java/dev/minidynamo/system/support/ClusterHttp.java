@@ -7,6 +7,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -60,6 +61,20 @@ final class ClusterHttp {
             throw new AssertionError(answer.statusCode() + " for " + key + ": " + answer.body());
         }
         return answer.body();
+    }
+
+    /** The value that a node itself stores, or null if it has none or a tombstone. */
+    @Nullable String ownCopy(String node, String key) {
+        String query = JsonMapper.shared().writeValueAsString(Map.of("key", key));
+        HttpResponse<String> answer = requests.send("POST", node + "/internal/get", query);
+        if (answer.statusCode() != 200) {
+            throw new AssertionError(answer.statusCode() + " for " + key + ": " + answer.body());
+        }
+        JsonNode record = JsonMapper.shared().readTree(answer.body()).path("record");
+        if (record.isMissingNode() || record.get("tombstone").asBoolean()) {
+            return null;
+        }
+        return new String(record.get("value").binaryValue(), StandardCharsets.UTF_8);
     }
 
     /** The sum of a metric over all its labels and these nodes. */

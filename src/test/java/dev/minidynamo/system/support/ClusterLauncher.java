@@ -13,6 +13,9 @@ import java.util.TreeSet;
 /** Starts the processes of a {@link RealCluster}; each has its log in the cluster's folder. */
 final class ClusterLauncher {
 
+    /** The Java option that starts JaCoCo, in the profile {@code coverage}. */
+    private static final String COVERAGE_AGENT = System.getProperty("coverageAgent", "");
+
     private final ClusterPlan plan;
     private final Path folder;
     private final Map<String, String> joined = new TreeMap<>();
@@ -62,6 +65,15 @@ final class ClusterLauncher {
                 plan.jvmFlags, program(plan.jar), arguments, environment("agent"), log("agent"));
     }
 
+    /** Ends a node at the end of a test. JaCoCo saves its data only in an orderly shutdown. */
+    static void end(RealProcess node) {
+        if (COVERAGE_AGENT.isEmpty()) {
+            node.kill();
+        } else {
+            node.terminate();
+        }
+    }
+
     /** What runs another jar, or the one under test if that is null. */
     private static List<String> program(@Nullable Path jar) {
         return jar == null ? RealProcess.unpacked() : List.of("-jar", jar.toString());
@@ -70,6 +82,10 @@ final class ClusterLauncher {
     private Map<String, String> environment(String process) {
         Map<String, String> environment = new TreeMap<>(plan.environment);
         environment.putAll(plan.ownEnvironment.getOrDefault(process, Map.of()));
+        if (!COVERAGE_AGENT.isEmpty()) { // a dashboard passes this variable on to its nodes
+            environment.merge(
+                    "JAVA_TOOL_OPTIONS", COVERAGE_AGENT, (own, agent) -> own + " " + agent);
+        }
         return environment;
     }
 

@@ -2,6 +2,9 @@ package dev.minidynamo.system.support;
 
 import org.jspecify.annotations.Nullable;
 
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
@@ -17,8 +20,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * A cluster of real processes, started from the packaged jar on free ports and in a folder of its
- * own, both gone after {@link #close}.
+ * A cluster of real processes, started from the program under test on free ports and in a folder of
+ * its own, both gone after {@link #close}.
  *
  * <p>The nodes are either processes of this test ({@link ClusterPlan#start}), or an agent's with
  * its dashboard ({@link ClusterPlan#startWithDashboard}), where they are steered by HTTP as a user
@@ -73,9 +76,7 @@ public final class RealCluster implements AutoCloseable {
         RealCluster cluster = new RealCluster(plan);
         cluster.closeIfFailing(() -> {
             cluster.ids().forEach(id -> plan.data.accept(id, cluster.launcher.data(id)));
-            cluster.ports.keySet().forEach(cluster::launch);
-            cluster.ports.keySet().forEach(cluster::awaitReady);
-            cluster.ports.keySet().forEach(cluster::awaitAcquainted);
+            cluster.startAll();
         });
         return cluster;
     }
@@ -160,6 +161,13 @@ public final class RealCluster implements AutoCloseable {
         awaitReady(id);
     }
 
+    /** Starts all nodes at once, after all have ended, and waits until they see each other. */
+    public void startAll() {
+        ports.keySet().forEach(this::launch);
+        ports.keySet().forEach(this::awaitReady);
+        ports.keySet().forEach(this::awaitAcquainted);
+    }
+
     /**
      * Stops a cluster that was started with its dashboard, gives the nodes of nodes.json other
      * ports, and starts it again.
@@ -207,8 +215,8 @@ public final class RealCluster implements AutoCloseable {
         await(id + " is ready", () -> ready(id));
     }
 
-    /** A node is ready before it has heard of the others. */
-    private void awaitAcquainted(String id) {
+    /** Waits until a node has heard of all others; it is ready before that. */
+    public void awaitAcquainted(String id) {
         await(id + " sees that all are up", () -> http.nodesUp(url(id)) == ports.size());
     }
 
@@ -228,7 +236,7 @@ public final class RealCluster implements AutoCloseable {
         return http.isReady(url(id));
     }
 
-    /** Waits for a condition, at most a minute; the failure carries what the nodes printed. */
+    /** Waits for a condition, at most a minute. */
     public void await(String what, BooleanSupplier condition) {
         await(what, TIMEOUT, condition);
     }
@@ -237,8 +245,7 @@ public final class RealCluster implements AutoCloseable {
         long deadline = System.nanoTime() + timeout.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > deadline) {
-                throw new AssertionError(
-                        "Not within " + timeout.toSeconds() + " s: " + what + "\n" + folder.logs());
+                throw new AssertionError("Not within " + timeout.toSeconds() + " s: " + what);
             }
             LockSupport.parkNanos(LOOK_AGAIN_MILLIS * 1_000_000);
         }
@@ -252,6 +259,16 @@ public final class RealCluster implements AutoCloseable {
     /** The value that a node answers, or null for a 404; any other status fails. */
     public @Nullable String get(String id, String key) {
         return http.get(url(id), key);
+    }
+
+    /** The value that a node itself stores, or null. Unlike a read, this repairs nothing. */
+    public @Nullable String ownCopy(String id, String key) {
+        return http.ownCopy(url(id), key);
+    }
+
+    /** The answer of a node to a GET of this path. */
+    public JsonNode json(String id, String path) {
+        return JsonMapper.shared().readTree(send("GET", url(id) + path, null).body());
     }
 
     /**
@@ -339,7 +356,7 @@ public final class RealCluster implements AutoCloseable {
         if (agent != null) {
             agent.terminate();
         }
-        processes.values().forEach(RealProcess::kill);
+        processes.values().forEach(ClusterLauncher::end);
         try {
             folder.remove();
         } catch (IOException e) {

@@ -1,5 +1,7 @@
 package dev.minidynamo.system.support;
 
+import dev.minidynamo.FailedTestOutput;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -11,19 +13,28 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The folder of one {@link RealCluster}. */
 public final class RealFolder {
 
     private static final int SHOWN_CHARACTERS = 4000;
-    private static final int FIRST_PORT = 20_000;
-    private static final int LAST_PORT = 32_000;
+    private static final int PORTS_PER_FORK = 6_000;
+
+    /**
+     * Two JVMs run the tests side by side. Each has its own ports, so that neither takes the port
+     * of a node that the other one has killed.
+     */
+    private static final int FIRST_PORT =
+            20_000 + Integer.getInteger("fork", 0) % 2 * PORTS_PER_FORK;
 
     private final Path path;
+    private final Supplier<String> logs = this::logs;
 
     private RealFolder(Path path) {
         this.path = path;
+        FailedTestOutput.opened(logs);
     }
 
     public static RealFolder create() {
@@ -41,7 +52,7 @@ public final class RealFolder {
     public static List<Integer> freePorts(int count) {
         Set<Integer> free = new LinkedHashSet<>();
         while (free.size() < count) {
-            int port = ThreadLocalRandom.current().nextInt(FIRST_PORT, LAST_PORT);
+            int port = ThreadLocalRandom.current().nextInt(FIRST_PORT, FIRST_PORT + PORTS_PER_FORK);
             if (isFree(port)) {
                 free.add(port);
             }
@@ -97,6 +108,7 @@ public final class RealFolder {
     }
 
     public void remove() throws IOException {
+        FailedTestOutput.closed(logs);
         try (Stream<Path> files = Files.walk(path)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(file);

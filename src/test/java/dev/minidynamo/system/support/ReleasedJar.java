@@ -1,6 +1,6 @@
 package dev.minidynamo.system.support;
 
-import org.junit.jupiter.api.Assumptions;
+import dev.minidynamo.ExternalProgram;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +25,11 @@ public enum ReleasedJar {
 
     private static final Path FOLDER = Path.of("target", "released").toAbsolutePath();
 
+    /** In Maven's local repository, so that the jars survive {@code clean} and serve all clones. */
+    private static final Path CACHE =
+            Path.of(System.getProperty("localRepository", "target"), "dev/minidynamo/released")
+                    .toAbsolutePath();
+
     private final String commit;
     private final String built;
     private final String option;
@@ -37,16 +42,16 @@ public enum ReleasedJar {
 
     /** Builds the jar unless it is there; takes about a minute. */
     public Path get() throws IOException, InterruptedException {
-        Path jar = FOLDER.resolve(commit + ".jar");
+        Path jar = CACHE.resolve(commit + ".jar");
         if (Files.exists(jar)) {
             return jar;
         }
         Files.createDirectories(FOLDER);
-        Assumptions.assumeTrue(
-                runs("git", "cat-file", "-e", commit + "^{commit}"),
-                "This copy has no commit "
-                        + commit
-                        + ", from which the released version is built: git fetch --unshallow");
+        ExternalProgram.GIT.require();
+        if (!runs("git", "cat-file", "-e", commit + "^{commit}")) {
+            return ExternalProgram.missing(
+                    "the history of this repository (git fetch --unshallow)");
+        }
         System.out.println("upgrade: building the released version, " + commit);
         Path source = Files.createTempDirectory(FOLDER, "source-");
         must("git", "clone", "--quiet", "--shared", "--no-checkout", ".", source.toString());
@@ -60,7 +65,9 @@ public enum ReleasedJar {
                 "--file=" + source,
                 "package");
         Path made = source.resolve(built).resolve("mini-dynamo.jar");
-        return Files.move(made, jar, StandardCopyOption.ATOMIC_MOVE);
+        Path copy = Files.createTempFile(Files.createDirectories(CACHE), commit, ".part");
+        Files.copy(made, copy, StandardCopyOption.REPLACE_EXISTING);
+        return Files.move(copy, jar, StandardCopyOption.ATOMIC_MOVE);
     }
 
     private static void must(String... command) throws IOException, InterruptedException {
