@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /** A replica that keeps its cells in memory, for tests of what stands before it. */
@@ -28,6 +29,9 @@ public final class MemoryReplica implements RequestHandler {
     /** Leaves everything unanswered, if set. */
     public volatile boolean silent;
 
+    /** The number of requests that were left unanswered. */
+    public final AtomicInteger unanswered = new AtomicInteger();
+
     /** Fails by a bug at everything, if set. */
     public volatile boolean buggy;
 
@@ -37,7 +41,9 @@ public final class MemoryReplica implements RequestHandler {
             throw new StackOverflowError("planted");
         }
         Reply fixed = always;
-        if (!silent) {
+        if (silent) {
+            unanswered.incrementAndGet();
+        } else {
             onReply.accept(fixed == null ? answer(request) : fixed);
         }
     }

@@ -6,6 +6,7 @@ import dev.minidynamo.simulation.support.SeedKind;
 import dev.minidynamo.simulation.support.SeedSearch;
 import dev.minidynamo.teaching.simulator.SimNodeFactory;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
 class FreshSeedsTest {
 
     @Test
+    @Tag("slow")
     @EnabledIfSystemProperty(named = "dynamo.minutes", matches = "\\d+")
     void noFreshSeedFails() {
         long random = ThreadLocalRandom.current().nextLong(SeedKind.RANGE / 10, SeedKind.RANGE / 2);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** What is left of the nodes when their agent is killed outright: nothing. */
+@Tag("slow")
 class OrphanTest {
 
     private static final Duration SOON = Duration.ofSeconds(20);

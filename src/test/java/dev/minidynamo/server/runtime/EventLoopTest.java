@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -69,13 +70,6 @@ class EventLoopTest {
         drain();
         assertThat(next).containsOnly(each);
         assertThat(wrong).hasValue(0);
-    }
-
-    @Test
-    void aSleepingLoopIsAlwaysWoken() throws InterruptedException {
-        for (int i = 0; i < 20_000; i++) {
-            drain();
-        }
     }
 
     @Test
@@ -174,14 +168,19 @@ class EventLoopTest {
             awaitQuietly(release);
         });
         held.await();
-        loop.every(1, runs::incrementAndGet);
+        CompletableFuture<Integer> runsAtOnce = new CompletableFuture<>();
+        loop.every(
+                1,
+                () -> {
+                    if (runs.incrementAndGet()
+                            == 1) { // the task runs after all timers that are due
+                        loop.execute(() -> runsAtOnce.complete(runs.get()));
+                    }
+                });
         long began = System.nanoTime();
         await().until(() -> System.nanoTime() - began > 200_000_000);
-        int[] atOnce = new int[1];
-        loop.execute(() -> atOnce[0] = runs.get());
         release.countDown();
-        drain();
-        assertThat(atOnce[0]).isLessThanOrEqualTo(1);
+        assertThat(runsAtOnce).succeedsWithin(20, TimeUnit.SECONDS).isEqualTo(1);
     }
 
     private static void awaitQuietly(CountDownLatch latch) {

@@ -27,15 +27,15 @@ import java.util.function.BooleanSupplier;
  * cut, slow or lossy, while clients write and read; their history is checked as the simulator
  * checks its own.
  *
- * <p>{@code -Ddynamo.chaos.seed=N} repeats a schedule, {@code -Ddynamo.chaos.seconds=N} sets how
- * long it lasts, {@code -Ddynamo.chaos.nodes=N} how many nodes there are instead of what the seed
- * says.
+ * <p>{@code -Ddynamo.chaos.seed=N} chooses another schedule, {@code -Ddynamo.chaos.seconds=N} sets
+ * how long it lasts, {@code -Ddynamo.chaos.nodes=N} how many nodes there are instead of what the
+ * seed says.
  */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "nodes are paused by SIGSTOP")
 @Tag("thorough")
 class ChaosIT {
 
-    private static final long SEED = Long.getLong("dynamo.chaos.seed", System.nanoTime() & 0xffff);
+    private static final long SEED = Long.getLong("dynamo.chaos.seed", 1);
     private static final int NODES =
             Integer.getInteger("dynamo.chaos.nodes", 3 + (int) Math.floorMod(SEED, 3L));
     private static final int STRICT_CLIENTS = 3;

@@ -6,17 +6,27 @@ import dev.minidynamo.system.support.RealCluster;
 
 import org.junit.jupiter.api.Test;
 
+import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 
 /** A node that is asked to stop reports that it is not ready, and still serves requests. */
 class ShutdownDrainIT {
 
+    /** Longer than the time that a supervisor gives a node without a drain. */
+    private static final Duration DRAIN = Duration.ofSeconds(9);
+
     @Test
-    void aNodeThatStopsServesRequestsForAWhile() {
-        try (RealCluster cluster = RealCluster.of(1).quorum(1, 1, 1).flags("--drain=5s").start()) {
+    void aNodeServesRequestsForItsWholeDrainAndItsSupervisorWaits() {
+        try (RealCluster cluster =
+                RealCluster.of(1)
+                        .flags("--drain=" + DRAIN.toSeconds() + "s")
+                        .startWithDashboard()) {
+            ProcessHandle node = cluster.processOf("n1").orElseThrow();
             assertThat(cluster.put("n1", "key", "value")).isEqualTo(204);
 
-            cluster.process("n1").handle().destroy();
+            long began = System.nanoTime();
+            node.parent().orElseThrow().destroy();
 
             String readiness = cluster.url("n1") + "/actuator/health/readiness";
             cluster.await(
@@ -25,27 +35,19 @@ class ShutdownDrainIT {
             HttpResponse<String> read = cluster.send("GET", cluster.url("n1") + "/kv/key", null);
             assertThat(read.body()).isEqualTo("value");
             assertThat(read.headers().firstValue("Connection")).hasValue("close");
-            assertThat(cluster.put("n1", "key", "newer")).isEqualTo(204);
-            assertThat(cluster.process("n1").exitStatus()).isEqualTo(143);
+
+            // A slow machine can only make the first failure later.
+            cluster.await("a write fails", () -> !takesAWrite(cluster));
+            assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(DRAIN);
+            cluster.await("n1 has ended", () -> !node.isAlive());
         }
     }
 
-    /** The drain is longer than the time that a node has to stop without one. */
-    @Test
-    void aSupervisorWaitsForTheWholeDrain() {
-        try (RealCluster cluster = RealCluster.of(1).flags("--drain=9s").startWithDashboard()) {
-            ProcessHandle node = cluster.processOf("n1").orElseThrow();
-
-            long began = System.nanoTime();
-            node.parent().orElseThrow().destroy();
-
-            cluster.await(
-                    "n1 has served for most of its drain",
-                    () -> {
-                        assertThat(cluster.put("n1", "key", "value")).isEqualTo(204);
-                        return System.nanoTime() - began > 8_300_000_000L;
-                    });
-            cluster.await("n1 has ended", () -> !node.isAlive());
+    private static boolean takesAWrite(RealCluster cluster) {
+        try {
+            return cluster.put("n1", "key", "newer") == 204;
+        } catch (UncheckedIOException noAnswer) {
+            return false;
         }
     }
 }
