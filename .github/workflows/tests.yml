@@ -1,4 +1,4 @@
-# Runs the README's test command and docker compose up for each push and pull request.
+# Runs the parts of .ci/run side by side, for each push and pull request.
 # The other workflows call it with the profile "thorough".
 name: Tests
 on:
@@ -14,27 +14,24 @@ permissions:
   contents: read
 jobs:
   tests:
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [quick, slow, system, compose]
     runs-on: ubuntu-latest
-    timeout-minutes: ${{ inputs.thorough && 150 || 60 }}
+    timeout-minutes: ${{ inputs.thorough && 120 || 40 }}
     steps:
       - uses: actions/checkout@v6
         with:
-          fetch-depth: 0 # with "thorough", the tests of upgrades build released versions from the history
+          fetch-depth: 0 # the tests of upgrades build released versions from the history
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: 25
           cache: maven
       # The runner has the other programs that the tests need.
-      - run: sudo apt-get update -qq && sudo apt-get install -y -qq libfaketime strace
-      - run: .ci/lint
-      - run: .ci/test-mvnw
-      - run: ./mvnw -B -ntp -DrequirePrograms ${{ inputs.thorough && '-Pthorough' || '' }} verify
-  compose:
-    runs-on: ubuntu-latest
-    timeout-minutes: 30
-    steps:
-      - uses: actions/checkout@v6
-      - run: .ci/test-compose
+      - if: matrix.part == 'system'
+        run: sudo apt-get update -qq && sudo apt-get install -y -qq libfaketime strace haproxy prometheus
+      - run: .ci/run ${{ matrix.part }}
         env:
-          COMPOSE_TEST_REQUIRED: "true"
+          THOROUGH: ${{ inputs.thorough }}

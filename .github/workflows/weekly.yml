@@ -22,3 +22,6 @@ jobs:
           java-version: 25
           cache: maven
       - run: ./mvnw -B -ntp test -Dtest=FreshSeedsTest -Ddynamo.minutes=60
+      - name: Real processes under a new schedule of faults
+        if: ${{ !cancelled() }}
+        run: ./mvnw -B -ntp -Pthorough verify -Dtest=RingTest -Dit.test=ChaosIT "-Ddynamo.chaos.seed=$GITHUB_RUN_NUMBER"
