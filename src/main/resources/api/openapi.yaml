@@ -38,6 +38,7 @@ paths:
         - $ref: "#/components/parameters/mode"
         - $ref: "#/components/parameters/timeout"
         - $ref: "#/components/parameters/explain"
+        - $ref: "#/components/parameters/repair"
         - $ref: "#/components/parameters/ifNoneMatch"
         - $ref: "#/components/parameters/ifMatch"
         - $ref: "#/components/parameters/ifModifiedSince"
@@ -89,6 +90,7 @@ paths:
         - $ref: "#/components/parameters/mode"
         - $ref: "#/components/parameters/timeout"
         - $ref: "#/components/parameters/ttl"
+        - $ref: "#/components/parameters/expires"
         - $ref: "#/components/parameters/explain"
         - $ref: "#/components/parameters/context"
       requestBody: &valueBody
@@ -157,8 +159,8 @@ paths:
           schema: { type: string, maxLength: 1024 }
         - name: limit
           in: query
-          description: The maximum number of keys on the page. The default is 100.
-          schema: { type: integer, minimum: 1, maximum: 1000 }
+          description: The maximum number of keys on the page. The default is 100. A page of more than 1,000 long keys can end earlier.
+          schema: { type: integer, minimum: 1, maximum: 10000 }
         - name: cursor
           in: query
           description: The cursor of the previous page.
@@ -168,6 +170,7 @@ paths:
         - $ref: "#/components/parameters/mode"
         - $ref: "#/components/parameters/timeout"
         - $ref: "#/components/parameters/explain"
+        - $ref: "#/components/parameters/repair"
         - $ref: "#/components/parameters/ifNoneMatch"
         - $ref: "#/components/parameters/ifMatch"
         - $ref: "#/components/parameters/ifModifiedSince"
@@ -219,6 +222,7 @@ paths:
         - $ref: "#/components/parameters/mode"
         - $ref: "#/components/parameters/timeout"
         - $ref: "#/components/parameters/ttl"
+        - $ref: "#/components/parameters/expires"
         - $ref: "#/components/parameters/explain"
         - $ref: "#/components/parameters/context"
       requestBody: *valueBody
@@ -376,6 +380,16 @@ components:
       in: query
       description: The number of seconds until the value expires.
       schema: { type: integer, minimum: 1, maximum: 315360000 }
+    expires:
+      name: expires
+      in: query
+      description: Instead of `ttl`, the time at which the value expires, as in `Dynamo-Expires`. It must lie within the next ten years.
+      schema: { type: integer, format: int64 }
+    repair:
+      name: repair
+      in: query
+      description: With `false`, the read repairs no replica. It is then sloppy.
+      schema: { type: boolean, default: true }
     explain:
       name: explain
       in: query

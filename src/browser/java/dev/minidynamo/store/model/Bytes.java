@@ -45,13 +45,17 @@ public final class Bytes {
     }
 
     public static int compare(byte[] a, byte[] b) {
-        int both = Math.min(a.length, b.length);
+        return compare(a, 0, a.length, b);
+    }
+
+    public static int compare(byte[] a, int from, int to, byte[] b) {
+        int both = Math.min(to - from, b.length);
         for (int i = 0; i < both; i++) {
-            if (a[i] != b[i]) {
-                return (a[i] & 0xff) - (b[i] & 0xff);
+            if (a[from + i] != b[i]) {
+                return (a[from + i] & 0xff) - (b[i] & 0xff);
             }
         }
-        return a.length - b.length;
+        return to - from - b.length;
     }
 
     public static long hash(byte[] bytes, int from, int length) {

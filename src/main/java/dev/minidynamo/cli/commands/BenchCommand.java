@@ -4,6 +4,8 @@ import dev.minidynamo.cli.bench.BenchOptions;
 import dev.minidynamo.cli.bench.BenchResult;
 import dev.minidynamo.cli.bench.ComparisonRatios;
 import dev.minidynamo.cli.bench.LoadRun;
+import dev.minidynamo.client.KeyLister;
+import dev.minidynamo.client.OrderedExecutor;
 import dev.minidynamo.server.config.CommandException;
 
 import picocli.CommandLine.Command;

@@ -1,5 +1,6 @@
 package dev.minidynamo.cli.commands;
 
+import dev.minidynamo.client.ExportRecord;
 import dev.minidynamo.server.config.CommandException;
 
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package dev.minidynamo.cli.commands;
 
+import dev.minidynamo.client.ClusterReader;
 import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.server.config.CommandException;
 import dev.minidynamo.server.config.DurationParser;
@@ -19,7 +20,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /** Sends each request of a command to the first of its servers that can be reached. */
-final class FailoverClient {
+final class FailoverClient implements ClusterReader {
 
     /** The URL path and query of a request for a key, up to the percent-encoded key. */
     static final String KEY_PATH = "/kv?key=";
@@ -110,7 +111,15 @@ final class FailoverClient {
     }
 
     /** The answer of one of the servers. */
-    record ServerResponse(String url, NodeClient.Response http) {
+    record ServerResponse(String url, NodeClient.Response http) implements ClusterReader.Answer {
+
+        @Override
+        public CommandException failure() {
+            return ok() || status() == MULTIPLE_CHOICES || status() == NOT_FOUND
+                    ? new CommandException(
+                            AbstractClientCommand.UNREACHABLE, url + " is not a Mini Dynamo node.")
+                    : refusal();
+        }
 
         int status() {
             return http.status();
@@ -206,6 +215,19 @@ final class FailoverClient {
      * error other than 404.
      */
     ServerResponse sendWithRetries(Call call) throws InterruptedException {
+        ServerResponse answer = sendWhileUnavailable(call);
+        if (!answer.ok() && answer.status() != MULTIPLE_CHOICES && answer.status() != NOT_FOUND) {
+            throw answer.refusal();
+        }
+        return answer;
+    }
+
+    @Override
+    public ServerResponse read(String path) throws InterruptedException {
+        return sendWhileUnavailable(Call.of("GET", path));
+    }
+
+    private ServerResponse sendWhileUnavailable(Call call) throws InterruptedException {
         ServerResponse answer = send(call);
         Call next = call;
         for (int i = 1; i < MAX_ATTEMPTS && answer.status() == UNAVAILABLE; i++) {
@@ -215,9 +237,6 @@ final class FailoverClient {
             String context = answer.header(CONTEXT);
             next = context == null ? next : next.replacing(context);
             answer = send(next);
-        }
-        if (!answer.ok() && answer.status() != MULTIPLE_CHOICES && answer.status() != NOT_FOUND) {
-            throw answer.refusal();
         }
         return answer;
     }

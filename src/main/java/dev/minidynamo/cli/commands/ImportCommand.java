@@ -1,5 +1,7 @@
 package dev.minidynamo.cli.commands;
 
+import dev.minidynamo.client.ExportRecord;
+import dev.minidynamo.client.OrderedExecutor;
 import dev.minidynamo.server.config.CommandException;
 
 import org.jspecify.annotations.Nullable;
@@ -138,13 +140,13 @@ public final class ImportCommand extends AbstractClientCommand {
     private Outcome store(FailoverClient nodes, int number, ExportRecord line)
             throws InterruptedException {
         try {
-            return store(nodes, line);
+            return store(nodes, new ImportedKey(line));
         } catch (CommandException refused) {
             throw stopped(number, refused);
         }
     }
 
-    private Outcome store(FailoverClient nodes, ExportRecord line) throws InterruptedException {
+    private Outcome store(FailoverClient nodes, ImportedKey line) throws InterruptedException {
         List<FailoverClient.Call> puts = line.puts(System.currentTimeMillis());
         if (puts.isEmpty()) {
             return Outcome.EXPIRED;

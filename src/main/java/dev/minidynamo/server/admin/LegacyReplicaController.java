@@ -38,7 +38,7 @@ import java.util.List;
 @RestController
 public final class LegacyReplicaController {
 
-    /** The size of a page of keys; the same limit as that of {@code GET /kv}. */
+    /** The size of a page of keys. */
     private static final int MAX_KEYS = 1000;
 
     private final EventLoopCaller loopCaller;

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
  *
  * @param kind the method; {@code HEAD} counts as GET
  * @param ttlMillis the time until the value expires, or 0 if it does not expire
+ * @param expiresAtMillis the time at which it expires, if the client gave this instead
  */
 public record KeyRequest(
         Kind kind,
@@ -31,6 +32,7 @@ public record KeyRequest(
         boolean explained,
         String contentType,
         long ttlMillis,
+        long expiresAtMillis,
         HttpFields headers,
         byte[] body)
         implements KeyController.ReadRequest {
@@ -51,8 +53,10 @@ public record KeyRequest(
     private static final long MAX_TTL_SECONDS = TimeUnit.DAYS.toSeconds(10 * 365);
 
     static final List<String> PUT_PARAMETERS =
-            List.of("key", "r", "w", "mode", "timeout", "explain", "ttl");
-    private static final List<String> PARAMETERS =
+            List.of("key", "r", "w", "mode", "timeout", "explain", "ttl", "expires");
+    static final List<String> GET_PARAMETERS =
+            List.of("key", "r", "w", "mode", "timeout", "explain", "repair");
+    private static final List<String> DELETE_PARAMETERS =
             List.of("key", "r", "w", "mode", "timeout", "explain");
 
     /** Whether a request is for one key, rather than for a list of keys or another route. */
@@ -65,9 +69,19 @@ public record KeyRequest(
         Kind kind = kind(request.method());
         QueryParameters query =
                 new QueryParameters(
-                        request.query(), kind == Kind.PUT ? PUT_PARAMETERS : PARAMETERS);
+                        request.query(),
+                        switch (kind) {
+                            case GET -> GET_PARAMETERS;
+                            case PUT -> PUT_PARAMETERS;
+                            case DELETE -> DELETE_PARAMETERS;
+                        });
         Key key = key(request.path(), query);
-        QuorumMode mode = query.mode(apiOptions.defaultMode());
+        boolean repairs = query.flag("repair", true);
+        QuorumMode mode = query.mode(repairs ? apiOptions.defaultMode() : QuorumMode.SLOPPY);
+        if (!repairs && mode == QuorumMode.STRICT) {
+            throw ProblemException.badRequest(
+                    "a strict read must repair; leave out mode or repair");
+        }
         ClusterConfig config = ringView.config(mode);
         // Both quorums are parsed, so that a wrong value is refused in every request.
         int r = (int) query.number("r", 1, config.n(), config.r());
@@ -77,7 +91,8 @@ public record KeyRequest(
                         kind == Kind.GET ? r : w,
                         mode,
                         query.timeoutMillis(apiOptions),
-                        kind == Kind.GET ? null : SiblingResponses.contextOf(headers, key));
+                        kind == Kind.GET ? null : SiblingResponses.contextOf(headers, key),
+                        repairs);
         long ttlSeconds = query.number("ttl", 1, MAX_TTL_SECONDS, 0);
         if (kind != Kind.GET) {
             ConditionalRequests.refuseUnsupportedHeaders(headers);
@@ -86,9 +101,10 @@ public record KeyRequest(
                 kind,
                 key,
                 options,
-                query.flag("explain"),
+                query.flag("explain", false),
                 kind == Kind.PUT ? contentType(headers.get(HttpHeader.CONTENT_TYPE)) : "",
                 TimeUnit.SECONDS.toMillis(ttlSeconds),
+                expiresAtMillis(query),
                 headers,
                 request.body());
     }
@@ -112,7 +128,19 @@ public record KeyRequest(
     }
 
     ValueToWrite value() {
-        return new ValueToWrite(body, contentType, ttlMillis);
+        return new ValueToWrite(body, contentType, ttlMillis, expiresAtMillis);
+    }
+
+    private static long expiresAtMillis(QueryParameters query) {
+        if (query.bytes("expires") == null) {
+            return Cell.NEVER;
+        }
+        if (query.bytes("ttl") != null) {
+            throw ProblemException.badRequest("ttl and expires exclude each other");
+        }
+        long now = System.currentTimeMillis();
+        return query.number(
+                "expires", now, now + TimeUnit.SECONDS.toMillis(MAX_TTL_SECONDS), Cell.NEVER);
     }
 
     private static Kind kind(String method) {

@@ -21,7 +21,7 @@ import java.util.List;
 record ListKeysRequest(Scan page, OperationOptions options) implements KeyController.ReadRequest {
 
     /** Bounds the answers of the replicas, which the event loop merges. */
-    private static final int MAX_LIMIT = 1000;
+    private static final int MAX_LIMIT = 10_000;
 
     /** Keeps the answer short for someone who tries the route in a terminal. */
     private static final int DEFAULT_LIMIT = 100;

@@ -23,7 +23,11 @@ public final class QueryParameters {
 
     /** The parameters of all requests for {@code /kv}. */
     private static final List<String> ALL =
-            Stream.concat(KeyRequest.PUT_PARAMETERS.stream(), ListKeysRequest.PARAMETERS.stream())
+            Stream.of(
+                            KeyRequest.GET_PARAMETERS,
+                            KeyRequest.PUT_PARAMETERS,
+                            ListKeysRequest.PARAMETERS)
+                    .flatMap(List::stream)
                     .toList();
 
     private final Map<String, byte[]> parameters = new TreeMap<>();
@@ -103,9 +107,9 @@ public final class QueryParameters {
         }
     }
 
-    boolean flag(String name) {
+    boolean flag(String name, boolean defaultValue) {
         return switch (text(name)) {
-            case null -> false;
+            case null -> defaultValue;
             case "false" -> false;
             case "true", "" -> true;
             case String other -> throw invalid(name, other, "true or false");

@@ -143,7 +143,8 @@ final class Get {
     /** Repairs the owners that are behind, once all replicas have answered or failed. */
     void repairIfComplete() {
         Cell newest = readRound.newest();
-        if (writeRound == null
+        if (options.repairs()
+                && writeRound == null
                 && newest != null
                 && readRound.isOver()
                 && !deadline.isTooOldToWrite()) {

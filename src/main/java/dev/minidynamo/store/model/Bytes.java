@@ -44,6 +44,11 @@ public final class Bytes {
         return Arrays.compareUnsigned(a, b);
     }
 
+    /** Compares the bytes of {@code a} from {@code from} up to {@code to} with all of {@code b}. */
+    public static int compare(byte[] a, int from, int to, byte[] b) {
+        return Arrays.compareUnsigned(a, from, to, b, 0, b.length);
+    }
+
     public static long hash(byte[] bytes, int from, int length) {
         return HASHER.hashBytesToLong(bytes, from, length);
     }

@@ -284,6 +284,12 @@ final class IndexBucket {
                             bucket.keys, from, from + prefix.length, prefix, 0, prefix.length);
         }
 
+        /** Compares the key with another one in the order of {@link Key}, without copying it. */
+        int compareKey(Key other) {
+            int from = bucket.keyAt(index) + LENGTH_BYTES;
+            return Bytes.compare(bucket.keys, from, from + bucket.keyLength(index), other.bytes());
+        }
+
         long deadSinceMillis() {
             if (tombstone()) {
                 return wallMillis();

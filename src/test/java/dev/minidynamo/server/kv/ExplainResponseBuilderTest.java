@@ -52,6 +52,7 @@ class ExplainResponseBuilderTest {
                         true,
                         "",
                         0,
+                        Cell.NEVER,
                         HttpFields.EMPTY,
                         new byte[0]);
         ReadOutcome outcome = new ReadOutcome.Several(held, held.values(), rounds);

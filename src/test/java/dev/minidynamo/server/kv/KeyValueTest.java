@@ -142,6 +142,11 @@ class KeyValueTest extends AbstractOneNodeTest {
                 "GET|/kv?key=a&prefix=b|400|prefix",
                 "GET|/kv?prefix=a&mode=strict|400|mode",
                 "PUT|/kv/a?ttl=0|400|ttl",
+                "PUT|/kv/a?expires=1790000000|400|expires",
+                "PUT|/kv/a?expires=9999999999999|400|expires",
+                "PUT|/kv/a?ttl=1&expires=1|400|exclude each other",
+                "GET|/kv/a?repair=false&mode=strict|400|must repair",
+                "GET|/kv?limit=10001|400|limit",
                 "GET|/kv?key=%zz|400|hexadecimal",
                 "GET|/kv?prefix=a&cursor=***|400|cursor",
                 "GET|/kv?limit=0|400|limit",
@@ -359,6 +364,15 @@ class KeyValueTest extends AbstractOneNodeTest {
         String second = get("/kv?prefix=list%2F&limit=2&cursor=" + cursor).text();
 
         assertThat(second).contains("list/c").doesNotContain("list/b").contains("\"cursor\":null");
+    }
+
+    @Test
+    void aValueExpiresAtTheGivenTime() throws IOException {
+        String time = String.valueOf(System.currentTimeMillis() + 3_600_123);
+
+        assertThat(put("/kv/dated?expires=" + time, "v").status()).isEqualTo(204);
+
+        assertThat(get("/kv/dated?repair=false").header("Dynamo-Expires")).isEqualTo(time);
     }
 
     @Test

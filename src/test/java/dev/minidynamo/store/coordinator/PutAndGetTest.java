@@ -270,6 +270,21 @@ class PutAndGetTest {
         }
     }
 
+    @Test
+    void aReadThatMustNotRepairSendsNoWrite() {
+        CoordinatorFixture fixture = new CoordinatorFixture(4, 3, 1, 3);
+        OperationOptions options = new OperationOptions(1, QuorumMode.SLOPPY, 1_000, null, false);
+        fixture.coordinator.get(CoordinatorFixture.KEY, options, read -> fixture.read = read);
+
+        fixture.tells(0, found(EARLY, 1));
+        fixture.tells(1, NOTHING);
+        fixture.tells(2, NOTHING);
+
+        assertThat(fixture.read).isInstanceOf(ReadOutcome.Value.class);
+        assertThat(fixture.heldBytes()).isZero();
+        fixture.nobodyWasSentAWrite();
+    }
+
     private static final Reply CONFLICT =
             new Reply.Refused(Reply.Reason.CONFLICT, "merge the values first");
 

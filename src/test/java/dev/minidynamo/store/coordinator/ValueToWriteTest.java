@@ -23,6 +23,14 @@ class ValueToWriteTest {
         assertThat(value(0).cell(AT_5_SECONDS, 3_000).expiresAtMillis()).isEqualTo(Cell.NEVER);
     }
 
+    @Test
+    void aGivenExpiryIsKeptUnlessItHasPassed() {
+        ValueToWrite value = new ValueToWrite(new byte[0], "a/b", 0, 4_321);
+
+        assertThat(value.cell(AT_5_SECONDS, 3_000).expiresAtMillis()).isEqualTo(4_321);
+        assertThat(value.cell(AT_5_SECONDS, 9_000).expiresAtMillis()).isEqualTo(9_001);
+    }
+
     private static ValueToWrite value(long ttlMillis) {
         return new ValueToWrite(new byte[0], Cell.DEFAULT_CONTENT_TYPE, ttlMillis);
     }

@@ -37,6 +37,22 @@ class StoreQueriesTest {
     }
 
     @Test
+    void aPageOfLongKeysEndsAtItsLimitOfBytes() {
+        int fit = KeyPrefixScan.MAX_KEY_BYTES / Key.MAX_BYTES;
+        for (int i = 0; i < fit + 3; i++) {
+            fixture.apply("k%01023d".formatted(i), live(1, "x"));
+        }
+
+        Reply.Page first = scan(null, 10_000);
+        Reply.Page second = scan(first.entries().getLast().key(), 10_000);
+
+        assertThat(first.entries()).hasSize(fit);
+        assertThat(first.more()).isTrue();
+        assertThat(second.entries()).hasSize(3);
+        assertThat(second.more()).isFalse();
+    }
+
+    @Test
     void aScanGivesKeysInOrderPageByPage() {
         fixture.fill(300, 1);
         fixture.apply("other", live(1, "x"));

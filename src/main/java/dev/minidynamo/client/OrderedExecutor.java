@@ -1,6 +1,4 @@
-package dev.minidynamo.cli.commands;
-
-import dev.minidynamo.server.config.CommandException;
+package dev.minidynamo.client;
 
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
@@ -16,7 +14,7 @@ import java.util.function.Consumer;
  * which the requests were started. So the first failure in this order is the one that is reported.
  * The number of unfinished requests is limited, which bounds the memory use.
  */
-final class OrderedExecutor<T> implements AutoCloseable {
+public final class OrderedExecutor<T> implements AutoCloseable {
 
     /** Enough concurrent requests to share the syncs of a node, without overloading it. */
     private static final int THREADS = 16;
@@ -25,7 +23,7 @@ final class OrderedExecutor<T> implements AutoCloseable {
     private final SequencedMap<String, Future<T>> pending = new LinkedHashMap<>();
     private final Consumer<T> consumer;
 
-    OrderedExecutor(Consumer<T> consumer) {
+    public OrderedExecutor(Consumer<T> consumer) {
         this.consumer = consumer;
     }
 
@@ -33,7 +31,7 @@ final class OrderedExecutor<T> implements AutoCloseable {
      * Starts the work for a key. Waits first if earlier work for this key is not finished, or if
      * too many results have not been passed to the consumer yet.
      */
-    void submit(String key, Callable<T> work) throws InterruptedException {
+    public void submit(String key, Callable<T> work) throws InterruptedException {
         while (pending.size() == 2 * THREADS || pending.containsKey(key)) {
             consumeFirst();
         }
@@ -41,7 +39,7 @@ final class OrderedExecutor<T> implements AutoCloseable {
     }
 
     /** Waits until all work is finished, and passes its results to the consumer. */
-    void finish() throws InterruptedException {
+    public void finish() throws InterruptedException {
         while (!pending.isEmpty()) {
             consumeFirst();
         }
@@ -51,7 +49,7 @@ final class OrderedExecutor<T> implements AutoCloseable {
         try {
             consumer.accept(pending.pollFirstEntry().getValue().get());
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof CommandException refused) {
+            if (e.getCause() instanceof RuntimeException refused) {
                 throw refused;
             }
             throw new IllegalStateException(e.getCause());
