@@ -23,6 +23,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.beans.factory.annotation.Value;
 
 import java.io.IOException;
 import java.net.URL;
@@ -215,6 +216,12 @@ class ArchitectureTest {
                         .should()
                         .accessTargetWhere(
                                 describe("formats text", access -> matches(FORMATTER, access))));
+    }
+
+    /** {@code @Value} would read a setting without the spellings and checks of the binder. */
+    @Test
+    void settingsAreReadOnlyThroughTheirRecord() {
+        check(noClasses().should().dependOnClassesThat().areAssignableTo(Value.class));
     }
 
     @Test

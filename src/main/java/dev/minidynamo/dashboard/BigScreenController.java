@@ -10,6 +10,7 @@ import dev.minidynamo.dashboard.console.ConsoleService;
 import dev.minidynamo.dashboard.console.EncodedKey;
 import dev.minidynamo.dashboard.live.EventStreamHub;
 import dev.minidynamo.dashboard.live.RingGeometry;
+import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;
@@ -37,19 +38,19 @@ class BigScreenController {
     private final EventStreamHub hub;
     private final ConsoleService console;
     private final ConsoleHistory history;
-    private final SecurityHeadersFilter securityHeaders;
+    private final Settings settings;
 
     BigScreenController(
             ClusterPoller poller,
             EventStreamHub hub,
             ConsoleService console,
             ConsoleHistory history,
-            SecurityHeadersFilter securityHeaders) {
+            Settings settings) {
         this.poller = poller;
         this.hub = hub;
         this.console = console;
         this.history = history;
-        this.securityHeaders = securityHeaders;
+        this.settings = settings;
     }
 
     @GetMapping("/" + PAGE)
@@ -70,7 +71,7 @@ class BigScreenController {
                 .addAttribute("values", hub.values())
                 .addAttribute("config", snapshot.config())
                 .addAttribute("ring", RingGeometry.of(snapshot.shown(), snapshot.ring()))
-                .addAttribute("readOnly", securityHeaders.readOnly);
+                .addAttribute("readOnly", settings.readOnly());
         return PAGE;
     }
 

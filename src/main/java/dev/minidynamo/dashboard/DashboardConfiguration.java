@@ -7,6 +7,7 @@ import dev.minidynamo.dashboard.process.ControlAccessFilter;
 import dev.minidynamo.dashboard.process.NodeProcessView;
 import dev.minidynamo.dashboard.process.ProcessState;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.server.http.ApiOptions;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
@@ -17,6 +18,7 @@ import org.springframework.format.FormatterRegistry;
 import org.springframework.http.CacheControl;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
+import org.springframework.web.servlet.config.annotation.ContentNegotiationConfigurer;
 import org.springframework.web.servlet.config.annotation.ResourceHandlerRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import org.springframework.web.servlet.resource.ContentVersionStrategy;
@@ -26,7 +28,7 @@ import java.util.List;
 
 /**
  * The Spring beans of the dashboard. The command that starts the dashboard must provide the beans
- * {@link ProcessSupervisor}, {@link ClusterConfig} and {@code NodeClient}.
+ * {@link Settings}, {@link ProcessSupervisor}, {@link ClusterConfig} and {@code NodeClient}.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableScheduling
@@ -53,6 +55,11 @@ class DashboardConfiguration implements WebMvcConfigurer {
         resolvers.add(new FormOrJsonResolver());
     }
 
+    @Override
+    public void configureContentNegotiation(ContentNegotiationConfigurer negotiation) {
+        negotiation.strategies(List.of(new ControlContentNegotiation()));
+    }
+
     /**
      * Binds the first value of a repeated field, as the filters do. Spring would join the values.
      */
@@ -67,12 +74,12 @@ class DashboardConfiguration implements WebMvcConfigurer {
             ProcessSupervisor supervisor,
             NodeClient http,
             ControlAccessFilter access,
-            SecurityHeadersFilter securityHeaders) {
+            Settings settings) {
         return new KeyProxyHandler(
                 () -> nodesToAsk(poller, supervisor),
                 http,
                 access,
-                securityHeaders.readOnly,
+                settings.readOnly(),
                 Duration.ofMillis(ApiOptions.Timeouts.DEFAULT.bodyMillis()));
     }
 

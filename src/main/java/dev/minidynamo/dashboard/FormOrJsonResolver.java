@@ -17,12 +17,18 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Creates the arguments that are marked with {@link FormOrJson}. */
+/**
+ * Creates the records that controllers take, from the fields of a query or form that have the names
+ * of their components. With {@link FormOrJson}, the fields of a JSON body count too.
+ *
+ * <p>Spring's own binding would also take headers for fields, and fails on names such as {@code
+ * key.x}.
+ */
 final class FormOrJsonResolver implements HandlerMethodArgumentResolver {
 
     @Override
     public boolean supportsParameter(MethodParameter parameter) {
-        return parameter.hasParameterAnnotation(FormOrJson.class);
+        return parameter.getParameterType().isRecord();
     }
 
     @Override
@@ -32,13 +38,16 @@ final class FormOrJsonResolver implements HandlerMethodArgumentResolver {
             NativeWebRequest request,
             @Nullable WebDataBinderFactory binders)
             throws IOException {
-        Map<String, String> fields = fields((HttpServletRequest) request.getNativeRequest());
+        Map<String, String> fields = new LinkedHashMap<>();
+        request.getParameterMap().forEach((name, values) -> fields.put(name, values[0]));
+        if (parameter.hasParameterAnnotation(FormOrJson.class)) {
+            addJsonFields((HttpServletRequest) request.getNativeRequest(), fields);
+        }
         return JsonMapper.shared().convertValue(fields, parameter.getParameterType());
     }
 
-    private static Map<String, String> fields(HttpServletRequest request) throws IOException {
-        Map<String, String> fields = new LinkedHashMap<>();
-        request.getParameterMap().forEach((name, values) -> fields.put(name, values[0]));
+    private static void addJsonFields(HttpServletRequest request, Map<String, String> fields)
+            throws IOException {
         String type = request.getContentType();
         if (type != null && type.startsWith(MediaType.APPLICATION_JSON_VALUE)) {
             try {
@@ -51,6 +60,5 @@ final class FormOrJsonResolver implements HandlerMethodArgumentResolver {
                         "The body is not a JSON object: " + e.getOriginalMessage() + ".", e);
             }
         }
-        return fields;
     }
 }

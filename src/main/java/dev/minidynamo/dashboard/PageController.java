@@ -18,6 +18,7 @@ import dev.minidynamo.dashboard.live.RingGeometry;
 import dev.minidynamo.dashboard.live.ValueLabel;
 import dev.minidynamo.dashboard.process.ControlException;
 import dev.minidynamo.dashboard.scenario.ScenarioService;
+import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.store.model.Key;
 
 import org.jspecify.annotations.Nullable;
@@ -75,7 +76,7 @@ class PageController {
     private final ConsoleHistory history;
     private final ControlService control;
     private final ScenarioService scenarios;
-    private final SecurityHeadersFilter headers;
+    private final Settings settings;
 
     PageController(
             ClusterPoller poller,
@@ -84,14 +85,14 @@ class PageController {
             ConsoleHistory history,
             ControlService control,
             ScenarioService scenarios,
-            SecurityHeadersFilter headers) {
+            Settings settings) {
         this.poller = poller;
         this.hub = hub;
         this.console = console;
         this.history = history;
         this.control = control;
         this.scenarios = scenarios;
-        this.headers = headers;
+        this.settings = settings;
     }
 
     /**
@@ -115,7 +116,7 @@ class PageController {
                 .addAttribute("scenarios", scenarios.all())
                 .addAttribute("shown", scenarios.shown(scenario))
                 .addAttribute("view", scenario == null ? "live" : "scenarios")
-                .addAttribute("readOnly", headers.readOnly);
+                .addAttribute("readOnly", settings.readOnly());
     }
 
     @GetMapping("/")

@@ -1,13 +1,14 @@
 package dev.minidynamo.dashboard;
 
 import dev.minidynamo.client.JsonMapping;
+import dev.minidynamo.dashboard.process.ControlAccessFilter;
+import dev.minidynamo.server.config.Settings;
 
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
-import org.springframework.beans.factory.annotation.Value;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
@@ -50,14 +51,13 @@ public final class SecurityHeadersFilter extends OncePerRequestFilter {
                     HttpServletResponse.SC_FORBIDDEN,
                     "This dashboard was started with --read-only and cannot change anything.");
 
-    private static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS");
     private static final Set<String> CONSOLE_PATHS =
             Set.of("/console", "/" + BigScreenController.PAGE);
 
-    final boolean readOnly;
+    private final boolean readOnly;
 
-    SecurityHeadersFilter(@Value("${dynamo.read-only:false}") boolean readOnly) {
-        this.readOnly = readOnly;
+    SecurityHeadersFilter(Settings settings) {
+        this.readOnly = settings.readOnly();
     }
 
     @Override
@@ -96,6 +96,6 @@ public final class SecurityHeadersFilter extends OncePerRequestFilter {
                 CONSOLE_PATHS.contains(
                                 UrlPathHelper.defaultInstance.getPathWithinApplication(request))
                         && "get".equals(request.getParameter("operation"));
-        return !SAFE.contains(request.getMethod()) && !read;
+        return !ControlAccessFilter.isSafe(request.getMethod()) && !read;
     }
 }

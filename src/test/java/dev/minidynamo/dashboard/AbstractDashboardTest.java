@@ -7,6 +7,8 @@ import dev.minidynamo.client.NodeClient;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.process.ControlAccessFilter;
 import dev.minidynamo.dashboard.process.ProcessSupervisor;
+import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.server.config.SettingsBinder;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.NodeId;
 
@@ -17,6 +19,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ComponentScan;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
@@ -50,6 +53,11 @@ abstract class AbstractDashboardTest {
                         new ClusterConfig.Member(new NodeId(node.id()), node.address(), "", null));
             }
             return new ClusterConfig("demo", members, 64, 3, 2, 2);
+        }
+
+        @Bean
+        Settings settings(ConfigurableEnvironment environment) {
+            return SettingsBinder.bind(environment, Settings.class);
         }
 
         @Bean

@@ -2,15 +2,25 @@ package dev.minidynamo.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.minidynamo.server.config.Settings;
+import dev.minidynamo.server.config.SettingsBinder;
+
 import jakarta.servlet.FilterChain;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.mock.env.MockEnvironment;
 import org.springframework.mock.web.MockFilterChain;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
 
 class ReadOnlyTest {
+
+    private static SecurityHeadersFilter filter(boolean readOnly) {
+        MockEnvironment environment =
+                new MockEnvironment().withProperty("dynamo.read-only", "" + readOnly);
+        return new SecurityHeadersFilter(SettingsBinder.bind(environment, Settings.class));
+    }
 
     @ParameterizedTest
     @CsvSource({
@@ -27,7 +37,7 @@ class ReadOnlyTest {
         request.setParameter("operation", operation);
         MockHttpServletResponse response = new MockHttpServletResponse();
 
-        new SecurityHeadersFilter(true).doFilter(request, response, new MockFilterChain());
+        filter(true).doFilter(request, response, new MockFilterChain());
 
         assertThat(response.getStatus()).isEqualTo(status);
     }
@@ -39,7 +49,7 @@ class ReadOnlyTest {
         MockHttpServletResponse response = new MockHttpServletResponse();
         FilterChain chain = new MockFilterChain();
 
-        new SecurityHeadersFilter(readOnly)
+        filter(readOnly)
                 .doFilter(new MockHttpServletRequest(method, "/control/heal"), response, chain);
 
         assertThat(response.getStatus()).isEqualTo(status);

@@ -100,6 +100,14 @@ abstract class AbstractClientCommand implements Callable<Integer> {
         return JsonMapper.shared().createObjectNode();
     }
 
+    /**
+     * Returns a progress line on the standard error. It prints nothing beside JSON, because a
+     * terminal mixes both outputs, and {@code docker exec -it} may send them to one file.
+     */
+    final ProgressLine progressLine() {
+        return new ProgressLine(System.err, !json && ProgressLine.isTerminal());
+    }
+
     final void printError(String text) {
         Objects.requireNonNull(spec).commandLine().getErr().println("mini-dynamo: " + text);
     }

@@ -64,7 +64,7 @@ abstract class AbstractRingCommand extends AbstractClientCommand {
      * Shows the progress of a change of the ring until all data has moved; returns the exit status.
      */
     final int awaitMoved(FailoverClient client) throws InterruptedException {
-        ProgressLine progress = ProgressLine.onTerminal();
+        ProgressLine progress = progressLine();
         long partitions = 1;
         long keys = 1;
         while (true) {

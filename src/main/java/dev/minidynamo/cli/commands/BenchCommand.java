@@ -115,7 +115,7 @@ public final class BenchCommand extends AbstractClientCommand {
     }
 
     private int remove(FailoverClient nodes) throws InterruptedException {
-        ProgressLine progress = ProgressLine.onTerminal();
+        ProgressLine progress = progressLine();
         try (OrderedExecutor<FailoverClient.ServerResponse> deletes =
                 new OrderedExecutor<>(done -> progress.keys(++removed))) {
             KeyLister.forEach(
@@ -175,7 +175,7 @@ public final class BenchCommand extends AbstractClientCommand {
 
     private BenchResult measure(String name, List<URI> targets, boolean load)
             throws InterruptedException {
-        ProgressLine progress = ProgressLine.onTerminal();
+        ProgressLine progress = progressLine();
         try {
             return new LoadRun(options, targets, (text, done) -> progress.bar(done, name + text))
                     .run(load);

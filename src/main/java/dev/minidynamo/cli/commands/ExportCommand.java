@@ -39,15 +39,16 @@ public final class ExportCommand implements Callable<Integer> {
 
     @Spec private @Nullable CommandSpec spec;
 
-    private final ProgressLine progress = ProgressLine.onTerminal();
     private long written;
 
     @Override
     public Integer call() throws InterruptedException {
         new KeyExport(client.client(), this::write).run(EncodedKey.encode(prefix));
         requireWritten();
-        progress.clear();
-        commandLine().getErr().println("mini-dynamo: keys exported: " + written + ".");
+        // A terminal mixes both outputs, and "docker exec -it" may send them to one file.
+        if (!ProgressLine.isTerminal()) {
+            commandLine().getErr().println("mini-dynamo: keys exported: " + written + ".");
+        }
         return AbstractClientCommand.OK;
     }
 
@@ -61,8 +62,7 @@ public final class ExportCommand implements Callable<Integer> {
 
     private void write(byte[] line) {
         System.out.writeBytes(line);
-        progress.keys(++written);
-        if (written % KEYS_PER_OUTPUT_CHECK == 0) {
+        if (++written % KEYS_PER_OUTPUT_CHECK == 0) {
             requireWritten();
         }
     }

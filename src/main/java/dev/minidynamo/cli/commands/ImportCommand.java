@@ -48,8 +48,6 @@ public final class ImportCommand extends AbstractClientCommand {
      */
     private @Nullable List<String> siblingPrefixes;
 
-    private final ProgressLine progress = ProgressLine.onTerminal();
-
     /** The result of the import for one key. */
     private enum Outcome {
         STORED,
@@ -70,7 +68,7 @@ public final class ImportCommand extends AbstractClientCommand {
             throw new CommandException(
                     what + " cannot be read: " + CommandException.cause(e) + ".");
         }
-        progress.clear();
+        progressLine().clear();
         long stored = number(Outcome.STORED);
         json(
                 Map.of(
@@ -191,6 +189,6 @@ public final class ImportCommand extends AbstractClientCommand {
 
     private void countOutcome(Outcome outcome) {
         outcomes.merge(outcome, 1L, Long::sum);
-        progress.keys(++read);
+        progressLine().keys(++read);
     }
 }

@@ -24,9 +24,9 @@ final class ProgressLine {
         this.terminal = terminal;
     }
 
-    /** Returns a progress line on the standard error, so that the results can be piped. */
-    static ProgressLine onTerminal() {
-        return new ProgressLine(System.err, isTerminal(System.console()));
+    /** Whether the standard input and output are a terminal. */
+    static boolean isTerminal() {
+        return isTerminal(System.console());
     }
 
     /**

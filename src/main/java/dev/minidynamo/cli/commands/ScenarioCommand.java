@@ -60,7 +60,7 @@ public final class ScenarioCommand extends AbstractClientCommand {
         if (!started.ok()) {
             return reportRefusal(started);
         }
-        ProgressLine progress = ProgressLine.onTerminal();
+        ProgressLine progress = progressLine();
         int shown = 0;
         while (true) {
             FailoverClient.ServerResponse response = client.get(path);

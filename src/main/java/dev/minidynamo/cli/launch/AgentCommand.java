@@ -81,7 +81,9 @@ final class AgentCommand extends AbstractServerCommand {
                         node,
                         settings.listenOr(node.address()),
                         settings.dataOf(node.id()),
-                        joins ? "--join=" + settings.join() : "--config=" + settings.config(),
+                        joins
+                                ? "--join=" + String.join(",", settings.join())
+                                : "--config=" + settings.config(),
                         Boolean.TRUE.equals(settings.faultInjection())));
         ProcessSupervisor supervisor = launcher.start(tls.nodeClient(settings), null);
         context.registerBean(NodeProcessLauncher.class, () -> launcher);

@@ -55,7 +55,7 @@ final class LocalCluster implements NewNodePlanner {
 
     private static void prepare(
             CommandLineFlags flags, Settings settings, GenericApplicationContext context) {
-        if (!settings.join().isBlank()) {
+        if (!settings.join().isEmpty()) {
             throw new CommandException(
                     "--join is for a single node; also give its name, such as --id=n4.");
         }

@@ -164,6 +164,7 @@ public final class MainCommand extends AbstractServerCommand {
                 all -> all.description() + System.lineSeparator());
         line.setHelpSectionMap(help);
         line.registerConverter(Duration.class, DurationParser::parse);
+        line.setAllowSubcommandsAsOptionParameters(true); // as in --data-dir=export
         line.setExpandAtFiles(false); // a key or a value may begin with an @
         flags(line, "generate-completion")
                 .command()

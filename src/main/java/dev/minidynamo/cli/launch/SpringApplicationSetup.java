@@ -40,12 +40,12 @@ interface SpringApplicationSetup {
     /** Prepares an application with this setup. */
     default void initialize(ConfigurableApplicationContext application) {
         GenericApplicationContext context = (GenericApplicationContext) application;
-        UnknownSettingsCheck.check(context.getEnvironment());
+        List<String> warnings =
+                new ArrayList<>(UnknownSettingsCheck.check(context.getEnvironment()));
         Settings settings = SettingsBinder.bind(context.getEnvironment(), Settings.class);
         SecretLogFilter.install(settings);
         context.getBeanFactory().registerSingleton("settings", settings);
-        List<String> warnings =
-                new ArrayList<>(ListenAddressResolver.ignoreForeignPorts(context.getEnvironment()));
+        warnings.addAll(ListenAddressResolver.ignoreForeignPorts(context.getEnvironment()));
         String[] visible = ProcessHandle.current().info().arguments().orElse(new String[0]);
         warnings.addAll(SettingWarnings.of(context.getEnvironment(), List.of(visible)));
         if (!settings.supervised()) { // otherwise the parent process has shown them

@@ -9,18 +9,17 @@ import dev.minidynamo.client.NodeClient.Response;
 import dev.minidynamo.dashboard.cluster.ClusterPoller;
 import dev.minidynamo.dashboard.cluster.NodeSnapshot;
 import dev.minidynamo.dashboard.copies.LatestNodeCopiesReport.Status;
+import dev.minidynamo.server.config.Settings;
 import dev.minidynamo.store.model.ClusterConfig;
 import dev.minidynamo.store.model.Key;
 import dev.minidynamo.store.model.NodeId;
 
-import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Service;
 
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Sends the console's requests for keys to the nodes, and converts the answers for the page. */
 @Service
@@ -37,12 +36,12 @@ public class ConsoleService {
 
     private final ClusterPoller poller;
     private final NodeClient http;
-    private final Environment environment;
+    private final Settings settings;
 
-    public ConsoleService(ClusterPoller poller, NodeClient http, Environment environment) {
+    public ConsoleService(ClusterPoller poller, NodeClient http, Settings settings) {
         this.poller = poller;
         this.http = http;
-        this.environment = environment;
+        this.settings = settings;
     }
 
     /**
@@ -51,7 +50,7 @@ public class ConsoleService {
      * use.
      */
     public String published(String node) {
-        return Stream.of(environment.getProperty("dynamo.published", "").split("[,\\s]+"))
+        return settings.published().stream()
                 .filter(entry -> entry.startsWith(node + "="))
                 .map(entry -> entry.substring(node.length() + 1))
                 .findFirst()

@@ -190,11 +190,13 @@ public final class FlagDefinitions {
                 .preprocessor(FlagDefinitions::skipNextFlag);
     }
 
-    /** Picocli would take a flag that it does not know, such as a Spring property, as the value. */
+    /** Picocli would take a command, or an unknown flag such as a Spring property, as the value. */
     @SuppressWarnings("JdkObsolete") // Picocli passes a Stack
     private static boolean skipNextFlag(
             Stack<String> rest, CommandSpec command, ArgSpec flag, Map<String, Object> parser) {
-        if (!rest.isEmpty() && rest.peek().startsWith("--")) {
+        if (!rest.isEmpty()
+                && (rest.peek().startsWith("--")
+                        || command.subcommands().containsKey(rest.peek()))) {
             rest.push("true");
         }
         return false;

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * @param supervised whether a parent process (an agent, or the process of a whole cluster) started
  *     this node; the node ends when its parent process ends
  * @param listen the address at which the server listens; takes precedence over server.port
- * @param join members of a running cluster, separated by commas, which the node joins
+ * @param join members of a running cluster, which the node joins
  * @param addr the address at which the other nodes reach a node that joins
  * @param zone the zone of a node that joins
  * @param agent the address of the agent of a node that joins
@@ -56,7 +56,7 @@ import java.util.stream.Stream;
  * @param apiToken the bearer token of /kv
  * @param tls the name of the SSL bundle for TLS
  * @param tlsClientAuth whether clients must present a certificate: none or need
- * @param hosts additional host names, separated by commas, under which clients reach the server
+ * @param hosts additional host names under which clients reach the server
  * @param insecure whether other machines may connect although there is no secret
  */
 @ConfigurationProperties(SettingsBinder.PREFIX)
@@ -70,7 +70,7 @@ public record Settings(
         boolean supervised,
         // Addresses
         @Nullable HostPort listen,
-        String join,
+        List<String> join,
         @Nullable HostPort addr,
         String zone,
         @Nullable HostPort agent,
@@ -90,14 +90,14 @@ public record Settings(
         @Nullable Boolean faultInjection,
         boolean readOnly,
         @DefaultValue("0s") Duration drain,
-        @Nullable String published,
+        List<String> published,
         // Access
         @Nullable String secret,
         @Nullable String otherSecret,
         @Nullable String apiToken,
         @Nullable String tls,
         @DefaultValue("none") String tlsClientAuth,
-        String hosts,
+        List<String> hosts,
         boolean insecure) {
 
     /** Bounds the work of one comparison, so that repairs leave time for clients. */
@@ -115,9 +115,10 @@ public record Settings(
         // The binder treats an empty text as not set, so it cannot serve as a default value.
         id = Objects.requireNonNullElse(id, "");
         node = Objects.requireNonNullElse(node, "");
-        join = Objects.requireNonNullElse(join, "");
+        join = words(join);
+        published = words(published);
         zone = Objects.requireNonNullElse(zone, "");
-        hosts = Objects.requireNonNullElse(hosts, "");
+        hosts = words(hosts);
         if (heap != null) {
             require(
                     heap.matches("[1-9]\\d{0,8}[kKmMgG]"),
@@ -135,13 +136,31 @@ public record Settings(
                 maxValueBytes,
                 "a whole number from 1 to " + MAX_VALUE_BYTES);
         require(
-                hosts.matches("[\\w.,\\s-]*"),
+                hosts.stream().allMatch(host -> host.matches("[\\w.-]+")),
                 "hosts",
-                hosts,
+                String.join(",", hosts),
                 "host names without ports, separated by commas");
         requirePrintable("secret", secret);
         requirePrintable("other-secret", otherSecret);
         requirePrintable("api-token", apiToken);
+    }
+
+    /** Returns the elements of a list, which commas or spaces may also separate. */
+    private static List<String> words(@Nullable List<String> texts) {
+        return Stream.ofNullable(texts)
+                .flatMap(List::stream)
+                .filter(Objects::nonNull)
+                .flatMap(text -> Stream.of(text.split("[,\\s]+")))
+                .filter(word -> !word.isEmpty())
+                .toList();
+    }
+
+    /** Returns the secrets and the API token, which must never be shown. */
+    public List<String> confidential() {
+        return Stream.of(secret, otherSecret, apiToken)
+                .filter(Objects::nonNull)
+                .map(String::strip)
+                .toList();
     }
 
     /**
@@ -156,10 +175,7 @@ public record Settings(
 
     /** Returns the names in {@link #hosts}, and the hosts of {@link #listen} and {@link #addr}. */
     public Set<String> hostNames() {
-        Set<String> names = new TreeSet<>();
-        if (!hosts.isBlank()) {
-            names.addAll(List.of(hosts.strip().split("\\s*,\\s*")));
-        }
+        Set<String> names = new TreeSet<>(hosts);
         Stream.of(listen, addr).filter(Objects::nonNull).map(HostPort::host).forEach(names::add);
         return names;
     }
@@ -167,12 +183,12 @@ public record Settings(
     /** Returns the addresses in {@link #join}. */
     public List<HostPort> seeds() {
         try {
-            return join.isBlank()
-                    ? List.of()
-                    : Stream.of(join.strip().split("\\s*,\\s*")).map(HostPort::parse).toList();
+            return join.stream().map(HostPort::parse).toList();
         } catch (IllegalArgumentException e) {
             throw CommandException.invalidValue(
-                    "join", join, e.getMessage() + "; separate several with commas");
+                    "join",
+                    String.join(",", join),
+                    e.getMessage() + "; separate several with commas");
         }
     }
 

@@ -3,9 +3,9 @@ package dev.minidynamo.server.config;
 import dev.minidynamo.store.coordinator.QuorumMode;
 import dev.minidynamo.store.storage.wal.SyncMode;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.bind.PlaceholdersResolver;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.core.convert.ConversionFailedException;
 import org.springframework.core.convert.ConverterNotFoundException;
@@ -20,6 +20,7 @@ import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -70,23 +71,26 @@ public final class SettingsBinder {
 
     private SettingsBinder() {}
 
-    /**
-     * Binds the properties to a record. Empty values, such as empty variables, count as not set.
-     */
+    /** Binds the properties to a record. An empty value stands for the default. */
     public static <T> T bind(ConfigurableEnvironment environment, Class<T> type) {
-        PlaceholdersResolver values =
-                value -> {
-                    String text =
-                            value instanceof PlainText plain
-                                    ? plain.text()
-                                    : environment.resolveRequiredPlaceholders(
-                                            String.valueOf(value));
-                    return text.isBlank() ? null : text;
-                };
+        return bind(environment, type, false);
+    }
+
+    /**
+     * Binds the fields of nodes.json. An empty variable, as Compose passes for one that is not set,
+     * leaves the value of the file.
+     */
+    static NodesFile.Fields bindFields(ConfigurableEnvironment environment) {
+        return bind(environment, NodesFile.Fields.class, true);
+    }
+
+    private static <T> T bind(
+            ConfigurableEnvironment environment, Class<T> type, boolean skipEmptyVariables) {
         try {
             return new Binder(
-                            ConfigurationPropertySources.from(withPlainTexts(environment)),
-                            values,
+                            ConfigurationPropertySources.from(
+                                    withPlainTexts(environment, skipEmptyVariables)),
+                            value -> resolve(value, environment),
                             CONVERTERS)
                     .bindOrCreate(PREFIX, type);
         } catch (BindException e) {
@@ -94,21 +98,38 @@ public final class SettingsBinder {
         }
     }
 
+    /** Returns the text of a value, or null if it is empty. */
+    private static @Nullable Object resolve(
+            @Nullable Object value, ConfigurableEnvironment environment) {
+        // The binder passes a text again after it has split it into a list.
+        if (value == null || value instanceof Collection<?>) {
+            return value;
+        }
+        String text =
+                value instanceof PlainText plain
+                        ? plain.text()
+                        : environment.resolveRequiredPlaceholders(value.toString());
+        return text.isBlank() ? null : text;
+    }
+
     /** Returns the sources of properties, in which flags and variables are {@link PlainText}. */
-    private static MutablePropertySources withPlainTexts(ConfigurableEnvironment environment) {
+    private static MutablePropertySources withPlainTexts(
+            ConfigurableEnvironment environment, boolean skipEmptyVariables) {
         MutablePropertySources sources =
                 new MutablePropertySources(environment.getPropertySources());
         for (String name : PLAIN_TEXT_SOURCES) {
             if (sources.get(name) instanceof EnumerablePropertySource<?> enumerable) {
+                boolean variables = enumerable instanceof SystemEnvironmentPropertySource;
                 Map<String, Object> texts = new LinkedHashMap<>();
                 for (String property : enumerable.getPropertyNames()) {
-                    texts.put(
-                            property,
-                            new PlainText(String.valueOf(enumerable.getProperty(property))));
+                    String text = String.valueOf(enumerable.getProperty(property));
+                    if (!(variables && skipEmptyVariables && text.isBlank())) {
+                        texts.put(property, new PlainText(text));
+                    }
                 }
                 sources.replace(
                         name,
-                        enumerable instanceof SystemEnvironmentPropertySource
+                        variables
                                 ? new SystemEnvironmentPropertySource(name, texts)
                                 : new MapPropertySource(name, texts));
             }
@@ -158,11 +179,11 @@ public final class SettingsBinder {
         CONVERTERS.addConverter(String.class, type, text -> parse.apply(text.strip()));
     }
 
-    /** Parses a boolean, in every spelling that the first Mini Dynamo accepted. */
+    /** Parses a boolean, in the spellings of the first Mini Dynamo and of YAML. */
     private static Boolean parseBoolean(String text) {
         return switch (text.toLowerCase(Locale.ROOT)) {
-            case "true", "t", "1" -> true;
-            case "false", "f", "0" -> false;
+            case "true", "t", "1", "yes", "on" -> true;
+            case "false", "f", "0", "no", "off" -> false;
             default -> throw new IllegalArgumentException("true or false");
         };
     }

@@ -188,10 +188,15 @@ class SettingsTest {
                 "dynamo.tlsClientAut|did you mean tls-client-auth?",
                 "DYNAMO_TLS_CLIENT_AUHT|did you mean tls-client-auth?",
                 "DYNAMO_DATADIRS|did you mean data-dir?",
+                "DYNAMO_SECRTE|did you mean secret?",
+                "DYNAMO_HOST|did you mean hosts?",
                 "dynamo.colour|see --help.",
             })
     void anUnknownSettingIsRefusedWithTheNearest(String name, String hint) {
-        StandardEnvironment environment = environment(Map.of(), Map.of(name, "x"));
+        StandardEnvironment environment =
+                name.startsWith("DYNAMO_")
+                        ? environment(Map.of(), Map.of(name, "x"))
+                        : environment(Map.of(name, "x"), Map.of());
         assertThatThrownBy(() -> UnknownSettingsCheck.check(environment))
                 .hasMessage("unknown setting " + name + "; " + hint);
     }
@@ -204,6 +209,7 @@ class SettingsTest {
                 "dynamo.dataDir",
                 "dynamo.nodes[0].addr",
                 "DYNAMO_N",
+                "DYNAMO_NODES_0_ADDR",
                 "DYNAMO_START_CACHE",
                 "DYNAMO_PORT",
                 "DYNAMO_PORT_9001_TCP_ADDR",
@@ -213,7 +219,21 @@ class SettingsTest {
                 "PATH"
             })
     void everySpellingOfASettingIsTakenAndSoIsWhatIsNotOurs(String name) {
-        UnknownSettingsCheck.check(environment(Map.of(), Map.of(name, "x")));
+        assertThat(UnknownSettingsCheck.check(environment(Map.of(), Map.of(name, "x")))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "DYNAMO_ENDPOINT",
+                "DYNAMO_URL",
+                "DYNAMO_ROLE",
+                "DYNAMO_TABLE_2",
+                "DYNAMO_REGION"
+            })
+    void aVariableOfAnotherProgramCausesOnlyAWarning(String name) {
+        assertThat(UnknownSettingsCheck.check(environment(Map.of(), Map.of(name, "x"))))
+                .containsExactly(name + " is no setting of Mini Dynamo; it is ignored.");
     }
 
     private static String sentenceOf(Throwable failure) {
